@@ -174,7 +174,7 @@ package struct Model {
         case .initCluster: throw Refusal(.clusterExists)
         case .restoreCluster: throw Refusal(.forbidden)  // never sent here
         case .changeAlerts, .changeBackupSchedule, .changeLogins, .containAccount, .createTeam,
-            .provision, .recordReview, .recordUsage, .updateTeam:
+            .addRegion, .provision, .recordReview, .recordUsage, .updateTeam:
             throw Refusal(.malformed)  // never sent here
         case .createClusterKey(let command): create(command)
         case .raiseVersion(let command): try raise(command)

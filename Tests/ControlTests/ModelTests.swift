@@ -95,6 +95,7 @@ import Testing
         let rare: Set<ControlErrorCode> = [
             .isTeam,  // `TeamTests` covers it.
             .onHold, .noHold, .tooManyHolds,  // `HoldTests` covers them.
+            .noRegion, .otherRegion, .regionNotReady, .noEmptySlots,  // See `RegionTests`.
             .accountContained, .administratorProtected,
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
             .shardTooSmall, .tokenUsedUp, .tooManyNodes, .requestReused, .readLimit,

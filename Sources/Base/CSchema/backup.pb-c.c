@@ -341,7 +341,7 @@ const ProtobufCMessageDescriptor cairn__exported_log__descriptor =
   (ProtobufCMessageInit) cairn__exported_log__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__backup_manifest__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__backup_manifest__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -415,21 +415,34 @@ static const ProtobufCFieldDescriptor cairn__backup_manifest__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__BackupManifest, has_region),
+    offsetof(Cairn__BackupManifest, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__backup_manifest__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__backup_manifest__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 820, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__backup_manifest__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__BackupManifest),
-  6,
+  7,
   cairn__backup_manifest__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__backup_manifest__number_ranges,
+  2,  cairn__backup_manifest__number_ranges,
   (ProtobufCMessageInit) cairn__backup_manifest__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -601,7 +601,7 @@ const ProtobufCMessageDescriptor cairn__backup_schedule_row__descriptor =
   (ProtobufCMessageInit) cairn__backup_schedule_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__change_backup_schedule__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__change_backup_schedule__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -651,21 +651,34 @@ static const ProtobufCFieldDescriptor cairn__change_backup_schedule__field_descr
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__ChangeBackupSchedule, has_region),
+    offsetof(Cairn__ChangeBackupSchedule, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__change_backup_schedule__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__change_backup_schedule__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 820, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__change_backup_schedule__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ChangeBackupSchedule),
-  4,
+  5,
   cairn__change_backup_schedule__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__change_backup_schedule__number_ranges,
+  2,  cairn__change_backup_schedule__number_ranges,
   (ProtobufCMessageInit) cairn__change_backup_schedule__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -845,18 +858,35 @@ const ProtobufCMessageDescriptor cairn__note_backup_alert__descriptor =
   (ProtobufCMessageInit) cairn__note_backup_alert__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-#define cairn__backup_schedule_query__field_descriptors NULL
-#define cairn__backup_schedule_query__field_indices_by_name NULL
-#define cairn__backup_schedule_query__number_ranges NULL
+static const ProtobufCFieldDescriptor cairn__backup_schedule_query__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__BackupScheduleQuery, has_region),
+    offsetof(Cairn__BackupScheduleQuery, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__backup_schedule_query__number_ranges[1 + 1] =
+{
+  { 820, 0 },
+  { 0, 1 }
+};
 const ProtobufCMessageDescriptor cairn__backup_schedule_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__BackupScheduleQuery),
-  0,
+  1,
   cairn__backup_schedule_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  0,  cairn__backup_schedule_query__number_ranges,
+  1,  cairn__backup_schedule_query__number_ranges,
   (ProtobufCMessageInit) cairn__backup_schedule_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -373,7 +373,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[67] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[68] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1179,8 +1179,20 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, add_region),
+    &cairn__add_region__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[11 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[12 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
@@ -1193,17 +1205,18 @@ static const ProtobufCIntRange cairn__control_command__number_ranges[11 + 1] =
   { 620, 62 },
   { 640, 65 },
   { 780, 66 },
-  { 0, 67 }
+  { 820, 67 },
+  { 0, 68 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  67,
+  68,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  11,  cairn__control_command__number_ranges,
+  12,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1307,7 +1320,7 @@ const ProtobufCMessageDescriptor cairn__init_cluster__descriptor =
   (ProtobufCMessageInit) cairn__init_cluster__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__restore_cluster__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__restore_cluster__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1333,21 +1346,34 @@ static const ProtobufCFieldDescriptor cairn__restore_cluster__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__RestoreCluster, has_region),
+    offsetof(Cairn__RestoreCluster, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__restore_cluster__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__restore_cluster__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 820, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__restore_cluster__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__RestoreCluster),
-  2,
+  3,
   cairn__restore_cluster__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__restore_cluster__number_ranges,
+  2,  cairn__restore_cluster__number_ranges,
   (ProtobufCMessageInit) cairn__restore_cluster__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2098,7 +2124,7 @@ const ProtobufCMessageDescriptor cairn__remove_certificate__descriptor =
   (ProtobufCMessageInit) cairn__remove_certificate__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__create_token__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__create_token__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2160,21 +2186,34 @@ static const ProtobufCFieldDescriptor cairn__create_token__field_descriptors[5] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__CreateToken, has_region),
+    offsetof(Cairn__CreateToken, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__create_token__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__create_token__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 820, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__create_token__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CreateToken),
-  5,
+  6,
   cairn__create_token__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__create_token__number_ranges,
+  2,  cairn__create_token__number_ranges,
   (ProtobufCMessageInit) cairn__create_token__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2818,7 +2857,7 @@ const ProtobufCMessageDescriptor cairn__abort_move__descriptor =
   (ProtobufCMessageInit) cairn__abort_move__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__begin_placement__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__begin_placement__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2856,25 +2895,38 @@ static const ProtobufCFieldDescriptor cairn__begin_placement__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__BeginPlacement, has_region),
+    offsetof(Cairn__BeginPlacement, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__begin_placement__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__begin_placement__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 820, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__begin_placement__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__BeginPlacement),
-  3,
+  4,
   cairn__begin_placement__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__begin_placement__number_ranges,
+  2,  cairn__begin_placement__number_ranges,
   (ProtobufCMessageInit) cairn__begin_placement__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__confirm_partitions__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__confirm_partitions__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2912,25 +2964,38 @@ static const ProtobufCFieldDescriptor cairn__confirm_partitions__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__ConfirmPartitions, has_region),
+    offsetof(Cairn__ConfirmPartitions, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__confirm_partitions__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__confirm_partitions__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 820, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__confirm_partitions__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ConfirmPartitions),
-  3,
+  4,
   cairn__confirm_partitions__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__confirm_partitions__number_ranges,
+  2,  cairn__confirm_partitions__number_ranges,
   (ProtobufCMessageInit) cairn__confirm_partitions__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__finish_placement__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__finish_placement__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2944,25 +3009,38 @@ static const ProtobufCFieldDescriptor cairn__finish_placement__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__FinishPlacement, has_region),
+    offsetof(Cairn__FinishPlacement, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__finish_placement__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__finish_placement__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 820, 1 },
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor cairn__finish_placement__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__FinishPlacement),
-  1,
+  2,
   cairn__finish_placement__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__finish_placement__number_ranges,
+  2,  cairn__finish_placement__number_ranges,
   (ProtobufCMessageInit) cairn__finish_placement__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__create_account__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__create_account__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3036,21 +3114,34 @@ static const ProtobufCFieldDescriptor cairn__create_account__field_descriptors[6
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__CreateAccount, has_region),
+    offsetof(Cairn__CreateAccount, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__create_account__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__create_account__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 820, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__create_account__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CreateAccount),
-  6,
+  7,
   cairn__create_account__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__create_account__number_ranges,
+  2,  cairn__create_account__number_ranges,
   (ProtobufCMessageInit) cairn__create_account__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4221,7 +4312,7 @@ const ProtobufCMessageDescriptor cairn__remove_members__descriptor =
   (ProtobufCMessageInit) cairn__remove_members__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__create_team__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__create_team__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4271,21 +4362,34 @@ static const ProtobufCFieldDescriptor cairn__create_team__field_descriptors[4] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__CreateTeam, has_region),
+    offsetof(Cairn__CreateTeam, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__create_team__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__create_team__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 820, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__create_team__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CreateTeam),
-  4,
+  5,
   cairn__create_team__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__create_team__number_ranges,
+  2,  cairn__create_team__number_ranges,
   (ProtobufCMessageInit) cairn__create_team__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4642,7 +4746,7 @@ const ProtobufCMessageDescriptor cairn__control_error__descriptor =
   (ProtobufCMessageInit) cairn__control_error__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[99] =
+static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[103] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4743,18 +4847,22 @@ static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number
   { NULL, NULL, 605 }, /* CODE_SIZE */
   { NULL, NULL, 620 }, /* CODE_SIZE */
   { NULL, NULL, 621 }, /* CODE_SIZE */
+  { NULL, NULL, 820 }, /* CODE_SIZE */
+  { NULL, NULL, 821 }, /* CODE_SIZE */
+  { NULL, NULL, 822 }, /* CODE_SIZE */
+  { NULL, NULL, 823 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__control_error_code__value_ranges[] = {
-{1, 0},{100, 85},{110, 86},{500, 87},{560, 88},{600, 91},{620, 97},{0, 99}
+{1, 0},{100, 85},{110, 86},{500, 87},{560, 88},{600, 91},{620, 97},{820, 99},{0, 103}
 };
 const ProtobufCEnumDescriptor cairn__control_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  99,
+  103,
   cairn__control_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  7,
+  8,
   cairn__control_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

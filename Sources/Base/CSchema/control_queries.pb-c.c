@@ -1287,7 +1287,7 @@ const ProtobufCMessageDescriptor cairn__cluster_query__descriptor =
   (ProtobufCMessageInit) cairn__cluster_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__cluster_answer__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__cluster_answer__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1301,21 +1301,34 @@ static const ProtobufCFieldDescriptor cairn__cluster_answer__field_descriptors[1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ClusterAnswer, regions),
+    &cairn__region_table__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__cluster_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__cluster_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 820, 1 },
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor cairn__cluster_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClusterAnswer),
-  1,
+  2,
   cairn__cluster_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__cluster_answer__number_ranges,
+  2,  cairn__cluster_answer__number_ranges,
   (ProtobufCMessageInit) cairn__cluster_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1607,7 +1620,7 @@ const ProtobufCMessageDescriptor cairn__tokens_answer__descriptor =
   (ProtobufCMessageInit) cairn__tokens_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__join_token_info__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__join_token_info__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1717,21 +1730,34 @@ static const ProtobufCFieldDescriptor cairn__join_token_info__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__JoinTokenInfo, has_region),
+    offsetof(Cairn__JoinTokenInfo, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__join_token_info__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__join_token_info__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 820, 9 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__join_token_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__JoinTokenInfo),
-  9,
+  10,
   cairn__join_token_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__join_token_info__number_ranges,
+  2,  cairn__join_token_info__number_ranges,
   (ProtobufCMessageInit) cairn__join_token_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2043,7 +2069,7 @@ const ProtobufCMessageDescriptor cairn__slots_query__descriptor =
   (ProtobufCMessageInit) cairn__slots_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__slots_answer__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__slots_answer__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2081,21 +2107,46 @@ static const ProtobufCFieldDescriptor cairn__slots_answer__field_descriptors[3] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__SlotsAnswer, regions),
+    &cairn__region_table__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    821,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__SlotsAnswer, n_shard_regions),
+    offsetof(Cairn__SlotsAnswer, shard_regions),
+    &cairn__shard_region__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__slots_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__slots_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 820, 3 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__slots_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SlotsAnswer),
-  3,
+  5,
   cairn__slots_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__slots_answer__number_ranges,
+  2,  cairn__slots_answer__number_ranges,
   (ProtobufCMessageInit) cairn__slots_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2243,18 +2294,35 @@ const ProtobufCMessageDescriptor cairn__slot_move_info__descriptor =
   (ProtobufCMessageInit) cairn__slot_move_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-#define cairn__placement_query__field_descriptors NULL
-#define cairn__placement_query__field_indices_by_name NULL
-#define cairn__placement_query__number_ranges NULL
+static const ProtobufCFieldDescriptor cairn__placement_query__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__PlacementQuery, has_region),
+    offsetof(Cairn__PlacementQuery, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__placement_query__number_ranges[1 + 1] =
+{
+  { 820, 0 },
+  { 0, 1 }
+};
 const ProtobufCMessageDescriptor cairn__placement_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__PlacementQuery),
-  0,
+  1,
   cairn__placement_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  0,  cairn__placement_query__number_ranges,
+  1,  cairn__placement_query__number_ranges,
   (ProtobufCMessageInit) cairn__placement_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

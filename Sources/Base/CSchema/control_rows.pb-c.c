@@ -796,7 +796,7 @@ const ProtobufCMessageDescriptor cairn__node_certificate__descriptor =
   (ProtobufCMessageInit) cairn__node_certificate__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__cluster_node_row__field_descriptors[14] =
+static const ProtobufCFieldDescriptor cairn__cluster_node_row__field_descriptors[15] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -966,21 +966,34 @@ static const ProtobufCFieldDescriptor cairn__cluster_node_row__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__ClusterNodeRow, has_region),
+    offsetof(Cairn__ClusterNodeRow, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__cluster_node_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__cluster_node_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 14 }
+  { 820, 14 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor cairn__cluster_node_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClusterNodeRow),
-  14,
+  15,
   cairn__cluster_node_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__cluster_node_row__number_ranges,
+  2,  cairn__cluster_node_row__number_ranges,
   (ProtobufCMessageInit) cairn__cluster_node_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1040,7 +1053,7 @@ const ProtobufCMessageDescriptor cairn__zone_row__descriptor =
   (ProtobufCMessageInit) cairn__zone_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__join_token_row__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__join_token_row__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1150,21 +1163,34 @@ static const ProtobufCFieldDescriptor cairn__join_token_row__field_descriptors[9
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__JoinTokenRow, has_region),
+    offsetof(Cairn__JoinTokenRow, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__join_token_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__join_token_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 820, 9 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__join_token_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__JoinTokenRow),
-  9,
+  10,
   cairn__join_token_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__join_token_row__number_ranges,
+  2,  cairn__join_token_row__number_ranges,
   (ProtobufCMessageInit) cairn__join_token_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1244,7 +1270,7 @@ const ProtobufCMessageDescriptor cairn__chosen_node__descriptor =
   (ProtobufCMessageInit) cairn__chosen_node__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__shard_row__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__shard_row__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1342,22 +1368,35 @@ static const ProtobufCFieldDescriptor cairn__shard_row__field_descriptors[8] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    820,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__ShardRow, has_region),
+    offsetof(Cairn__ShardRow, region),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__shard_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__shard_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 780, 7 },
-  { 0, 8 }
+  { 820, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__shard_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ShardRow),
-  8,
+  9,
   cairn__shard_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__shard_row__number_ranges,
+  3,  cairn__shard_row__number_ranges,
   (ProtobufCMessageInit) cairn__shard_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3009,7 +3048,7 @@ const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
   cairn__account_token_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[69] =
+static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[70] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -3080,18 +3119,19 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[69] =
   { NULL, NULL, 621 }, /* CODE_SIZE */
   { NULL, NULL, 622 }, /* CODE_SIZE */
   { NULL, NULL, 780 }, /* CODE_SIZE */
+  { NULL, NULL, 820 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__audit_kind__value_ranges[] = {
-{1, 0},{60, 43},{110, 45},{500, 47},{560, 50},{600, 57},{620, 65},{780, 68},{0, 69}
+{1, 0},{60, 43},{110, 45},{500, 47},{560, 50},{600, 57},{620, 65},{780, 68},{820, 69},{0, 70}
 };
 const ProtobufCEnumDescriptor cairn__audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  69,
+  70,
   cairn__audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  8,
+  9,
   cairn__audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

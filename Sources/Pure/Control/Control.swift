@@ -127,7 +127,8 @@ extension Transaction {
         case .raiseVersion(let command): try raiseVersion(command)
         case .putSetting(let command): try putSetting(command)
         case .resetSetting(let command): try resetSetting(command)
-        case .changeBackupSchedule(let command): try changeBackupSchedule(command)
+        case .changeBackupSchedule(let command):
+            try inRegion(command.region) { () throws(Failure) in try changeBackupSchedule(command) }
         case .sweep: try sweep()
         case .recordUsage(let command): try recordUsage(command)
         case .registerNode(let command): try registerNode(command)
@@ -141,6 +142,7 @@ extension Transaction {
         case .revokeToken(let command): try revokeToken(command)
         case .putZone(let command): try putZone(command)
         case .removeZone(let command): try removeZone(command)
+        case .addRegion(let command): try addRegion(command)
         case .addShard(let command): try addShard(command)
         case .setShardState(let command): try setShardState(command)
         case .setShardMembers(let command): try setShardMembers(command)
@@ -150,9 +152,12 @@ extension Transaction {
         case .splitShard(let command): try splitShard(command)
         case .advanceMove(let command): try advanceMove(command)
         case .abortMove(let command): try abortMove(command)
-        case .beginPlacement(let command): try beginPlacement(command)
-        case .confirmPartitions(let command): try confirmPartitions(command)
-        case .finishPlacement(let command): try finishPlacement(command)
+        case .beginPlacement(let command):
+            try inRegion(command.region) { () throws(Failure) in try beginPlacement(command) }
+        case .confirmPartitions(let command):
+            try inRegion(command.region) { () throws(Failure) in try confirmPartitions(command) }
+        case .finishPlacement(let command):
+            try inRegion(command.region) { () throws(Failure) in try finishPlacement(command) }
         case .createAccount(let command): try createAccount(command)
         case .updateAccount(let command): try updateAccount(command)
         case .setAccountStatus(let command): try setAccountStatus(command)
@@ -199,9 +204,11 @@ extension Transaction {
         _ question: ControlQueryQuestion
     ) throws(Failure) -> ControlQueryAnswerAnswer {
         switch question {
-        case .cluster: .cluster(clusterAnswer())
+        case .cluster: .cluster(ClusterAnswer(cluster: cluster, regions: try regionTable()))
         case .clusterKey: .clusterKey(ClusterKeyAnswer(row: try row(at: ControlKeys.clusterKey)))
-        case .backupSchedule: .backupSchedule(try backupScheduleAnswer())
+        case .backupSchedule(let query):
+            .backupSchedule(
+                try inRegion(query.region) { () throws(Failure) in try backupScheduleAnswer() })
         case .nodes(let query): .nodes(try nodes(query))
         case .node(let query): .nodes(try node(query))
         case .tokens(let query): .tokens(try tokens(query))
@@ -209,7 +216,8 @@ extension Transaction {
         case .shards(let query): .shards(try shards(query))
         case .slots(let query): .slots(try slots(query))
         case .moves(let query): .moves(try moves(query))
-        case .placement: .placement(try placementAnswer())
+        case .placement(let query):
+            .placement(try inRegion(query.region) { () throws(Failure) in try placementAnswer() })
         case .usage(let query): .usage(try usage(query))
         case .clusterUsage(let query): .clusterUsage(try clusterUsage(query))
         case .accounts(let query): .accounts(try accounts(query))

@@ -166,10 +166,15 @@ struct  Cairn__BackupManifest
    * deleted files.
    */
   Cairn__BackupBlob *absent;
+  /*
+   * The region whose drives the backup has. Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__BACKUP_MANIFEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__backup_manifest__descriptor) \
-    , 0, {0,NULL}, 0, 0, 0,NULL, NULL }
+    , 0, {0,NULL}, 0, 0, 0,NULL, NULL, 0, 0 }
 
 
 struct  Cairn__BackupGroup

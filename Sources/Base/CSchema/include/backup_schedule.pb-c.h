@@ -218,6 +218,11 @@ typedef enum {
 struct  Cairn__ChangeBackupSchedule
 {
   ProtobufCMessage base;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
   Cairn__ChangeBackupSchedule__StepCase step_case;
   union {
     Cairn__SetBackupDestination *set;
@@ -228,7 +233,7 @@ struct  Cairn__ChangeBackupSchedule
 };
 #define CAIRN__CHANGE_BACKUP_SCHEDULE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__change_backup_schedule__descriptor) \
-    , CAIRN__CHANGE_BACKUP_SCHEDULE__STEP__NOT_SET, {0} }
+    , 0, 0, CAIRN__CHANGE_BACKUP_SCHEDULE__STEP__NOT_SET, {0} }
 
 
 struct  Cairn__SetBackupDestination
@@ -297,10 +302,15 @@ struct  Cairn__NoteBackupAlert
 struct  Cairn__BackupScheduleQuery
 {
   ProtobufCMessage base;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__BACKUP_SCHEDULE_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__backup_schedule_query__descriptor) \
-     }
+    , 0, 0 }
 
 
 struct  Cairn__BackupScheduleAnswer

@@ -20,6 +20,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "login_commands.pb-c.h"
 #include "holds.pb-c.h"
 #include "provisioning.pb-c.h"
+#include "regions.pb-c.h"
 #include "scan.pb-c.h"
 #include "usage.pb-c.h"
 
@@ -129,6 +130,10 @@ typedef enum _Cairn__ControlErrorCode {
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_NO_ZONE = 38,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_ZONE_IN_USE = 39,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_TOO_MANY_ZONES = 40,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_NO_REGION = 820,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_OTHER_REGION = 821,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_REGION_NOT_READY = 822,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_NO_EMPTY_SLOTS = 823,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_NO_SHARD = 41,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_CONTROL_SHARD = 42,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_SHARD_STATE = 43,
@@ -212,6 +217,7 @@ typedef enum {
   CAIRN__CONTROL_COMMAND__BODY_REVOKE_TOKEN = 16,
   CAIRN__CONTROL_COMMAND__BODY_PUT_ZONE = 17,
   CAIRN__CONTROL_COMMAND__BODY_REMOVE_ZONE = 18,
+  CAIRN__CONTROL_COMMAND__BODY_ADD_REGION = 820,
   CAIRN__CONTROL_COMMAND__BODY_ADD_SHARD = 19,
   CAIRN__CONTROL_COMMAND__BODY_SET_SHARD_STATE = 20,
   CAIRN__CONTROL_COMMAND__BODY_SET_SHARD_MEMBERS = 21,
@@ -302,6 +308,7 @@ struct  Cairn__ControlCommand
     Cairn__RevokeToken *revoke_token;
     Cairn__PutZone *put_zone;
     Cairn__RemoveZone *remove_zone;
+    Cairn__AddRegion *add_region;
     Cairn__AddShard *add_shard;
     Cairn__SetShardState *set_shard_state;
     Cairn__SetShardMembers *set_shard_members;
@@ -411,10 +418,15 @@ struct  Cairn__RestoreCluster
    */
   ProtobufCBinaryData cluster;
   Cairn__NodeIdentity *node;
+  /*
+   * The region whose drives the backup has. Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__RESTORE_CLUSTER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__restore_cluster__descriptor) \
-    , {0,NULL}, NULL }
+    , {0,NULL}, NULL, 0, 0 }
 
 
 /*
@@ -669,10 +681,15 @@ struct  Cairn__CreateToken
    * At most 1 KiB.
    */
   char *notes;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__CREATE_TOKEN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__create_token__descriptor) \
-    , {0,NULL}, NULL, 0, 0, NULL }
+    , {0,NULL}, NULL, 0, 0, NULL, 0, 0 }
 
 
 struct  Cairn__RevokeToken
@@ -907,10 +924,15 @@ struct  Cairn__BeginPlacement
    * At most 24576 bytes.
    */
   ProtobufCBinaryData table;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__BEGIN_PLACEMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__begin_placement__descriptor) \
-    , 0, 0,NULL, {0,NULL} }
+    , 0, 0,NULL, {0,NULL}, 0, 0 }
 
 
 /*
@@ -925,20 +947,30 @@ struct  Cairn__ConfirmPartitions
    * A bitmap of partitions, starting with the lowest bit of the first byte. At most 512 bytes.
    */
   ProtobufCBinaryData partitions;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__CONFIRM_PARTITIONS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__confirm_partitions__descriptor) \
-    , 0, 0, {0,NULL} }
+    , 0, 0, {0,NULL}, 0, 0 }
 
 
 struct  Cairn__FinishPlacement
 {
   ProtobufCMessage base;
   uint64_t epoch;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__FINISH_PLACEMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__finish_placement__descriptor) \
-    , 0 }
+    , 0, 0, 0 }
 
 
 struct  Cairn__CreateAccount
@@ -960,10 +992,15 @@ struct  Cairn__CreateAccount
   Cairn__PasswordVerifier *password;
   protobuf_c_boolean has_byte_count_max;
   uint64_t byte_count_max;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__CREATE_ACCOUNT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__create_account__descriptor) \
-    , NULL, NULL, NULL, 0, NULL, 0, 0 }
+    , NULL, NULL, NULL, 0, NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -1363,10 +1400,15 @@ struct  Cairn__CreateTeam
    */
   protobuf_c_boolean has_account;
   uint64_t account;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__CREATE_TEAM__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__create_team__descriptor) \
-    , NULL, 0, 0, 0, 0, 0 }
+    , NULL, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*

@@ -22,6 +22,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "policies.pb-c.h"
 #include "holds.pb-c.h"
 #include "provisioning.pb-c.h"
+#include "regions.pb-c.h"
 #include "scan.pb-c.h"
 #include "usage.pb-c.h"
 
@@ -327,10 +328,14 @@ struct  Cairn__ClusterAnswer
 {
   ProtobufCMessage base;
   Cairn__ClusterRow *cluster;
+  /*
+   * Absent if the cluster has never had a region.
+   */
+  Cairn__RegionTable *regions;
 };
 #define CAIRN__CLUSTER_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__cluster_answer__descriptor) \
-    , NULL }
+    , NULL, NULL }
 
 
 /*
@@ -445,10 +450,15 @@ struct  Cairn__JoinTokenInfo
   uint64_t created_by;
   uint64_t created;
   uint64_t revision;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__JOIN_TOKEN_INFO__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__join_token_info__descriptor) \
-    , 0, NULL, 0, 0, 0, NULL, 0, 0, 0 }
+    , 0, NULL, 0, 0, 0, NULL, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__ZonesQuery
@@ -570,10 +580,19 @@ struct  Cairn__SlotsAnswer
    */
   size_t n_changes;
   Cairn__SlotChangeRow **changes;
+  /*
+   * Absent if the cluster has never had a region.
+   */
+  Cairn__RegionTable *regions;
+  /*
+   * The shards outside the default region. At most 8192 items.
+   */
+  size_t n_shard_regions;
+  Cairn__ShardRegion **shard_regions;
 };
 #define CAIRN__SLOTS_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__slots_answer__descriptor) \
-    , 0, 0,NULL, 0,NULL }
+    , 0, 0,NULL, 0,NULL, NULL, 0,NULL }
 
 
 struct  Cairn__MovesQuery
@@ -620,10 +639,15 @@ struct  Cairn__SlotMoveInfo
 struct  Cairn__PlacementQuery
 {
   ProtobufCMessage base;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__PLACEMENT_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__placement_query__descriptor) \
-     }
+    , 0, 0 }
 
 
 struct  Cairn__PlacementAnswer

@@ -175,6 +175,7 @@ typedef enum _Cairn__AuditKind {
   CAIRN__AUDIT_KIND__AUDIT_KIND_TOKEN_REVOKED = 13,
   CAIRN__AUDIT_KIND__AUDIT_KIND_ZONE_PUT = 14,
   CAIRN__AUDIT_KIND__AUDIT_KIND_ZONE_REMOVED = 15,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_REGION_ADDED = 820,
   CAIRN__AUDIT_KIND__AUDIT_KIND_SHARD_ADDED = 16,
   CAIRN__AUDIT_KIND__AUDIT_KIND_SHARD_STATE = 17,
   CAIRN__AUDIT_KIND__AUDIT_KIND_SHARD_MEMBERS = 18,
@@ -466,10 +467,15 @@ struct  Cairn__ClusterNodeRow
   ProtobufCBinaryData token;
   uint64_t joined;
   uint64_t revision;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__CLUSTER_NODE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__cluster_node_row__descriptor) \
-    , NULL, CAIRN__NODE_STATE__NODE_STATE_JOINING, NULL, 0,NULL, NULL, 0, 0, 0, 0, {0,NULL}, 0,NULL, 0, {0,NULL}, 0, 0 }
+    , NULL, CAIRN__NODE_STATE__NODE_STATE_JOINING, NULL, 0,NULL, NULL, 0, 0, 0, 0, {0,NULL}, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0 }
 
 
 struct  Cairn__ZoneRow
@@ -517,10 +523,15 @@ struct  Cairn__JoinTokenRow
   uint64_t created_by;
   uint64_t created;
   uint64_t revision;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__JOIN_TOKEN_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__join_token_row__descriptor) \
-    , {0,NULL}, NULL, 0, 0, 0, NULL, 0, 0, 0 }
+    , {0,NULL}, NULL, 0, 0, 0, NULL, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__ShardMember
@@ -579,10 +590,15 @@ struct  Cairn__ShardRow
    */
   protobuf_c_boolean has_membership_index;
   uint64_t membership_index;
+  /*
+   * Absent for the default region.
+   */
+  protobuf_c_boolean has_region;
+  uint32_t region;
 };
 #define CAIRN__SHARD_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__shard_row__descriptor) \
-    , CAIRN__SHARD_STATE__SHARD_STATE_STARTING, 0,NULL, 0, 0, 0, 0, 0,NULL, NULL, 0, 0 }
+    , CAIRN__SHARD_STATE__SHARD_STATE_STARTING, 0,NULL, 0, 0, 0, 0, 0,NULL, NULL, 0, 0, 0, 0 }
 
 
 /*

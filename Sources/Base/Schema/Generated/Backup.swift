@@ -191,10 +191,12 @@ package struct BackupManifest: Message {
     /// The IDs of the chunks that no node had, 32 bytes each. They belong to unfinished uploads or
     /// deleted files.
     package var absent: BackupBlob?
+    /// The region whose drives the backup has. Absent for the default region.
+    package var region: UInt32?
 
     package init(
         version: UInt32, cluster: FixedBytes<16>, time: UInt64, made: UInt64,
-        groups: [BackupGroup] = [], absent: BackupBlob? = nil
+        groups: [BackupGroup] = [], absent: BackupBlob? = nil, region: UInt32? = nil
     ) {
         self.version = version
         self.cluster = cluster
@@ -202,6 +204,7 @@ package struct BackupManifest: Message {
         self.made = made
         self.groups = groups
         self.absent = absent
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__backup_manifest__init)
@@ -216,6 +219,7 @@ package struct BackupManifest: Message {
             c.pointee.groups, count: c.pointee.n_groups, max: 16384, "BackupManifest.groups"
         ) { item throws(SchemaError) in unsafe try BackupGroup(Native(item)) }
         absent = unsafe try c.pointee.absent != nil ? BackupBlob(Native(c.pointee.absent)) : nil
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -231,6 +235,10 @@ package struct BackupManifest: Message {
         }
         if let absent {
             unsafe c.pointee.absent = try absent.fill(arena).bound(to: Cairn__BackupBlob.self)
+        }
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
         }
         return unsafe Native(c)
     }

@@ -353,9 +353,12 @@ package enum ChangeBackupScheduleStep: Equatable, Sendable {
 }
 
 package struct ChangeBackupSchedule: Message {
+    /// Absent for the default region.
+    package var region: UInt32?
     package var step: ChangeBackupScheduleStep
 
-    package init(step: ChangeBackupScheduleStep) {
+    package init(region: UInt32? = nil, step: ChangeBackupScheduleStep) {
+        self.region = region
         self.step = step
     }
 
@@ -363,6 +366,7 @@ package struct ChangeBackupSchedule: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__ChangeBackupSchedule.self)
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
         switch unsafe c.pointee.step_case.rawValue {
         case 1:
             step = unsafe try .set(SetBackupDestination(Native(c.pointee.set)))
@@ -379,6 +383,10 @@ package struct ChangeBackupSchedule: Message {
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(
             cairn__change_backup_schedule__init, for: "ChangeBackupSchedule")
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         switch step {
         case .set(let value):
             unsafe c.pointee.step_case = .init(rawValue: 1)
@@ -519,18 +527,27 @@ package struct NoteBackupAlert: Message {
 }
 
 package struct BackupScheduleQuery: Message {
+    /// Absent for the default region.
+    package var region: UInt32?
 
-    package init() {
+    package init(region: UInt32? = nil) {
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__backup_schedule_query__init)
 
     package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__BackupScheduleQuery.self)
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(
             cairn__backup_schedule_query__init, for: "BackupScheduleQuery")
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         return unsafe Native(c)
     }
 }

@@ -44,6 +44,10 @@ package enum ControlErrorCode: UInt32, CaseIterable, Sendable {
     case noZone = 38
     case zoneInUse = 39
     case tooManyZones = 40
+    case noRegion = 820
+    case otherRegion = 821
+    case regionNotReady = 822
+    case noEmptySlots = 823
     case noShard = 41
     case controlShard = 42
     case shardState = 43
@@ -123,6 +127,7 @@ package enum ControlCommandBody: Equatable, Sendable {
     case revokeToken(RevokeToken)
     case putZone(PutZone)
     case removeZone(RemoveZone)
+    case addRegion(AddRegion)
     case addShard(AddShard)
     case setShardState(SetShardState)
     case setShardMembers(SetShardMembers)
@@ -243,6 +248,8 @@ package struct ControlCommand: Message {
             body = unsafe try .putZone(PutZone(Native(c.pointee.put_zone)))
         case 18:
             body = unsafe try .removeZone(RemoveZone(Native(c.pointee.remove_zone)))
+        case 820:
+            body = unsafe try .addRegion(AddRegion(Native(c.pointee.add_region)))
         case 19:
             body = unsafe try .addShard(AddShard(Native(c.pointee.add_shard)))
         case 20:
@@ -417,6 +424,9 @@ package struct ControlCommand: Message {
         case .removeZone(let value):
             unsafe c.pointee.body_case = .init(rawValue: 18)
             unsafe c.pointee.remove_zone = try value.fill(arena).bound(to: Cairn__RemoveZone.self)
+        case .addRegion(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 820)
+            unsafe c.pointee.add_region = try value.fill(arena).bound(to: Cairn__AddRegion.self)
         case .addShard(let value):
             unsafe c.pointee.body_case = .init(rawValue: 19)
             unsafe c.pointee.add_shard = try value.fill(arena).bound(to: Cairn__AddShard.self)
@@ -659,10 +669,13 @@ package struct RestoreCluster: Message {
     /// The new cluster ID. Exactly 16 bytes.
     package var cluster: FixedBytes<16>
     package var node: NodeIdentity
+    /// The region whose drives the backup has. Absent for the default region.
+    package var region: UInt32?
 
-    package init(cluster: FixedBytes<16>, node: NodeIdentity) {
+    package init(cluster: FixedBytes<16>, node: NodeIdentity, region: UInt32? = nil) {
         self.cluster = cluster
         self.node = node
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__restore_cluster__init)
@@ -671,12 +684,17 @@ package struct RestoreCluster: Message {
         let c = unsafe native.bound(to: Cairn__RestoreCluster.self)
         cluster = unsafe try readFixedBytes(c.pointee.cluster, "RestoreCluster.cluster")
         node = unsafe try NodeIdentity(Native(c.pointee.node))
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__restore_cluster__init, for: "RestoreCluster")
         unsafe c.pointee.cluster = try arena.bytes(cluster, "RestoreCluster.cluster")
         unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeIdentity.self)
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         return unsafe Native(c)
     }
 }
@@ -1165,15 +1183,19 @@ package struct CreateToken: Message {
     package var expires: UInt64
     /// At most 1 KiB.
     package var notes: String
+    /// Absent for the default region.
+    package var region: UInt32?
 
     package init(
-        hash: FixedBytes<32>, roles: NodeRoles, useCount: UInt32, expires: UInt64, notes: String
+        hash: FixedBytes<32>, roles: NodeRoles, useCount: UInt32, expires: UInt64, notes: String,
+        region: UInt32? = nil
     ) {
         self.hash = hash
         self.roles = roles
         self.useCount = useCount
         self.expires = expires
         self.notes = notes
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__create_token__init)
@@ -1185,6 +1207,7 @@ package struct CreateToken: Message {
         useCount = unsafe c.pointee.use_count
         expires = unsafe c.pointee.expires
         notes = unsafe try readText(c.pointee.notes, max: 1024, "CreateToken.notes")
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1194,6 +1217,10 @@ package struct CreateToken: Message {
         unsafe c.pointee.use_count = useCount
         unsafe c.pointee.expires = expires
         unsafe c.pointee.notes = try arena.text(notes, max: 1024, "CreateToken.notes")
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         return unsafe Native(c)
     }
 }
@@ -1634,11 +1661,16 @@ package struct BeginPlacement: Message {
     package var members: [PlacementMember]
     /// At most 24576 bytes.
     package var table: [UInt8]
+    /// Absent for the default region.
+    package var region: UInt32?
 
-    package init(epoch: UInt64, members: [PlacementMember] = [], table: [UInt8]) {
+    package init(
+        epoch: UInt64, members: [PlacementMember] = [], table: [UInt8], region: UInt32? = nil
+    ) {
         self.epoch = epoch
         self.members = members
         self.table = table
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__begin_placement__init)
@@ -1650,6 +1682,7 @@ package struct BeginPlacement: Message {
             c.pointee.members, count: c.pointee.n_members, max: 1000, "BeginPlacement.members"
         ) { item throws(SchemaError) in unsafe try PlacementMember(Native(item)) }
         table = unsafe try readBytes(c.pointee.table, max: 24576, "BeginPlacement.table")
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1661,6 +1694,10 @@ package struct BeginPlacement: Message {
             unsafe try item.fill(arena).bound(to: Cairn__PlacementMember.self)
         }
         unsafe c.pointee.table = try arena.bytes(table, max: 24576, "BeginPlacement.table")
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         return unsafe Native(c)
     }
 }
@@ -1671,11 +1708,14 @@ package struct ConfirmPartitions: Message {
     package var node: UInt64
     /// A bitmap of partitions, starting with the lowest bit of the first byte. At most 512 bytes.
     package var partitions: [UInt8]
+    /// Absent for the default region.
+    package var region: UInt32?
 
-    package init(epoch: UInt64, node: UInt64, partitions: [UInt8]) {
+    package init(epoch: UInt64, node: UInt64, partitions: [UInt8], region: UInt32? = nil) {
         self.epoch = epoch
         self.node = node
         self.partitions = partitions
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__confirm_partitions__init)
@@ -1686,6 +1726,7 @@ package struct ConfirmPartitions: Message {
         node = unsafe c.pointee.node
         partitions = unsafe try readBytes(
             c.pointee.partitions, max: 512, "ConfirmPartitions.partitions")
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1694,15 +1735,22 @@ package struct ConfirmPartitions: Message {
         unsafe c.pointee.node = node
         unsafe c.pointee.partitions = try arena.bytes(
             partitions, max: 512, "ConfirmPartitions.partitions")
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         return unsafe Native(c)
     }
 }
 
 package struct FinishPlacement: Message {
     package var epoch: UInt64
+    /// Absent for the default region.
+    package var region: UInt32?
 
-    package init(epoch: UInt64) {
+    package init(epoch: UInt64, region: UInt32? = nil) {
         self.epoch = epoch
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__finish_placement__init)
@@ -1710,11 +1758,16 @@ package struct FinishPlacement: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__FinishPlacement.self)
         epoch = unsafe c.pointee.epoch
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__finish_placement__init, for: "FinishPlacement")
         unsafe c.pointee.epoch = epoch
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         return unsafe Native(c)
     }
 }
@@ -1729,10 +1782,12 @@ package struct CreateAccount: Message {
     package var isAdministrator: Bool
     package var password: PasswordVerifier?
     package var byteCountMax: UInt64?
+    /// Absent for the default region.
+    package var region: UInt32?
 
     package init(
         name: String, displayName: String, email: String? = nil, isAdministrator: Bool,
-        password: PasswordVerifier? = nil, byteCountMax: UInt64? = nil
+        password: PasswordVerifier? = nil, byteCountMax: UInt64? = nil, region: UInt32? = nil
     ) {
         self.name = name
         self.displayName = displayName
@@ -1740,6 +1795,7 @@ package struct CreateAccount: Message {
         self.isAdministrator = isAdministrator
         self.password = password
         self.byteCountMax = byteCountMax
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__create_account__init)
@@ -1757,6 +1813,7 @@ package struct CreateAccount: Message {
             unsafe try c.pointee.password != nil
             ? PasswordVerifier(Native(c.pointee.password)) : nil
         byteCountMax = unsafe c.pointee.has_byte_count_max != 0 ? c.pointee.byte_count_max : nil
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1775,6 +1832,10 @@ package struct CreateAccount: Message {
         if let byteCountMax {
             unsafe c.pointee.has_byte_count_max = 1
             unsafe c.pointee.byte_count_max = byteCountMax
+        }
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
         }
         return unsafe Native(c)
     }
@@ -2576,13 +2637,18 @@ package struct CreateTeam: Message {
     package var byteCountMax: UInt64?
     /// The account that becomes the team. Its user is removed, and its drive stays.
     package var account: UInt64?
+    /// Absent for the default region.
+    package var region: UInt32?
 
-    package init(name: String, manager: UInt64, byteCountMax: UInt64? = nil, account: UInt64? = nil)
-    {
+    package init(
+        name: String, manager: UInt64, byteCountMax: UInt64? = nil, account: UInt64? = nil,
+        region: UInt32? = nil
+    ) {
         self.name = name
         self.manager = manager
         self.byteCountMax = byteCountMax
         self.account = account
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__create_team__init)
@@ -2593,6 +2659,7 @@ package struct CreateTeam: Message {
         manager = unsafe c.pointee.manager
         byteCountMax = unsafe c.pointee.has_byte_count_max != 0 ? c.pointee.byte_count_max : nil
         account = unsafe c.pointee.has_account != 0 ? c.pointee.account : nil
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2606,6 +2673,10 @@ package struct CreateTeam: Message {
         if let account {
             unsafe c.pointee.has_account = 1
             unsafe c.pointee.account = account
+        }
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
         }
         return unsafe Native(c)
     }

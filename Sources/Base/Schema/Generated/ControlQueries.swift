@@ -574,9 +574,12 @@ package struct ClusterQuery: Message {
 
 package struct ClusterAnswer: Message {
     package var cluster: ClusterRow
+    /// Absent if the cluster has never had a region.
+    package var regions: RegionTable?
 
-    package init(cluster: ClusterRow) {
+    package init(cluster: ClusterRow, regions: RegionTable? = nil) {
         self.cluster = cluster
+        self.regions = regions
     }
 
     package static let layout = unsafe Layout(cairn__cluster_answer__init)
@@ -584,11 +587,15 @@ package struct ClusterAnswer: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__ClusterAnswer.self)
         cluster = unsafe try ClusterRow(Native(c.pointee.cluster))
+        regions = unsafe try c.pointee.regions != nil ? RegionTable(Native(c.pointee.regions)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__cluster_answer__init, for: "ClusterAnswer")
         unsafe c.pointee.cluster = try cluster.fill(arena).bound(to: Cairn__ClusterRow.self)
+        if let regions {
+            unsafe c.pointee.regions = try regions.fill(arena).bound(to: Cairn__RegionTable.self)
+        }
         return unsafe Native(c)
     }
 }
@@ -801,10 +808,12 @@ package struct JoinTokenInfo: Message {
     package var createdBy: UInt64
     package var created: UInt64
     package var revision: UInt64
+    /// Absent for the default region.
+    package var region: UInt32?
 
     package init(
         token: UInt64, roles: NodeRoles, useCountLeft: UInt32, expires: UInt64, isRevoked: Bool,
-        notes: String, createdBy: UInt64, created: UInt64, revision: UInt64
+        notes: String, createdBy: UInt64, created: UInt64, revision: UInt64, region: UInt32? = nil
     ) {
         self.token = token
         self.roles = roles
@@ -815,6 +824,7 @@ package struct JoinTokenInfo: Message {
         self.createdBy = createdBy
         self.created = created
         self.revision = revision
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__join_token_info__init)
@@ -830,6 +840,7 @@ package struct JoinTokenInfo: Message {
         createdBy = unsafe c.pointee.created_by
         created = unsafe c.pointee.created
         revision = unsafe c.pointee.revision
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -843,6 +854,10 @@ package struct JoinTokenInfo: Message {
         unsafe c.pointee.created_by = createdBy
         unsafe c.pointee.created = created
         unsafe c.pointee.revision = revision
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         return unsafe Native(c)
     }
 }
@@ -1056,11 +1071,20 @@ package struct SlotsAnswer: Message {
     package var runs: [SlotRun]
     /// At most 1000 items.
     package var changes: [SlotChangeRow]
+    /// Absent if the cluster has never had a region.
+    package var regions: RegionTable?
+    /// The shards outside the default region. At most 8192 items.
+    package var shardRegions: [ShardRegion]
 
-    package init(epoch: UInt64, runs: [SlotRun] = [], changes: [SlotChangeRow] = []) {
+    package init(
+        epoch: UInt64, runs: [SlotRun] = [], changes: [SlotChangeRow] = [],
+        regions: RegionTable? = nil, shardRegions: [ShardRegion] = []
+    ) {
         self.epoch = epoch
         self.runs = runs
         self.changes = changes
+        self.regions = regions
+        self.shardRegions = shardRegions
     }
 
     package static let layout = unsafe Layout(cairn__slots_answer__init)
@@ -1074,6 +1098,11 @@ package struct SlotsAnswer: Message {
         changes = unsafe try readList(
             c.pointee.changes, count: c.pointee.n_changes, max: 1000, "SlotsAnswer.changes"
         ) { item throws(SchemaError) in unsafe try SlotChangeRow(Native(item)) }
+        regions = unsafe try c.pointee.regions != nil ? RegionTable(Native(c.pointee.regions)) : nil
+        shardRegions = unsafe try readList(
+            c.pointee.shard_regions, count: c.pointee.n_shard_regions, max: 8192,
+            "SlotsAnswer.shard_regions"
+        ) { item throws(SchemaError) in unsafe try ShardRegion(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1086,6 +1115,14 @@ package struct SlotsAnswer: Message {
             changes, max: 1000, "SlotsAnswer.changes"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__SlotChangeRow.self)
+        }
+        if let regions {
+            unsafe c.pointee.regions = try regions.fill(arena).bound(to: Cairn__RegionTable.self)
+        }
+        unsafe (c.pointee.shard_regions, c.pointee.n_shard_regions) = try arena.list(
+            shardRegions, max: 8192, "SlotsAnswer.shard_regions"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ShardRegion.self)
         }
         return unsafe Native(c)
     }
@@ -1179,17 +1216,26 @@ package struct SlotMoveInfo: Message {
 }
 
 package struct PlacementQuery: Message {
+    /// Absent for the default region.
+    package var region: UInt32?
 
-    package init() {
+    package init(region: UInt32? = nil) {
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__placement_query__init)
 
     package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PlacementQuery.self)
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__placement_query__init, for: "PlacementQuery")
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         return unsafe Native(c)
     }
 }

@@ -85,6 +85,7 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
     case tokenRevoked = 13
     case zonePut = 14
     case zoneRemoved = 15
+    case regionAdded = 820
     case shardAdded = 16
     case shardState = 17
     case shardMembers = 18
@@ -482,12 +483,14 @@ package struct ClusterNodeRow: Message {
     package var token: FixedBytes<32>?
     package var joined: UInt64
     package var revision: UInt64
+    /// Absent for the default region.
+    package var region: UInt32?
 
     package init(
         name: String, state: NodeState, roles: NodeRoles, addresses: [NodeAddress] = [],
         zone: String? = nil, weight: UInt32, incarnation: UInt64, versionMin: UInt32,
         versionMax: UInt32, key: FixedBytes<32>, certificates: [NodeCertificate] = [],
-        token: FixedBytes<32>? = nil, joined: UInt64, revision: UInt64
+        token: FixedBytes<32>? = nil, joined: UInt64, revision: UInt64, region: UInt32? = nil
     ) {
         self.name = name
         self.state = state
@@ -503,6 +506,7 @@ package struct ClusterNodeRow: Message {
         self.token = token
         self.joined = joined
         self.revision = revision
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__cluster_node_row__init)
@@ -532,6 +536,7 @@ package struct ClusterNodeRow: Message {
             ? readFixedBytes(c.pointee.token, "ClusterNodeRow.token") : nil
         joined = unsafe c.pointee.joined
         revision = unsafe c.pointee.revision
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -563,6 +568,10 @@ package struct ClusterNodeRow: Message {
         }
         unsafe c.pointee.joined = joined
         unsafe c.pointee.revision = revision
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         return unsafe Native(c)
     }
 }
@@ -613,10 +622,13 @@ package struct JoinTokenRow: Message {
     package var createdBy: UInt64
     package var created: UInt64
     package var revision: UInt64
+    /// Absent for the default region.
+    package var region: UInt32?
 
     package init(
         hash: FixedBytes<32>, roles: NodeRoles, useCountLeft: UInt32, expires: UInt64,
-        isRevoked: Bool, notes: String, createdBy: UInt64, created: UInt64, revision: UInt64
+        isRevoked: Bool, notes: String, createdBy: UInt64, created: UInt64, revision: UInt64,
+        region: UInt32? = nil
     ) {
         self.hash = hash
         self.roles = roles
@@ -627,6 +639,7 @@ package struct JoinTokenRow: Message {
         self.createdBy = createdBy
         self.created = created
         self.revision = revision
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__join_token_row__init)
@@ -642,6 +655,7 @@ package struct JoinTokenRow: Message {
         createdBy = unsafe c.pointee.created_by
         created = unsafe c.pointee.created
         revision = unsafe c.pointee.revision
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -655,6 +669,10 @@ package struct JoinTokenRow: Message {
         unsafe c.pointee.created_by = createdBy
         unsafe c.pointee.created = created
         unsafe c.pointee.revision = revision
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
+        }
         return unsafe Native(c)
     }
 }
@@ -722,11 +740,13 @@ package struct ShardRow: Message {
     /// The index of the `members` configuration in the shard's own Raft log. Absent until a membership
     /// is first recorded.
     package var membershipIndex: UInt64?
+    /// Absent for the default region.
+    package var region: UInt32?
 
     package init(
         state: ShardState, members: [ShardMember] = [], slotCount: UInt32, revision: UInt64,
         founder: UInt64? = nil, homes: [ChosenNode] = [], preferredZone: String? = nil,
-        membershipIndex: UInt64? = nil
+        membershipIndex: UInt64? = nil, region: UInt32? = nil
     ) {
         self.state = state
         self.members = members
@@ -736,6 +756,7 @@ package struct ShardRow: Message {
         self.homes = homes
         self.preferredZone = preferredZone
         self.membershipIndex = membershipIndex
+        self.region = region
     }
 
     package static let layout = unsafe Layout(cairn__shard_row__init)
@@ -757,6 +778,7 @@ package struct ShardRow: Message {
             ? readText(c.pointee.preferred_zone, max: 63, "ShardRow.preferred_zone") : nil
         membershipIndex =
             unsafe c.pointee.has_membership_index != 0 ? c.pointee.membership_index : nil
+        region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -785,6 +807,10 @@ package struct ShardRow: Message {
         if let membershipIndex {
             unsafe c.pointee.has_membership_index = 1
             unsafe c.pointee.membership_index = membershipIndex
+        }
+        if let region {
+            unsafe c.pointee.has_region = 1
+            unsafe c.pointee.region = region
         }
         return unsafe Native(c)
     }

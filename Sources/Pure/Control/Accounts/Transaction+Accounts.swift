@@ -19,7 +19,7 @@ extension Transaction {
         try check(create.password)
         try requireFree(accountName: name)
         if let email { try requireFree(email: email) }
-        let number = try takeAccountNumber()
+        let number = try takeAccountNumber(in: create.region)
         try replace(
             nil,
             with: AccountRow(
@@ -33,13 +33,15 @@ extension Transaction {
         return try record(.accountCreated, number, name: name)
     }
 
-    func takeAccountNumber() throws(Failure) -> UInt64 {
+    func takeAccountNumber(in region: UInt32? = nil) throws(Failure) -> UInt64 {
         guard cluster.accountCount < limits.accountCountMax else {
             throw refusal(.tooManyAccounts, limit: limits.accountCountMax)
         }
         // The first account is created with the cluster, so every backup has it. It is number 1.
         let isFirst = cluster.accountNext == 1
-        let number = takeUniqueNumber(from: &cluster.accountNext, at: isFirst ? 0 : time)
+        let number = try takeNumber(
+            from: \.accountNext, at: isFirst ? 0 : time, in: existingRegion(region)?.number,
+            drive: SharedWithMeDrives.drive(ofAccount:))
         cluster.accountCount += 1
         return number
     }

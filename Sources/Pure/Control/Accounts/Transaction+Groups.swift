@@ -12,7 +12,8 @@ extension Transaction {
         guard cluster.groupCount < limits.groupCountMax else {
             throw refusal(.tooManyGroups, limit: UInt64(limits.groupCountMax))
         }
-        let number = takeUniqueNumber(from: &cluster.groupNext, at: time)
+        let number = try takeNumber(
+            from: \.groupNext, at: time, in: nil, drive: SharedWithMeDrives.drive(ofGroup:))
         cluster.groupCount += 1
         let group = AccountGroupRow(
             name: name, notes: create.notes, memberCount: 0, created: time, revision: revision)

@@ -26,12 +26,15 @@ extension Transaction {
             created: time, revision: revision)
         team.team = TeamMark(firstManager: create.manager, changed: time)
         guard let number = create.account else {
-            let number = try takeAccountNumber()
+            let number = try takeAccountNumber(in: create.region)
             try replace(nil, with: team, number)
             return try record(.teamCreated, number, name: team.name)
         }
         let user = try account(number)
         guard !user.isOnHold else { throw refusal(.onHold, number) }
+        if let region = try existingRegion(create.region) {
+            try requireRegion(region.number, toBe: regionTable()?.region(ofAccount: number))
+        }
         var converted = user
         try erase(&converted, number)
         (converted.name, converted.status, converted.team) = (team.name, .active, team.team)

@@ -47,6 +47,9 @@ extension ControlConsistencyChecker {
                 expect(
                     node.map { $0.state.mayHold && $0.roles.metadata } ?? false,
                     "shard \(number) is on node \(member.node)")
+                expect(
+                    number == 0 || node?.region == shard.region,
+                    "shard \(number) has left its region")
             }
             for home in shard.homes {
                 let node: ClusterNodeRow? = try rows.row(at: ControlKeys.node(home.node))
@@ -88,6 +91,21 @@ extension ControlConsistencyChecker {
         expect("moves under way", rows.cluster.moveActiveCount, activeCount)
     }
 
+    func auditRegions() throws(Failure) {
+        let table = try rows.regionTable() ?? .empty
+        for region in table.numbers {
+            try rows.inRegion(region) { () throws(Failure) in try auditPlacement() }
+        }
+        guard !table.regions.isEmpty else { return }
+        let slots = try rows.slotTable()
+        try rows.forEach(in: .account) { (number, _: AccountRow) throws(Failure) in
+            let slot = HashSlots.slot(of: SharedWithMeDrives.drive(ofAccount: number))
+            expect(
+                try rows.shard(slots[slot]).region == table.region(ofAccount: number),
+                "the drive of account \(number) is outside its region")
+        }
+    }
+
     func auditPlacement() throws(Failure) {
         let known = [rows.cluster.placementEpoch, rows.cluster.placementNext ?? 0]
         var found = 0
@@ -99,12 +117,13 @@ extension ControlConsistencyChecker {
             for member in placement.members {
                 let node: ClusterNodeRow? = try rows.row(at: ControlKeys.node(member.node))
                 expect(
-                    node.map { $0.state.mayHold && $0.roles.storage } ?? false,
+                    node.map { $0.state.mayHold && $0.roles.storage && $0.region == rows.region }
+                        ?? false,
                     "placement \(epoch) has node \(member.node)")
             }
         }
         expect("placements", known.count { $0 > 0 }, found)
-        let change: PlacementChangeRow? = try rows.row(at: ControlKeys.placementChange)
+        let change: PlacementChangeRow? = try rows.row(at: rows.placementChangeKey)
         expect(
             (change != nil) == (rows.cluster.placementNext != nil), "a change of the placement")
         if let change {

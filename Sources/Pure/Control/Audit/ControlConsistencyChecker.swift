@@ -41,7 +41,7 @@ package final class ControlConsistencyChecker {
         try auditTokens()
         try auditShards()
         try auditMoves()
-        try auditPlacement()
+        try auditRegions()
         try auditUsage()
         try auditHolds()
         try auditAccounts()
@@ -82,7 +82,7 @@ package final class ControlConsistencyChecker {
         _ table: ControlKeys.Table,
         _ body: (_ key: ArraySlice<UInt8>, _ row: Row) throws(Failure) -> Void
     ) throws(Failure) {
-        let prefix = ControlKeys.table(table)
+        let prefix = rows.regional(ControlKeys.table(table))
         try rows.scan(prefix) { (key, value) throws(Failure) in
             try body(key, rows.decode(Row.self, value, at: prefix + key))
             return true
@@ -94,7 +94,9 @@ package final class ControlConsistencyChecker {
         _ body: (_ number: UInt64, _ row: Row) throws(Failure) -> Void
     ) throws(Failure) {
         try rows.forEach(in: table) { (number, row: Row) throws(Failure) in
-            expect(number < next, "\(table) \(number) was never given")
+            // The upper bits of an account's number name its region.
+            let serial = table == .account ? number % (1 << RegionTable.accountShift) : number
+            expect(serial < next, "\(table) \(number) was never given")
             try body(number, row)
         }
     }

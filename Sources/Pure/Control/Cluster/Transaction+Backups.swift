@@ -24,7 +24,7 @@ extension Transaction {
             row.backupRequest &+= 1
             answer.number = row.backupRequest
         }
-        try put(row, at: ControlKeys.backupSchedule)
+        try put(row, at: regional(ControlKeys.backupSchedule))
         return answer
     }
 
@@ -34,6 +34,7 @@ extension Transaction {
         if let number = destination?.node, try node(number).state == .removed {
             throw refusal(.nodeRemoved, number)
         }
+        if let number = destination?.node { try requireRegion(node(number).region, toBe: region) }
         let before = row.destination
         if before?.location != destination?.location || before?.endpoint != destination?.endpoint
             || before?.node != destination?.node
@@ -78,7 +79,7 @@ extension Transaction {
 
     private func backupSchedule() throws(Failure) -> BackupScheduleRow {
         guard cluster.formatVersion >= Setting.backupVersion else { throw refusal(.malformed) }
-        return try row(at: ControlKeys.backupSchedule)
+        return try row(at: regional(ControlKeys.backupSchedule))
             ?? BackupScheduleRow(
                 revision: 0, since: 0, sequence: 0, history: BackupHistory(), backupRequest: 0,
                 verificationRequest: 0)

@@ -35,6 +35,7 @@ extension Transaction {
         if try bytes(at: ControlKeys.backupSchedule) != nil { remove(ControlKeys.backupSchedule) }
         remove(ControlKeys.setting(Setting.readOnlyReason.name))
         try revokeAllTokens()
+        try mergeRegions(keeping: restore.region)
         let identity = try checked(restore.node)
         guard identity.roles.metadata else { throw refusal(.roleMissing) }
         let node = try add(identity, state: .joining, token: nil)
@@ -46,6 +47,7 @@ extension Transaction {
             var shard = before
             shard.members = [ShardMember(node: node, role: .voter)]
             shard.homes = []
+            shard.region = nil
             try put(shard, number)
         }
         return try record(.clusterRestored, node, name: identity.name)

@@ -41,6 +41,10 @@ extension ControlErrorCode {
         case .tokenUses: "token_uses"
         case .tokenTime: "token_time"
         case .tooManyTokens: "too_many_tokens"
+        case .noRegion: "no_region"
+        case .otherRegion: "other_region"
+        case .regionNotReady: "region_not_ready"
+        case .noEmptySlots: "no_empty_slots"
         case .noZone: "no_zone"
         case .zoneInUse: "zone_in_use"
         case .tooManyZones: "too_many_zones"
@@ -188,6 +192,14 @@ extension ControlError: CustomStringConvertible {
             "the expiry must be in the future, and within \((self.limit ?? 0) / 1_000_000_000) "
                 + "s; choose another time"
         case .tooManyTokens: "there are \(limit) tokens, the most allowed; wait until some expire"
+        case .noRegion: "no region \(name); see `cairn admin region list`"
+        case .otherRegion:
+            "this data must stay in region \(name); choose a node or a shard of that region"
+        case .regionNotReady:
+            "region \(name) can't hold drives yet; `cairn admin region list` shows what it lacks"
+        case .noEmptySlots:
+            "a region needs \(limit) slots without drives, and only \(value) can be spared; use a "
+                + "separate cluster"
         case .noZone: "no zone \(name); create it first, or list the zones"
         case .zoneInUse: "\(value) nodes are in zone \(name); move them to another zone first"
         case .tooManyZones: "there are \(limit) zones, the most allowed; remove some"

@@ -11,6 +11,8 @@ internal import Schema
 extension Transaction {
     func authorise(_ command: ControlCommandBody) throws(Failure) {
         switch command {
+        case .addRegion:
+            guard cluster.formatVersion >= FormatVersion.tiers else { throw refusal(.malformed) }
         case .changeHold, .eraseData:
             guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
         default: break

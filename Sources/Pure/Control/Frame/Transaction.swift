@@ -21,6 +21,8 @@ final class Transaction: TypedRows {
     var cluster: ClusterRow
     let origin: String?
     var isSelfService = false
+    /// The region whose placement and backups the command concerns; see `inRegion`.
+    var region: UInt32?
     private var clusterBefore: ClusterRow?
     private var isRecorded = false
     private var revisionOfPart: UInt64?

@@ -10,6 +10,8 @@ internal import Schema
 ///     3  node key         | SHA-256           → node
 ///     4  certificate      | SHA-256           → node
 ///     5  zone             | name              → ZoneRow
+///   145  regions                              → RegionTable
+///   146  regional         | region | key      → that region's own row for the key
 ///     6  token            | token             → JoinTokenRow
 ///     7  token hash       | SHA-256           → token
 ///     8  token expiry     | time | token      → nothing
@@ -61,6 +63,8 @@ enum ControlKeys {
         case nodeKey = 3
         case certificate = 4
         case zone = 5
+        case regions = 145
+        case regional = 146
         case token = 6
         case tokenHash = 7
         case tokenExpiry = 8
@@ -110,6 +114,7 @@ enum ControlKeys {
     static let clusterKey = table(.clusterKey)
     static let backupSchedule = table(.backupSchedule)
     static let slots = table(.slots)
+    static let regions = table(.regions)
     static let placementChange = table(.placementChange)
 
     static func node(_ node: UInt64) -> [UInt8] { key(.node, node) }

@@ -26,7 +26,8 @@ extension Transaction {
         if let known { return ControlAnswer(number: known) }
         guard register.node.roles.areWithin(token.roles) else { throw refusal(.roleNotAllowed) }
         let identity = try checked(register.node)
-        let node = try add(identity, state: .joining, token: register.tokenHash)
+        let node = try add(
+            identity, state: .joining, token: register.tokenHash, region: token.region)
         token.useCountLeft -= 1
         token.revision = revision
         try put(token, at: ControlKeys.token(number))
@@ -68,7 +69,7 @@ extension Transaction {
         let token = JoinTokenRow(
             hash: create.hash, roles: create.roles, useCountLeft: create.useCount,
             expires: create.expires, isRevoked: false, notes: create.notes, createdBy: actor,
-            created: time, revision: revision)
+            created: time, revision: revision, region: try existingRegion(create.region)?.number)
         replace([], with: indexes(of: token, number))
         try put(token, at: ControlKeys.token(number))
         return try record(.tokenCreated, number, value: UInt64(create.useCount))

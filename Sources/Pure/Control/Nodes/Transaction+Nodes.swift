@@ -47,7 +47,7 @@ extension Transaction {
 
     /// Adds a node whose identity was already checked.
     func add(
-        _ identity: NodeIdentity, state: NodeState, token: FixedBytes<32>?
+        _ identity: NodeIdentity, state: NodeState, token: FixedBytes<32>?, region: UInt32? = nil
     ) throws(Failure) -> UInt64 {
         let number = cluster.nodeNext
         cluster.nodeNext += 1
@@ -58,7 +58,7 @@ extension Transaction {
             incarnation: identity.incarnation, versionMin: identity.versionMin,
             versionMax: identity.versionMax, key: identity.key,
             certificates: identity.certificate.map { [$0] } ?? [], token: token, joined: time,
-            revision: revision)
+            revision: revision, region: region)
         try replace(nil, with: node, number)
         return number
     }
@@ -269,6 +269,10 @@ extension Transaction {
             }
         }
         guard asStorage else { return }
+        try inRegion(node(number).region) { () throws(Failure) in try requireUnplaced(number) }
+    }
+
+    private func requireUnplaced(_ number: UInt64) throws(Failure) {
         for epoch in [cluster.placementEpoch, cluster.placementNext ?? 0] where epoch != 0 {
             let members = try placement(epoch).members
             guard !members.contains(where: { $0.node == number }) else {

@@ -30,14 +30,14 @@ extension Transaction {
                 throw refusal(.placementSame, latest)
             }
             // Invariant 3: a newer plan replaces the pending placement.
-            if let next = cluster.placementNext { remove(ControlKeys.placement(next)) }
+            if let next = cluster.placementNext { remove(placementKey(next)) }
             cluster.placementNext = epoch
             let current = try placementTable(cluster.placementEpoch)
-            try put(change(from: current, to: table), at: ControlKeys.placementChange)
+            try put(change(from: current, to: table), at: placementChangeKey)
         }
         try put(
             PlacementRow(members: members, created: time, table: begin.table),
-            at: ControlKeys.placement(epoch))
+            at: placementKey(epoch))
         var answer = try record(.placementBegun, epoch, value: UInt64(members.count))
         answer.epoch = epoch
         return answer
@@ -49,6 +49,7 @@ extension Transaction {
         var rest = members[...]
         try forEach(in: .node) { (number, node: ClusterNodeRow) throws(Failure) in
             guard node.state == .active, node.roles.storage, node.weight > 0 else { return }
+            guard node.region == region else { return }
             let current = Schema.PlacementMember(node: number, weight: node.weight, zone: node.zone)
             if rest.first == current { rest.removeFirst() }
         }
@@ -92,7 +93,7 @@ extension Transaction {
                 change.confirm(partition * PlacementTable.copyCountMax + copy)
             }
         }
-        if change.placeCount > before { try put(change, at: ControlKeys.placementChange) }
+        if change.placeCount > before { try put(change, at: placementChangeKey) }
         return ControlAnswer(epoch: confirm.epoch, count: change.placeCount)
     }
 
@@ -105,8 +106,8 @@ extension Transaction {
             throw refusal(
                 .placementUnfinished, finish.epoch, value: UInt64(count), limit: UInt64(goal))
         }
-        remove(ControlKeys.placement(cluster.placementEpoch))
-        remove(ControlKeys.placementChange)
+        remove(placementKey(cluster.placementEpoch))
+        remove(placementChangeKey)
         cluster.placementEpoch = finish.epoch
         cluster.placementNext = nil
         var answer = try record(.placementFinished, finish.epoch)
@@ -130,7 +131,7 @@ extension Transaction {
     }
 
     func placement(_ epoch: UInt64) throws(Failure) -> PlacementRow {
-        let key = ControlKeys.placement(epoch)
+        let key = placementKey(epoch)
         guard let row = try row(PlacementRow.self, at: key) else {
             throw damaged("a placement", key)
         }
@@ -141,12 +142,12 @@ extension Transaction {
         let row = try placement(epoch)
         guard
             let table = PlacementTable(members: row.members.map(\.member), encoded: row.table)
-        else { throw damaged("a placement", ControlKeys.placement(epoch)) }
+        else { throw damaged("a placement", placementKey(epoch)) }
         return table
     }
 
     func placementChange() throws(Failure) -> PlacementChangeRow {
-        let key = ControlKeys.placementChange
+        let key = placementChangeKey
         guard let row = try row(PlacementChangeRow.self, at: key),
             row.places.count == Self.placeCount / 8
         else { throw damaged("a placement's change", key) }

@@ -3,8 +3,6 @@ internal import Schema
 
 // Queries about nodes, shards and the cluster.
 extension Transaction {
-    func clusterAnswer() -> ClusterAnswer { ClusterAnswer(cluster: cluster) }
-
     func settings() throws(Failure) -> SettingsAnswer {
         var items: [SettingInfo] = []
         for setting in Setting.all where setting.version <= cluster.formatVersion {
@@ -55,7 +53,8 @@ extension Transaction {
             JoinTokenInfo(
                 token: number, roles: token.roles, useCountLeft: token.useCountLeft,
                 expires: token.expires, isRevoked: token.isRevoked, notes: token.notes,
-                createdBy: token.createdBy, created: token.created, revision: token.revision)
+                createdBy: token.createdBy, created: token.created, revision: token.revision,
+                region: token.region)
         }
         return TokensAnswer(tokens: page.items, hasMore: page.hasMore)
     }
@@ -79,7 +78,13 @@ extension Transaction {
     }
 
     func slots(_ query: SlotsQuery) throws(Failure) -> SlotsAnswer {
-        var answer = SlotsAnswer(epoch: cluster.slotEpoch)
+        var answer = SlotsAnswer(epoch: cluster.slotEpoch, regions: try regionTable())
+        if answer.regions != nil {
+            try forEach(in: .shard) { (shard, row: ShardRow) throws(Failure) in
+                guard let region = row.region else { return }
+                answer.shardRegions.append(ShardRegion(shard: shard, region: region))
+            }
+        }
         if query.after == cluster.slotEpoch { return answer }
         guard let after = query.after, after < cluster.slotEpoch,
             after + 1 >= cluster.slotEpochFirst, cluster.slotEpoch - after <= limits.pageCountMax

@@ -58,7 +58,9 @@ extension Transaction {
             throw refusal(.slotsMalformed, limit: UInt64(ControlLimits.slotCount))
         }
         let first = cluster.moveNext
+        let (regions, region) = try (regionTable(), shard(to).region)
         for slot in slots {
+            try requireRegion(region, toBe: regions?.region(ofSlot: slot))
             guard table[slot] != to else { throw refusal(.slotThere, to, value: UInt64(slot)) }
             guard try number(at: ControlKeys.moving(slot)) == nil else {
                 throw refusal(.slotMoving, value: UInt64(slot))
@@ -160,10 +162,15 @@ extension Transaction {
     private func end(
         _ number: UInt64, _ move: SlotMoveRow, _ state: MoveState
     ) throws(Failure) -> ControlAnswer {
+        removeMove(number, move)
+        if state == .done { try countArrival(move) }
+        return try recordStep(number, state)
+    }
+
+    func removeMove(_ number: UInt64, _ move: SlotMoveRow) {
         replace(index(of: move, number), with: [])
         remove(ControlKeys.move(number))
         if move.state != .planned { cluster.moveActiveCount -= 1 }
-        return try recordStep(number, state)
     }
 
     private func put(

@@ -24,13 +24,15 @@ extension Transaction {
         guard cluster.shardCount < limits.shardCountMax else {
             throw refusal(.tooManyShards, limit: UInt64(limits.shardCountMax))
         }
+        let region = try node(members[0].node).region
+        try require(members, in: region)
         let number = cluster.shardNext
         let first = members.first { $0.role == .voter }
         let founder = try first.map { (first) throws(Failure) in try node(first.node).incarnation }
         try putNew(
             ShardRow(
                 state: .starting, members: members, slotCount: 0, revision: revision,
-                founder: founder))
+                founder: founder, region: region))
         return try record(.shardAdded, number, value: UInt64(members.count))
     }
 
@@ -38,6 +40,7 @@ extension Transaction {
         var shard = try shard(set.shard)
         try check(set.revision, against: shard.revision, set.shard)
         shard.members = try checked(set.members, after: shard.members)
+        if set.shard != 0 { try require(shard.members, in: shard.region) }
         shard.membershipIndex = set.membershipIndex
         try put(shard, set.shard)
         return try record(.shardMembers, set.shard, value: UInt64(shard.members.count))
@@ -50,6 +53,7 @@ extension Transaction {
         let members = place.nodes.map { ShardMember(node: $0.node, role: .voter) }
         shard.homes =
             members.isEmpty ? [] : try checked(members, after: []).map { ChosenNode(node: $0.node) }
+        try require(members, in: shard.region)
         try put(shard, place.shard)
         return try record(.shardPlaced, place.shard, value: UInt64(shard.homes.count))
     }
@@ -154,6 +158,10 @@ extension Transaction {
             }
         }
         return sorted
+    }
+
+    private func require(_ members: [ShardMember], in region: UInt32?) throws(Failure) {
+        for member in members { try requireRegion(node(member.node).region, toBe: region) }
     }
 
     private func requireNoMoves(to number: UInt64, orFrom: Bool = false) throws(Failure) {

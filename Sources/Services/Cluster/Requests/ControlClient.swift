@@ -31,6 +31,13 @@ extension ControlClient {
         return answer.cluster
     }
 
+    package func regions() async throws -> RegionTable {
+        guard case .cluster(let answer) = try await ask(.cluster(ClusterQuery())) else {
+            throw ControlError(code: .noCluster)
+        }
+        return answer.regions ?? .empty
+    }
+
     /// All nodes, including removed ones.
     package func nodes() async throws -> [ClusterNodeInfo] {
         var nodes: [ClusterNodeInfo] = []
