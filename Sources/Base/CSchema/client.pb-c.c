@@ -139,6 +139,12 @@ void   cairn__client_scrub_chunks__init
   static const Cairn__ClientScrubChunks init_value = CAIRN__CLIENT_SCRUB_CHUNKS__INIT;
   *message = init_value;
 }
+void   cairn__client_tier_round__init
+                     (Cairn__ClientTierRound         *message)
+{
+  static const Cairn__ClientTierRound init_value = CAIRN__CLIENT_TIER_ROUND__INIT;
+  *message = init_value;
+}
 void   cairn__client_search_indexes__init
                      (Cairn__ClientSearchIndexes         *message)
 {
@@ -599,7 +605,7 @@ const ProtobufCMessageDescriptor cairn__client_requests__descriptor =
   (ProtobufCMessageInit) cairn__client_requests__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[24] =
+static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[25] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -889,8 +895,20 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[2
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    740,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ClientRequest, body_case),
+    offsetof(Cairn__ClientRequest, tier_round),
+    &cairn__client_tier_round__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__client_request__number_ranges[7 + 1] =
+static const ProtobufCIntRange cairn__client_request__number_ranges[8 + 1] =
 {
   { 1, 0 },
   { 20, 9 },
@@ -899,17 +917,18 @@ static const ProtobufCIntRange cairn__client_request__number_ranges[7 + 1] =
   { 110, 21 },
   { 430, 22 },
   { 600, 23 },
-  { 0, 24 }
+  { 740, 24 },
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor cairn__client_request__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClientRequest),
-  24,
+  25,
   cairn__client_request__field_descriptors,
   NULL, /* CODE_SIZE */
-  7,  cairn__client_request__number_ranges,
+  8,  cairn__client_request__number_ranges,
   (ProtobufCMessageInit) cairn__client_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1581,6 +1600,21 @@ const ProtobufCMessageDescriptor cairn__client_scrub_chunks__descriptor =
   NULL, /* CODE_SIZE */
   0,  cairn__client_scrub_chunks__number_ranges,
   (ProtobufCMessageInit) cairn__client_scrub_chunks__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define cairn__client_tier_round__field_descriptors NULL
+#define cairn__client_tier_round__field_indices_by_name NULL
+#define cairn__client_tier_round__number_ranges NULL
+const ProtobufCMessageDescriptor cairn__client_tier_round__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ClientTierRound),
+  0,
+  cairn__client_tier_round__field_descriptors,
+  NULL, /* CODE_SIZE */
+  0,  cairn__client_tier_round__number_ranges,
+  (ProtobufCMessageInit) cairn__client_tier_round__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__client_search_indexes__field_descriptors[2] =

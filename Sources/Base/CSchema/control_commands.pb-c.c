@@ -1936,7 +1936,7 @@ const ProtobufCMessageDescriptor cairn__report_node__descriptor =
   (ProtobufCMessageInit) cairn__report_node__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__set_node_state__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__set_node_state__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1986,21 +1986,34 @@ static const ProtobufCFieldDescriptor cairn__set_node_state__field_descriptors[4
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    740,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__SetNodeState, has_is_dead),
+    offsetof(Cairn__SetNodeState, is_dead),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__set_node_state__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__set_node_state__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 740, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__set_node_state__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SetNodeState),
-  4,
+  5,
   cairn__set_node_state__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__set_node_state__number_ranges,
+  2,  cairn__set_node_state__number_ranges,
   (ProtobufCMessageInit) cairn__set_node_state__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2857,7 +2870,7 @@ const ProtobufCMessageDescriptor cairn__abort_move__descriptor =
   (ProtobufCMessageInit) cairn__abort_move__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__begin_placement__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__begin_placement__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2897,6 +2910,18 @@ static const ProtobufCFieldDescriptor cairn__begin_placement__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    740,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__BeginPlacement, coding),
+    &cairn__placement_coding__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     820,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT32,
@@ -2908,21 +2933,22 @@ static const ProtobufCFieldDescriptor cairn__begin_placement__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__begin_placement__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__begin_placement__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 820, 3 },
-  { 0, 4 }
+  { 740, 3 },
+  { 820, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__begin_placement__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__BeginPlacement),
-  4,
+  5,
   cairn__begin_placement__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__begin_placement__number_ranges,
+  3,  cairn__begin_placement__number_ranges,
   (ProtobufCMessageInit) cairn__begin_placement__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -115,10 +115,28 @@ void   cairn__placement_row__init
   static const Cairn__PlacementRow init_value = CAIRN__PLACEMENT_ROW__INIT;
   *message = init_value;
 }
+void   cairn__placement_coding__init
+                     (Cairn__PlacementCoding         *message)
+{
+  static const Cairn__PlacementCoding init_value = CAIRN__PLACEMENT_CODING__INIT;
+  *message = init_value;
+}
+void   cairn__fragment_table_row__init
+                     (Cairn__FragmentTableRow         *message)
+{
+  static const Cairn__FragmentTableRow init_value = CAIRN__FRAGMENT_TABLE_ROW__INIT;
+  *message = init_value;
+}
 void   cairn__placement_change_row__init
                      (Cairn__PlacementChangeRow         *message)
 {
   static const Cairn__PlacementChangeRow init_value = CAIRN__PLACEMENT_CHANGE_ROW__INIT;
+  *message = init_value;
+}
+void   cairn__awaited_fragments__init
+                     (Cairn__AwaitedFragments         *message)
+{
+  static const Cairn__AwaitedFragments init_value = CAIRN__AWAITED_FRAGMENTS__INIT;
   *message = init_value;
 }
 void   cairn__account_row__init
@@ -796,7 +814,7 @@ const ProtobufCMessageDescriptor cairn__node_certificate__descriptor =
   (ProtobufCMessageInit) cairn__node_certificate__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__cluster_node_row__field_descriptors[15] =
+static const ProtobufCFieldDescriptor cairn__cluster_node_row__field_descriptors[16] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -968,6 +986,18 @@ static const ProtobufCFieldDescriptor cairn__cluster_node_row__field_descriptors
   },
   {
     NULL, /* CODE_SIZE */
+    740,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__ClusterNodeRow, has_is_dead),
+    offsetof(Cairn__ClusterNodeRow, is_dead),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     820,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT32,
@@ -979,21 +1009,22 @@ static const ProtobufCFieldDescriptor cairn__cluster_node_row__field_descriptors
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__cluster_node_row__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__cluster_node_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 820, 14 },
-  { 0, 15 }
+  { 740, 14 },
+  { 820, 15 },
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor cairn__cluster_node_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClusterNodeRow),
-  15,
+  16,
   cairn__cluster_node_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__cluster_node_row__number_ranges,
+  3,  cairn__cluster_node_row__number_ranges,
   (ProtobufCMessageInit) cairn__cluster_node_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1656,7 +1687,7 @@ const ProtobufCMessageDescriptor cairn__placement_member__descriptor =
   (ProtobufCMessageInit) cairn__placement_member__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__placement_row__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__placement_row__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1694,25 +1725,150 @@ static const ProtobufCFieldDescriptor cairn__placement_row__field_descriptors[3]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    740,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PlacementRow, coding),
+    &cairn__placement_coding__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__placement_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__placement_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 740, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__placement_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__PlacementRow),
-  3,
+  4,
   cairn__placement_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__placement_row__number_ranges,
+  2,  cairn__placement_row__number_ranges,
   (ProtobufCMessageInit) cairn__placement_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__placement_change_row__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__placement_coding__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__PlacementCoding, has_data_count),
+    offsetof(Cairn__PlacementCoding, data_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__PlacementCoding, n_tables),
+    offsetof(Cairn__PlacementCoding, tables),
+    &cairn__fragment_table_row__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PlacementCoding, accepted_node_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PlacementCoding, accepted_zone),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__placement_coding__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__placement_coding__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__PlacementCoding),
+  4,
+  cairn__placement_coding__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__placement_coding__number_ranges,
+  (ProtobufCMessageInit) cairn__placement_coding__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__fragment_table_row__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FragmentTableRow, data_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FragmentTableRow, table),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__fragment_table_row__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__fragment_table_row__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FragmentTableRow),
+  2,
+  cairn__fragment_table_row__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__fragment_table_row__number_ranges,
+  (ProtobufCMessageInit) cairn__fragment_table_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__placement_change_row__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1738,22 +1894,79 @@ static const ProtobufCFieldDescriptor cairn__placement_change_row__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    740,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__PlacementChangeRow, n_awaited),
+    offsetof(Cairn__PlacementChangeRow, awaited),
+    &cairn__awaited_fragments__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__placement_change_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__placement_change_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 740, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__placement_change_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__PlacementChangeRow),
-  2,
+  3,
   cairn__placement_change_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__placement_change_row__number_ranges,
+  2,  cairn__placement_change_row__number_ranges,
   (ProtobufCMessageInit) cairn__placement_change_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__awaited_fragments__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AwaitedFragments, node),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__AwaitedFragments, partitions),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__awaited_fragments__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__awaited_fragments__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__AwaitedFragments),
+  2,
+  cairn__awaited_fragments__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__awaited_fragments__number_ranges,
+  (ProtobufCMessageInit) cairn__awaited_fragments__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__account_row__field_descriptors[16] =
@@ -3048,7 +3261,7 @@ const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
   cairn__account_token_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[70] =
+static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[72] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -3118,20 +3331,22 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[70] =
   { NULL, NULL, 620 }, /* CODE_SIZE */
   { NULL, NULL, 621 }, /* CODE_SIZE */
   { NULL, NULL, 622 }, /* CODE_SIZE */
+  { NULL, NULL, 740 }, /* CODE_SIZE */
+  { NULL, NULL, 741 }, /* CODE_SIZE */
   { NULL, NULL, 780 }, /* CODE_SIZE */
   { NULL, NULL, 820 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__audit_kind__value_ranges[] = {
-{1, 0},{60, 43},{110, 45},{500, 47},{560, 50},{600, 57},{620, 65},{780, 68},{820, 69},{0, 70}
+{1, 0},{60, 43},{110, 45},{500, 47},{560, 50},{600, 57},{620, 65},{740, 68},{780, 70},{820, 71},{0, 72}
 };
 const ProtobufCEnumDescriptor cairn__audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  70,
+  72,
   cairn__audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  9,
+  10,
   cairn__audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -151,6 +151,12 @@ void   cairn__chunk_state__init
   static const Cairn__ChunkState init_value = CAIRN__CHUNK_STATE__INIT;
   *message = init_value;
 }
+void   cairn__fragment_totals__init
+                     (Cairn__FragmentTotals         *message)
+{
+  static const Cairn__FragmentTotals init_value = CAIRN__FRAGMENT_TOTALS__INIT;
+  *message = init_value;
+}
 void   cairn__storage_report__init
                      (Cairn__StorageReport         *message)
 {
@@ -1688,7 +1694,63 @@ const ProtobufCMessageDescriptor cairn__chunk_state__descriptor =
   (ProtobufCMessageInit) cairn__chunk_state__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[25] =
+static const ProtobufCFieldDescriptor cairn__fragment_totals__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FragmentTotals, data_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FragmentTotals, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FragmentTotals, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__fragment_totals__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__fragment_totals__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FragmentTotals),
+  3,
+  cairn__fragment_totals__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__fragment_totals__number_ranges,
+  (ProtobufCMessageInit) cairn__fragment_totals__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[33] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1990,22 +2052,119 @@ static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[2
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    740,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageReport, n_fragments),
+    offsetof(Cairn__StorageReport, fragments),
+    &cairn__fragment_totals__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    741,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__StorageReport, has_byte_count_saved),
+    offsetof(Cairn__StorageReport, byte_count_saved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    742,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__StorageReport, has_cold_count),
+    offsetof(Cairn__StorageReport, cold_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    743,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__StorageReport, has_cold_byte_count),
+    offsetof(Cairn__StorageReport, cold_byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    744,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__StorageReport, has_is_tier_round_pending),
+    offsetof(Cairn__StorageReport, is_tier_round_pending),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    745,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__StorageReport, tier_obstacle),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    746,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__StorageReport, has_converted_count),
+    offsetof(Cairn__StorageReport, converted_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    747,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__StorageReport, has_converted_byte_count),
+    offsetof(Cairn__StorageReport, converted_byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__storage_report__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__storage_report__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 720, 24 },
-  { 0, 25 }
+  { 740, 25 },
+  { 0, 33 }
 };
 const ProtobufCMessageDescriptor cairn__storage_report__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageReport),
-  25,
+  33,
   cairn__storage_report__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__storage_report__number_ranges,
+  3,  cairn__storage_report__number_ranges,
   (ProtobufCMessageInit) cairn__storage_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

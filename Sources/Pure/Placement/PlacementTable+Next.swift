@@ -6,19 +6,21 @@ extension PlacementTable {
     /// through other members.
     package init(for members: [PlacementMember], after previous: PlacementTable?) {
         let members = members.filter { $0.weight > 0 }.sorted { $0.node < $1.node }
-        var assignment = PlacementTableBuilder(members, after: previous)
+        var assignment = PlacementTableBuilder(
+            members, after: previous.map { ($0.members, $0.places) })
         assignment.complete()
         self.init(members: members, places: assignment.places)
     }
 }
 
-/// The working state while a table is adapted to a new set of members.
-private struct PlacementTableBuilder {
-    private static let width = PlacementTable.copyCountMax
+/// The working state while a table is adapted to a new set of members. For a table of
+/// fragments, it chooses each partition's holders, but not their order.
+struct PlacementTableBuilder {
     private static let noOwner = PlacementTable.noOwner
 
     private(set) var places: [UInt16]
     private let shares: PartitionQuotas
+    private let width: Int
     private let copyCount: Int
     private var loads: [Int]
     /// Members that lack partitions, grouped by zone to keep searches short.
@@ -28,17 +30,22 @@ private struct PlacementTableBuilder {
     /// A fixed random sequence, so that equal members get equal tables.
     private var draws = SplitMix64()
 
-    init(_ members: [PlacementMember], after previous: PlacementTable?) {
-        copyCount = min(members.count, Self.width)
-        places = .init(repeating: Self.noOwner, count: PlacementTable.partitionCount * Self.width)
+    init(
+        _ members: [PlacementMember],
+        after previous: (members: [PlacementMember], places: [UInt16])?,
+        width: Int = PlacementTable.copyCountMax, limits: FragmentLimits? = nil
+    ) {
+        self.width = width
+        copyCount = limits?.count ?? min(members.count, width)
+        places = .init(repeating: Self.noOwner, count: PlacementTable.partitionCount * width)
         loads = .init(repeating: 0, count: members.count)
         if let previous {
             var kept: [UInt64: Int] = [:]
             for (place, member) in members.enumerated() { kept[member.node] = place }
             let translated = previous.members.map { kept[$0.node].map { UInt16($0) } }
-            for first in stride(from: 0, to: places.count, by: Self.width) {
+            for first in stride(from: 0, to: places.count, by: width) {
                 var slot = first
-                for place in previous.places[first..<first + Self.width] {
+                for place in previous.places[first..<first + width] {
                     guard place != Self.noOwner, let place = translated[Int(place)] else {
                         continue
                     }
@@ -48,7 +55,7 @@ private struct PlacementTableBuilder {
             }
         }
         for place in places where place != Self.noOwner { loads[Int(place)] += 1 }
-        shares = PartitionQuotas(of: members, holding: loads)
+        shares = PartitionQuotas(of: members, holding: loads, limits: limits)
         wanting = .init(repeating: [], count: shares.zoneCount)
     }
 
@@ -77,7 +84,7 @@ private struct PlacementTableBuilder {
     }
 
     private func slots(of partition: Int) -> Range<Int> {
-        partition * Self.width..<partition * Self.width + copyCount
+        partition * width..<partition * width + copyCount
     }
 
     /// Whether a partition replica needs a new owner: it has none, or its owner holds more than its
@@ -93,7 +100,7 @@ private struct PlacementTableBuilder {
         for partition in 0..<PlacementTable.partitionCount {
             for slot in slots(of: partition) where places[slot] != Self.noOwner {
                 let place = Int(places[slot])
-                if count(inZone: shares.zones[place], besides: slot) >= shares.copyCountPerZone {
+                if !isAllowed(place, in: slot) {
                     places[slot] = Self.noOwner
                     loads[place] -= 1
                 }
@@ -101,35 +108,32 @@ private struct PlacementTableBuilder {
         }
     }
 
-    /// Counts a partition's replicas in a zone, excluding the replica at `slot`.
-    private func count(inZone zone: Int, besides slot: Int) -> Int {
-        var count = 0
-        for other in slots(of: slot / Self.width) where other != slot {
-            let place = places[other]
-            if place != Self.noOwner, shares.zones[Int(place)] == zone { count += 1 }
+    /// Whether the partition's other replicas leave space for one more on the member and in its zone.
+    private func isAllowed(_ member: Int, in slot: Int, perNode: Int? = nil) -> Bool {
+        var (inZone, onNode) = (0, 0)
+        for other in slots(of: slot / width) where other != slot && places[other] != Self.noOwner {
+            let place = Int(places[other])
+            if shares.zones[place] == shares.zones[member] { inZone += 1 }
+            if place == member { onNode += 1 }
         }
-        return count
-    }
-
-    private func isAllowed(_ member: Int, in slot: Int) -> Bool {
-        count(inZone: shares.zones[member], besides: slot) < shares.copyCountPerZone
-            && slots(of: slot / Self.width).allSatisfy {
-                $0 == slot || places[$0] != UInt16(member)
-            }
+        return inZone < shares.copyCountPerZone && onNode < perNode ?? shares.copyCountPerNode
     }
 
     /// Picks a member at random, weighted by its missing partitions, so that all members fill up
-    /// together.
-    private mutating func underloadedMember(for slot: Int) -> Int? {
+    /// together. A member gets a second fragment of a partition only if no other member can take it.
+    private mutating func underloadedMember(for slot: Int, perNode: Int = 1) -> Int? {
         var total = 0
         allowed.removeAll(keepingCapacity: true)
         for members in wanting where !members.isEmpty {
-            for member in members where isAllowed(member, in: slot) {
+            for member in members where isAllowed(member, in: slot, perNode: perNode) {
                 total += shares.quotas[member] - loads[member]
                 allowed.append((member, total))
             }
         }
-        guard total > 0 else { return nil }
+        guard total > 0 else {
+            guard perNode < shares.copyCountPerNode else { return nil }
+            return underloadedMember(for: slot, perNode: perNode + 1)
+        }
         let drawn = Int.random(in: 0..<total, using: &draws)
         return allowed.first { drawn < $0.upTo }?.member
     }

@@ -10,6 +10,16 @@ package struct PlacementView: Sendable {
     package var next: PlacementTable?
     /// Where storage nodes listen for chunks.
     package var addresses: [UInt64: Endpoint]
+    /// The code of the warm tier, in the latest placement. Nil if coding is off.
+    package var code: ErasureCode?
+    /// The current table of each code that has ever been on.
+    package var fragmentTables: [ErasureCode: FragmentTable] = [:]
+    /// Empty unless the placement is changing. A code without a current table has no fragments yet.
+    package var nextFragmentTables: [ErasureCode: FragmentTable] = [:]
+    /// Whether the table of `code` survives the losses that the operator has accepted.
+    package var mayCode = true
+    /// The zones of the nodes that have one.
+    package var zones: [UInt64: String] = [:]
 
     package init(
         epoch: UInt64, current: PlacementTable, next: PlacementTable?,
@@ -53,9 +63,29 @@ package struct PlacementView: Sendable {
         next?.includes(node, in: partition) == true && !current.includes(node, in: partition)
     }
 
-    /// Whether the node has to fetch and confirm the partition before the change can finish. If
-    /// there will be fewer replicas, the owners that stay may lack chunks too.
+    /// The fragments of the partition that the node holds in the next tables, but not in the current
+    /// ones.
+    package func gainedFragments(_ node: UInt64, _ partition: Int) -> [PieceKind] {
+        guard !nextFragmentTables.isEmpty else { return [] }
+        return ErasureCode.allCases.flatMap { code -> [PieceKind] in
+            guard let old = fragmentTables[code], let new = nextFragmentTables[code] else {
+                return []
+            }
+            return (0..<code.fragmentCount).filter {
+                new.newHolder(of: partition, index: $0, after: old) == node
+            }.map { .fragment(code, index: $0) }
+        }
+    }
+
+    /// Whether the node has to confirm the partition before the change can finish. One confirmation
+    /// covers replicas and fragments.
     func mustConfirm(_ node: UInt64, _ partition: Int) -> Bool {
+        mustConfirmReplicas(node, partition) || !gainedFragments(node, partition).isEmpty
+    }
+
+    /// Whether the node has to fetch the partition's replicas. If there will be fewer replicas, the
+    /// owners that stay may lack chunks too.
+    func mustConfirmReplicas(_ node: UInt64, _ partition: Int) -> Bool {
         guard let next, next.copyCount < current.copyCount else {
             return isGaining(node, partition)
         }

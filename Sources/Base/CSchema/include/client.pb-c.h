@@ -44,6 +44,7 @@ typedef struct Cairn__LocatedChunk Cairn__LocatedChunk;
 typedef struct Cairn__ChunkReplica Cairn__ChunkReplica;
 typedef struct Cairn__ClientReadChunks Cairn__ClientReadChunks;
 typedef struct Cairn__ClientScrubChunks Cairn__ClientScrubChunks;
+typedef struct Cairn__ClientTierRound Cairn__ClientTierRound;
 typedef struct Cairn__ClientSearchIndexes Cairn__ClientSearchIndexes;
 typedef struct Cairn__SearchIndexReport Cairn__SearchIndexReport;
 typedef struct Cairn__ChunkContents Cairn__ChunkContents;
@@ -217,6 +218,7 @@ typedef enum {
   CAIRN__CLIENT_REQUEST__BODY_LOCATE = 27,
   CAIRN__CLIENT_REQUEST__BODY_READ_CHUNKS = 28,
   CAIRN__CLIENT_REQUEST__BODY_VERIFY_CHUNKS = 29,
+  CAIRN__CLIENT_REQUEST__BODY_TIER_ROUND = 740,
   CAIRN__CLIENT_REQUEST__BODY_SKIP_ENTRY = 40,
   CAIRN__CLIENT_REQUEST__BODY_SEARCH_INDEXES = 430,
   CAIRN__CLIENT_REQUEST__BODY_MAIL = 65,
@@ -252,6 +254,7 @@ struct  Cairn__ClientRequest
     Cairn__ClientLocate *locate;
     Cairn__ClientReadChunks *read_chunks;
     Cairn__ClientScrubChunks *verify_chunks;
+    Cairn__ClientTierRound *tier_round;
     Cairn__ClientSkipEntry *skip_entry;
     Cairn__ClientSearchIndexes *search_indexes;
     Cairn__ClientMail *mail;
@@ -538,6 +541,18 @@ struct  Cairn__ClientScrubChunks
 };
 #define CAIRN__CLIENT_SCRUB_CHUNKS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__client_scrub_chunks__descriptor) \
+     }
+
+
+/*
+ * Makes the node move chunks to their tiers now. Answered at once. From format version 7 on.
+ */
+struct  Cairn__ClientTierRound
+{
+  ProtobufCMessage base;
+};
+#define CAIRN__CLIENT_TIER_ROUND__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__client_tier_round__descriptor) \
      }
 
 
@@ -1327,6 +1342,9 @@ void   cairn__client_read_chunks__init
 /* Cairn__ClientScrubChunks methods */
 void   cairn__client_scrub_chunks__init
                      (Cairn__ClientScrubChunks         *message);
+/* Cairn__ClientTierRound methods */
+void   cairn__client_tier_round__init
+                     (Cairn__ClientTierRound         *message);
 /* Cairn__ClientSearchIndexes methods */
 void   cairn__client_search_indexes__init
                      (Cairn__ClientSearchIndexes         *message);
@@ -1497,6 +1515,9 @@ typedef void (*Cairn__ClientReadChunks_Closure)
 typedef void (*Cairn__ClientScrubChunks_Closure)
                  (const Cairn__ClientScrubChunks *message,
                   void *closure_data);
+typedef void (*Cairn__ClientTierRound_Closure)
+                 (const Cairn__ClientTierRound *message,
+                  void *closure_data);
 typedef void (*Cairn__ClientSearchIndexes_Closure)
                  (const Cairn__ClientSearchIndexes *message,
                   void *closure_data);
@@ -1629,6 +1650,7 @@ extern const ProtobufCMessageDescriptor cairn__located_chunk__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_replica__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_read_chunks__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_scrub_chunks__descriptor;
+extern const ProtobufCMessageDescriptor cairn__client_tier_round__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_search_indexes__descriptor;
 extern const ProtobufCMessageDescriptor cairn__search_index_report__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_contents__descriptor;

@@ -623,10 +623,16 @@ struct  Cairn__SetNodeState
    * Removes a node that was not drained, because it is dead.
    */
   protobuf_c_boolean is_forced;
+  /*
+   * With the state "draining": the node is permanently lost, so no other node waits for its chunks.
+   * From format version 7 on.
+   */
+  protobuf_c_boolean has_is_dead;
+  protobuf_c_boolean is_dead;
 };
 #define CAIRN__SET_NODE_STATE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__set_node_state__descriptor) \
-    , 0, 0, 0, CAIRN__NODE_STATE__NODE_STATE_JOINING, 0 }
+    , 0, 0, 0, CAIRN__NODE_STATE__NODE_STATE_JOINING, 0, 0, 0 }
 
 
 /*
@@ -921,6 +927,10 @@ struct  Cairn__BeginPlacement
   size_t n_members;
   Cairn__PlacementMember **members;
   /*
+   * It must have a table for each code of the latest placement.
+   */
+  Cairn__PlacementCoding *coding;
+  /*
    * At most 24576 bytes.
    */
   ProtobufCBinaryData table;
@@ -932,7 +942,7 @@ struct  Cairn__BeginPlacement
 };
 #define CAIRN__BEGIN_PLACEMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__begin_placement__descriptor) \
-    , 0, 0,NULL, {0,NULL}, 0, 0 }
+    , 0, 0,NULL, NULL, {0,NULL}, 0, 0 }
 
 
 /*

@@ -36,7 +36,10 @@ typedef struct Cairn__SlotChangeRow Cairn__SlotChangeRow;
 typedef struct Cairn__SlotMoveRow Cairn__SlotMoveRow;
 typedef struct Cairn__PlacementMember Cairn__PlacementMember;
 typedef struct Cairn__PlacementRow Cairn__PlacementRow;
+typedef struct Cairn__PlacementCoding Cairn__PlacementCoding;
+typedef struct Cairn__FragmentTableRow Cairn__FragmentTableRow;
 typedef struct Cairn__PlacementChangeRow Cairn__PlacementChangeRow;
+typedef struct Cairn__AwaitedFragments Cairn__AwaitedFragments;
 typedef struct Cairn__AccountRow Cairn__AccountRow;
 typedef struct Cairn__TeamMark Cairn__TeamMark;
 typedef struct Cairn__AccountTokenRow Cairn__AccountTokenRow;
@@ -182,6 +185,8 @@ typedef enum _Cairn__AuditKind {
   CAIRN__AUDIT_KIND__AUDIT_KIND_SHARD_REMOVED = 19,
   CAIRN__AUDIT_KIND__AUDIT_KIND_MOVES_PLANNED = 20,
   CAIRN__AUDIT_KIND__AUDIT_KIND_MOVE_ADVANCED = 21,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_CODING_CHANGED = 740,
+  CAIRN__AUDIT_KIND__AUDIT_KIND_NODE_DECLARED_DEAD = 741,
   CAIRN__AUDIT_KIND__AUDIT_KIND_PLACEMENT_BEGUN = 22,
   CAIRN__AUDIT_KIND__AUDIT_KIND_PLACEMENT_FINISHED = 23,
   CAIRN__AUDIT_KIND__AUDIT_KIND_ACCOUNT_CREATED = 24,
@@ -427,6 +432,11 @@ struct  Cairn__ClusterNodeRow
    */
   char *name;
   Cairn__NodeState state;
+  /*
+   * An operator has declared that this draining node is permanently lost.
+   */
+  protobuf_c_boolean has_is_dead;
+  protobuf_c_boolean is_dead;
   Cairn__NodeRoles *roles;
   /*
    * The addresses at which peers reach the node. At most 8 items.
@@ -475,7 +485,7 @@ struct  Cairn__ClusterNodeRow
 };
 #define CAIRN__CLUSTER_NODE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__cluster_node_row__descriptor) \
-    , NULL, CAIRN__NODE_STATE__NODE_STATE_JOINING, NULL, 0,NULL, NULL, 0, 0, 0, 0, {0,NULL}, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0 }
+    , NULL, CAIRN__NODE_STATE__NODE_STATE_JOINING, 0, 0, NULL, 0,NULL, NULL, 0, 0, 0, 0, {0,NULL}, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0 }
 
 
 struct  Cairn__ZoneRow
@@ -688,13 +698,59 @@ struct  Cairn__PlacementRow
   Cairn__PlacementMember **members;
   uint64_t created;
   /*
+   * Absent if erasure coding has never been on.
+   */
+  Cairn__PlacementCoding *coding;
+  /*
    * Three indexes into `members` for each partition (`PlacementTable`). At most 24576 bytes.
    */
   ProtobufCBinaryData table;
 };
 #define CAIRN__PLACEMENT_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__placement_row__descriptor) \
-    , 0,NULL, 0, {0,NULL} }
+    , 0,NULL, 0, NULL, {0,NULL} }
+
+
+/*
+ * The erasure coding of a placement, from format version 7 on.
+ */
+struct  Cairn__PlacementCoding
+{
+  ProtobufCMessage base;
+  /*
+   * The number of data fragments of the wanted code. Absent if coding is off.
+   */
+  protobuf_c_boolean has_data_count;
+  uint32_t data_count;
+  /*
+   * A table for each code that has ever been on, sorted by code. At most 3 items.
+   */
+  size_t n_tables;
+  Cairn__FragmentTableRow **tables;
+  /*
+   * The losses that the wanted code's table survived when the operator chose the code.
+   */
+  uint32_t accepted_node_count;
+  protobuf_c_boolean accepted_zone;
+};
+#define CAIRN__PLACEMENT_CODING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__placement_coding__descriptor) \
+    , 0, 0, 0,NULL, 0, 0 }
+
+
+struct  Cairn__FragmentTableRow
+{
+  ProtobufCMessage base;
+  uint32_t data_count;
+  /*
+   * An index into the placement's members for each fragment of each partition (`FragmentTable`).
+   * At most 24576 bytes.
+   */
+  ProtobufCBinaryData table;
+};
+#define CAIRN__FRAGMENT_TABLE_ROW__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__fragment_table_row__descriptor) \
+    , 0, {0,NULL} }
 
 
 /*
@@ -709,10 +765,29 @@ struct  Cairn__PlacementChangeRow
    */
   ProtobufCBinaryData places;
   uint32_t place_count;
+  /*
+   * The nodes that have yet to confirm fragments, sorted by node. At most 1000 items.
+   */
+  size_t n_awaited;
+  Cairn__AwaitedFragments **awaited;
 };
 #define CAIRN__PLACEMENT_CHANGE_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__placement_change_row__descriptor) \
-    , {0,NULL}, 0 }
+    , {0,NULL}, 0, 0,NULL }
+
+
+struct  Cairn__AwaitedFragments
+{
+  ProtobufCMessage base;
+  uint64_t node;
+  /*
+   * A bitmap of partitions, as in ConfirmPartitions. At most 512 bytes.
+   */
+  ProtobufCBinaryData partitions;
+};
+#define CAIRN__AWAITED_FRAGMENTS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__awaited_fragments__descriptor) \
+    , 0, {0,NULL} }
 
 
 struct  Cairn__AccountRow
@@ -1162,9 +1237,18 @@ void   cairn__placement_member__init
 /* Cairn__PlacementRow methods */
 void   cairn__placement_row__init
                      (Cairn__PlacementRow         *message);
+/* Cairn__PlacementCoding methods */
+void   cairn__placement_coding__init
+                     (Cairn__PlacementCoding         *message);
+/* Cairn__FragmentTableRow methods */
+void   cairn__fragment_table_row__init
+                     (Cairn__FragmentTableRow         *message);
 /* Cairn__PlacementChangeRow methods */
 void   cairn__placement_change_row__init
                      (Cairn__PlacementChangeRow         *message);
+/* Cairn__AwaitedFragments methods */
+void   cairn__awaited_fragments__init
+                     (Cairn__AwaitedFragments         *message);
 /* Cairn__AccountRow methods */
 void   cairn__account_row__init
                      (Cairn__AccountRow         *message);
@@ -1263,8 +1347,17 @@ typedef void (*Cairn__PlacementMember_Closure)
 typedef void (*Cairn__PlacementRow_Closure)
                  (const Cairn__PlacementRow *message,
                   void *closure_data);
+typedef void (*Cairn__PlacementCoding_Closure)
+                 (const Cairn__PlacementCoding *message,
+                  void *closure_data);
+typedef void (*Cairn__FragmentTableRow_Closure)
+                 (const Cairn__FragmentTableRow *message,
+                  void *closure_data);
 typedef void (*Cairn__PlacementChangeRow_Closure)
                  (const Cairn__PlacementChangeRow *message,
+                  void *closure_data);
+typedef void (*Cairn__AwaitedFragments_Closure)
+                 (const Cairn__AwaitedFragments *message,
                   void *closure_data);
 typedef void (*Cairn__AccountRow_Closure)
                  (const Cairn__AccountRow *message,
@@ -1339,7 +1432,10 @@ extern const ProtobufCMessageDescriptor cairn__slot_change_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__slot_move_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__placement_member__descriptor;
 extern const ProtobufCMessageDescriptor cairn__placement_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__placement_coding__descriptor;
+extern const ProtobufCMessageDescriptor cairn__fragment_table_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__placement_change_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__awaited_fragments__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__team_mark__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_token_row__descriptor;

@@ -40,6 +40,7 @@ typedef struct Cairn__ChunkNames Cairn__ChunkNames;
 typedef struct Cairn__ChunkDigests Cairn__ChunkDigests;
 typedef struct Cairn__ChunkNumbers Cairn__ChunkNumbers;
 typedef struct Cairn__ChunkState Cairn__ChunkState;
+typedef struct Cairn__FragmentTotals Cairn__FragmentTotals;
 typedef struct Cairn__StorageReport Cairn__StorageReport;
 typedef struct Cairn__IndexMessage Cairn__IndexMessage;
 typedef struct Cairn__DiskReport Cairn__DiskReport;
@@ -609,6 +610,21 @@ struct  Cairn__ChunkState
 
 
 /*
+ * The fragments of one erasure code on one node.
+ */
+struct  Cairn__FragmentTotals
+{
+  ProtobufCMessage base;
+  uint32_t data_count;
+  uint64_t count;
+  uint64_t byte_count;
+};
+#define CAIRN__FRAGMENT_TOTALS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__fragment_totals__descriptor) \
+    , 0, 0, 0 }
+
+
+/*
  * A node's storage statistics. Each partition's chunk replicas are counted by the first of the
  * nodes that store the partition.
  */
@@ -618,6 +634,39 @@ struct  Cairn__StorageReport
   uint64_t chunk_count;
   uint64_t byte_count;
   uint64_t byte_count_free;
+  /*
+   * The part of `chunk_count` and `byte_count` that is fragments, by code. At most 3 items.
+   */
+  size_t n_fragments;
+  Cairn__FragmentTotals **fragments;
+  /*
+   * The part of `byte_count` that takes no disk space, because of compression.
+   */
+  protobuf_c_boolean has_byte_count_saved;
+  uint64_t byte_count_saved;
+  /*
+   * The objects in the cold store, in the partitions that this node collects.
+   */
+  protobuf_c_boolean has_cold_count;
+  uint64_t cold_count;
+  protobuf_c_boolean has_cold_byte_count;
+  uint64_t cold_byte_count;
+  /*
+   * Whether a requested round of moves between tiers has yet to end.
+   */
+  protobuf_c_boolean has_is_tier_round_pending;
+  protobuf_c_boolean is_tier_round_pending;
+  /*
+   * Why the last round left chunks in another tier than their own. At most 1 KiB.
+   */
+  char *tier_obstacle;
+  /*
+   * The chunks that this node has moved between tiers since it started.
+   */
+  protobuf_c_boolean has_converted_count;
+  uint64_t converted_count;
+  protobuf_c_boolean has_converted_byte_count;
+  uint64_t converted_byte_count;
   /*
    * Empty if the node has only one disk. At most 32 items.
    */
@@ -698,7 +747,7 @@ struct  Cairn__StorageReport
 };
 #define CAIRN__STORAGE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__storage_report__descriptor) \
-    , 0, 0, 0, 0,NULL, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL }
+    , 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL }
 
 
 /*
@@ -913,6 +962,9 @@ void   cairn__chunk_numbers__init
 /* Cairn__ChunkState methods */
 void   cairn__chunk_state__init
                      (Cairn__ChunkState         *message);
+/* Cairn__FragmentTotals methods */
+void   cairn__fragment_totals__init
+                     (Cairn__FragmentTotals         *message);
 /* Cairn__StorageReport methods */
 void   cairn__storage_report__init
                      (Cairn__StorageReport         *message);
@@ -1014,6 +1066,9 @@ typedef void (*Cairn__ChunkNumbers_Closure)
 typedef void (*Cairn__ChunkState_Closure)
                  (const Cairn__ChunkState *message,
                   void *closure_data);
+typedef void (*Cairn__FragmentTotals_Closure)
+                 (const Cairn__FragmentTotals *message,
+                  void *closure_data);
 typedef void (*Cairn__StorageReport_Closure)
                  (const Cairn__StorageReport *message,
                   void *closure_data);
@@ -1072,6 +1127,7 @@ extern const ProtobufCMessageDescriptor cairn__chunk_names__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_digests__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_numbers__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_state__descriptor;
+extern const ProtobufCMessageDescriptor cairn__fragment_totals__descriptor;
 extern const ProtobufCMessageDescriptor cairn__storage_report__descriptor;
 extern const ProtobufCMessageDescriptor cairn__index_message__descriptor;
 extern const ProtobufCMessageDescriptor cairn__disk_report__descriptor;

@@ -211,6 +211,7 @@ package enum ClientRequestBody: Equatable, Sendable {
     case locate(ClientLocate)
     case readChunks(ClientReadChunks)
     case verifyChunks(ClientScrubChunks)
+    case tierRound(ClientTierRound)
     case skipEntry(ClientSkipEntry)
     case searchIndexes(ClientSearchIndexes)
     case mail(ClientMail)
@@ -271,6 +272,8 @@ package struct ClientRequest: Message {
             body = unsafe try .readChunks(ClientReadChunks(Native(c.pointee.read_chunks)))
         case 29:
             body = unsafe try .verifyChunks(ClientScrubChunks(Native(c.pointee.verify_chunks)))
+        case 740:
+            body = unsafe try .tierRound(ClientTierRound(Native(c.pointee.tier_round)))
         case 40:
             body = unsafe try .skipEntry(ClientSkipEntry(Native(c.pointee.skip_entry)))
         case 430:
@@ -348,6 +351,10 @@ package struct ClientRequest: Message {
             unsafe c.pointee.body_case = .init(rawValue: 29)
             unsafe c.pointee.verify_chunks = try value.fill(arena).bound(
                 to: Cairn__ClientScrubChunks.self)
+        case .tierRound(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 740)
+            unsafe c.pointee.tier_round = try value.fill(arena).bound(
+                to: Cairn__ClientTierRound.self)
         case .skipEntry(let value):
             unsafe c.pointee.body_case = .init(rawValue: 40)
             unsafe c.pointee.skip_entry = try value.fill(arena).bound(
@@ -832,6 +839,23 @@ package struct ClientScrubChunks: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__client_scrub_chunks__init, for: "ClientScrubChunks")
+        return unsafe Native(c)
+    }
+}
+
+/// Makes the node move chunks to their tiers now. Answered at once. From format version 7 on.
+package struct ClientTierRound: Message {
+
+    package init() {
+    }
+
+    package static let layout = unsafe Layout(cairn__client_tier_round__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__client_tier_round__init, for: "ClientTierRound")
         return unsafe Native(c)
     }
 }

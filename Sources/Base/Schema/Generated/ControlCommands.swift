@@ -1069,12 +1069,18 @@ package struct SetNodeState: Message {
     package var state: NodeState
     /// Removes a node that was not drained, because it is dead.
     package var isForced: Bool
+    /// With the state "draining": the node is permanently lost, so no other node waits for its chunks.
+    /// From format version 7 on.
+    package var isDead: Bool?
 
-    package init(node: UInt64, revision: UInt64? = nil, state: NodeState, isForced: Bool) {
+    package init(
+        node: UInt64, revision: UInt64? = nil, state: NodeState, isForced: Bool, isDead: Bool? = nil
+    ) {
         self.node = node
         self.revision = revision
         self.state = state
         self.isForced = isForced
+        self.isDead = isDead
     }
 
     package static let layout = unsafe Layout(cairn__set_node_state__init)
@@ -1085,6 +1091,7 @@ package struct SetNodeState: Message {
         revision = unsafe c.pointee.has_revision != 0 ? c.pointee.revision : nil
         state = unsafe try readValue(c.pointee.state.rawValue, "SetNodeState.state")
         isForced = unsafe c.pointee.is_forced != 0
+        isDead = unsafe c.pointee.has_is_dead != 0 ? c.pointee.is_dead != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1096,6 +1103,10 @@ package struct SetNodeState: Message {
         }
         unsafe c.pointee.state = Cairn__NodeState(rawValue: state.rawValue)
         unsafe c.pointee.is_forced = isForced ? 1 : 0
+        if let isDead {
+            unsafe c.pointee.has_is_dead = 1
+            unsafe c.pointee.is_dead = isDead ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }
@@ -1659,16 +1670,20 @@ package struct BeginPlacement: Message {
     /// The nodes for which the placement table was computed: all active storage nodes with a weight.
     /// The command is refused if they have changed. At most 1000 items.
     package var members: [PlacementMember]
+    /// It must have a table for each code of the latest placement.
+    package var coding: PlacementCoding?
     /// At most 24576 bytes.
     package var table: [UInt8]
     /// Absent for the default region.
     package var region: UInt32?
 
     package init(
-        epoch: UInt64, members: [PlacementMember] = [], table: [UInt8], region: UInt32? = nil
+        epoch: UInt64, members: [PlacementMember] = [], coding: PlacementCoding? = nil,
+        table: [UInt8], region: UInt32? = nil
     ) {
         self.epoch = epoch
         self.members = members
+        self.coding = coding
         self.table = table
         self.region = region
     }
@@ -1681,6 +1696,8 @@ package struct BeginPlacement: Message {
         members = unsafe try readList(
             c.pointee.members, count: c.pointee.n_members, max: 1000, "BeginPlacement.members"
         ) { item throws(SchemaError) in unsafe try PlacementMember(Native(item)) }
+        coding =
+            unsafe try c.pointee.coding != nil ? PlacementCoding(Native(c.pointee.coding)) : nil
         table = unsafe try readBytes(c.pointee.table, max: 24576, "BeginPlacement.table")
         region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
@@ -1692,6 +1709,9 @@ package struct BeginPlacement: Message {
             members, max: 1000, "BeginPlacement.members"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__PlacementMember.self)
+        }
+        if let coding {
+            unsafe c.pointee.coding = try coding.fill(arena).bound(to: Cairn__PlacementCoding.self)
         }
         unsafe c.pointee.table = try arena.bytes(table, max: 24576, "BeginPlacement.table")
         if let region {

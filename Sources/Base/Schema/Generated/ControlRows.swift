@@ -92,6 +92,8 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
     case shardRemoved = 19
     case movesPlanned = 20
     case moveAdvanced = 21
+    case codingChanged = 740
+    case nodeDeclaredDead = 741
     case placementBegun = 22
     case placementFinished = 23
     case accountCreated = 24
@@ -462,6 +464,8 @@ package struct ClusterNodeRow: Message {
     /// The unique, lowercase name. At most 63 bytes.
     package var name: String
     package var state: NodeState
+    /// An operator has declared that this draining node is permanently lost.
+    package var isDead: Bool?
     package var roles: NodeRoles
     /// The addresses at which peers reach the node. At most 8 items.
     package var addresses: [NodeAddress]
@@ -487,13 +491,15 @@ package struct ClusterNodeRow: Message {
     package var region: UInt32?
 
     package init(
-        name: String, state: NodeState, roles: NodeRoles, addresses: [NodeAddress] = [],
-        zone: String? = nil, weight: UInt32, incarnation: UInt64, versionMin: UInt32,
-        versionMax: UInt32, key: FixedBytes<32>, certificates: [NodeCertificate] = [],
-        token: FixedBytes<32>? = nil, joined: UInt64, revision: UInt64, region: UInt32? = nil
+        name: String, state: NodeState, isDead: Bool? = nil, roles: NodeRoles,
+        addresses: [NodeAddress] = [], zone: String? = nil, weight: UInt32, incarnation: UInt64,
+        versionMin: UInt32, versionMax: UInt32, key: FixedBytes<32>,
+        certificates: [NodeCertificate] = [], token: FixedBytes<32>? = nil, joined: UInt64,
+        revision: UInt64, region: UInt32? = nil
     ) {
         self.name = name
         self.state = state
+        self.isDead = isDead
         self.roles = roles
         self.addresses = addresses
         self.zone = zone
@@ -515,6 +521,7 @@ package struct ClusterNodeRow: Message {
         let c = unsafe native.bound(to: Cairn__ClusterNodeRow.self)
         name = unsafe try readText(c.pointee.name, max: 63, "ClusterNodeRow.name")
         state = unsafe try readValue(c.pointee.state.rawValue, "ClusterNodeRow.state")
+        isDead = unsafe c.pointee.has_is_dead != 0 ? c.pointee.is_dead != 0 : nil
         roles = unsafe try NodeRoles(Native(c.pointee.roles))
         addresses = unsafe try readList(
             c.pointee.addresses, count: c.pointee.n_addresses, max: 8, "ClusterNodeRow.addresses"
@@ -543,6 +550,10 @@ package struct ClusterNodeRow: Message {
         let c = unsafe try arena.make(cairn__cluster_node_row__init, for: "ClusterNodeRow")
         unsafe c.pointee.name = try arena.text(name, max: 63, "ClusterNodeRow.name")
         unsafe c.pointee.state = Cairn__NodeState(rawValue: state.rawValue)
+        if let isDead {
+            unsafe c.pointee.has_is_dead = 1
+            unsafe c.pointee.is_dead = isDead ? 1 : 0
+        }
         unsafe c.pointee.roles = try roles.fill(arena).bound(to: Cairn__NodeRoles.self)
         unsafe (c.pointee.addresses, c.pointee.n_addresses) = try arena.list(
             addresses, max: 8, "ClusterNodeRow.addresses"
@@ -971,12 +982,18 @@ package struct PlacementRow: Message {
     /// The members, sorted by node. At most 1000 items.
     package var members: [PlacementMember]
     package var created: UInt64
+    /// Absent if erasure coding has never been on.
+    package var coding: PlacementCoding?
     /// Three indexes into `members` for each partition (`PlacementTable`). At most 24576 bytes.
     package var table: [UInt8]
 
-    package init(members: [PlacementMember] = [], created: UInt64, table: [UInt8]) {
+    package init(
+        members: [PlacementMember] = [], created: UInt64, coding: PlacementCoding? = nil,
+        table: [UInt8]
+    ) {
         self.members = members
         self.created = created
+        self.coding = coding
         self.table = table
     }
 
@@ -988,6 +1005,8 @@ package struct PlacementRow: Message {
             c.pointee.members, count: c.pointee.n_members, max: 1000, "PlacementRow.members"
         ) { item throws(SchemaError) in unsafe try PlacementMember(Native(item)) }
         created = unsafe c.pointee.created
+        coding =
+            unsafe try c.pointee.coding != nil ? PlacementCoding(Native(c.pointee.coding)) : nil
         table = unsafe try readBytes(c.pointee.table, max: 24576, "PlacementRow.table")
     }
 
@@ -999,7 +1018,86 @@ package struct PlacementRow: Message {
             unsafe try item.fill(arena).bound(to: Cairn__PlacementMember.self)
         }
         unsafe c.pointee.created = created
+        if let coding {
+            unsafe c.pointee.coding = try coding.fill(arena).bound(to: Cairn__PlacementCoding.self)
+        }
         unsafe c.pointee.table = try arena.bytes(table, max: 24576, "PlacementRow.table")
+        return unsafe Native(c)
+    }
+}
+
+/// The erasure coding of a placement, from format version 7 on.
+package struct PlacementCoding: Message {
+    /// The number of data fragments of the wanted code. Absent if coding is off.
+    package var dataCount: UInt32?
+    /// A table for each code that has ever been on, sorted by code. At most 3 items.
+    package var tables: [FragmentTableRow]
+    /// The losses that the wanted code's table survived when the operator chose the code.
+    package var acceptedNodeCount: UInt32
+    package var acceptedZone: Bool
+
+    package init(
+        dataCount: UInt32? = nil, tables: [FragmentTableRow] = [], acceptedNodeCount: UInt32,
+        acceptedZone: Bool
+    ) {
+        self.dataCount = dataCount
+        self.tables = tables
+        self.acceptedNodeCount = acceptedNodeCount
+        self.acceptedZone = acceptedZone
+    }
+
+    package static let layout = unsafe Layout(cairn__placement_coding__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__PlacementCoding.self)
+        dataCount = unsafe c.pointee.has_data_count != 0 ? c.pointee.data_count : nil
+        tables = unsafe try readList(
+            c.pointee.tables, count: c.pointee.n_tables, max: 3, "PlacementCoding.tables"
+        ) { item throws(SchemaError) in unsafe try FragmentTableRow(Native(item)) }
+        acceptedNodeCount = unsafe c.pointee.accepted_node_count
+        acceptedZone = unsafe c.pointee.accepted_zone != 0
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__placement_coding__init, for: "PlacementCoding")
+        if let dataCount {
+            unsafe c.pointee.has_data_count = 1
+            unsafe c.pointee.data_count = dataCount
+        }
+        unsafe (c.pointee.tables, c.pointee.n_tables) = try arena.list(
+            tables, max: 3, "PlacementCoding.tables"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__FragmentTableRow.self)
+        }
+        unsafe c.pointee.accepted_node_count = acceptedNodeCount
+        unsafe c.pointee.accepted_zone = acceptedZone ? 1 : 0
+        return unsafe Native(c)
+    }
+}
+
+package struct FragmentTableRow: Message {
+    package var dataCount: UInt32
+    /// An index into the placement's members for each fragment of each partition (`FragmentTable`).
+    /// At most 24576 bytes.
+    package var table: [UInt8]
+
+    package init(dataCount: UInt32, table: [UInt8]) {
+        self.dataCount = dataCount
+        self.table = table
+    }
+
+    package static let layout = unsafe Layout(cairn__fragment_table_row__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FragmentTableRow.self)
+        dataCount = unsafe c.pointee.data_count
+        table = unsafe try readBytes(c.pointee.table, max: 24576, "FragmentTableRow.table")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__fragment_table_row__init, for: "FragmentTableRow")
+        unsafe c.pointee.data_count = dataCount
+        unsafe c.pointee.table = try arena.bytes(table, max: 24576, "FragmentTableRow.table")
         return unsafe Native(c)
     }
 }
@@ -1010,10 +1108,13 @@ package struct PlacementChangeRow: Message {
     /// bit means that the node has the partition's chunks. At most 1536 bytes.
     package var places: [UInt8]
     package var placeCount: UInt32
+    /// The nodes that have yet to confirm fragments, sorted by node. At most 1000 items.
+    package var awaited: [AwaitedFragments]
 
-    package init(places: [UInt8], placeCount: UInt32) {
+    package init(places: [UInt8], placeCount: UInt32, awaited: [AwaitedFragments] = []) {
         self.places = places
         self.placeCount = placeCount
+        self.awaited = awaited
     }
 
     package static let layout = unsafe Layout(cairn__placement_change_row__init)
@@ -1022,12 +1123,48 @@ package struct PlacementChangeRow: Message {
         let c = unsafe native.bound(to: Cairn__PlacementChangeRow.self)
         places = unsafe try readBytes(c.pointee.places, max: 1536, "PlacementChangeRow.places")
         placeCount = unsafe c.pointee.place_count
+        awaited = unsafe try readList(
+            c.pointee.awaited, count: c.pointee.n_awaited, max: 1000, "PlacementChangeRow.awaited"
+        ) { item throws(SchemaError) in unsafe try AwaitedFragments(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__placement_change_row__init, for: "PlacementChangeRow")
         unsafe c.pointee.places = try arena.bytes(places, max: 1536, "PlacementChangeRow.places")
         unsafe c.pointee.place_count = placeCount
+        unsafe (c.pointee.awaited, c.pointee.n_awaited) = try arena.list(
+            awaited, max: 1000, "PlacementChangeRow.awaited"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__AwaitedFragments.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct AwaitedFragments: Message {
+    package var node: UInt64
+    /// A bitmap of partitions, as in ConfirmPartitions. At most 512 bytes.
+    package var partitions: [UInt8]
+
+    package init(node: UInt64, partitions: [UInt8]) {
+        self.node = node
+        self.partitions = partitions
+    }
+
+    package static let layout = unsafe Layout(cairn__awaited_fragments__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__AwaitedFragments.self)
+        node = unsafe c.pointee.node
+        partitions = unsafe try readBytes(
+            c.pointee.partitions, max: 512, "AwaitedFragments.partitions")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__awaited_fragments__init, for: "AwaitedFragments")
+        unsafe c.pointee.node = node
+        unsafe c.pointee.partitions = try arena.bytes(
+            partitions, max: 512, "AwaitedFragments.partitions")
         return unsafe Native(c)
     }
 }

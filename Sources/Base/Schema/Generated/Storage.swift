@@ -973,12 +973,56 @@ package struct ChunkState: Message {
     }
 }
 
+/// The fragments of one erasure code on one node.
+package struct FragmentTotals: Message {
+    package var dataCount: UInt32
+    package var count: UInt64
+    package var byteCount: UInt64
+
+    package init(dataCount: UInt32, count: UInt64, byteCount: UInt64) {
+        self.dataCount = dataCount
+        self.count = count
+        self.byteCount = byteCount
+    }
+
+    package static let layout = unsafe Layout(cairn__fragment_totals__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FragmentTotals.self)
+        dataCount = unsafe c.pointee.data_count
+        count = unsafe c.pointee.count
+        byteCount = unsafe c.pointee.byte_count
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__fragment_totals__init, for: "FragmentTotals")
+        unsafe c.pointee.data_count = dataCount
+        unsafe c.pointee.count = count
+        unsafe c.pointee.byte_count = byteCount
+        return unsafe Native(c)
+    }
+}
+
 /// A node's storage statistics. Each partition's chunk replicas are counted by the first of the
 /// nodes that store the partition.
 package struct StorageReport: Message {
     package var chunkCount: UInt64
     package var byteCount: UInt64
     package var byteCountFree: UInt64
+    /// The part of `chunk_count` and `byte_count` that is fragments, by code. At most 3 items.
+    package var fragments: [FragmentTotals]
+    /// The part of `byte_count` that takes no disk space, because of compression.
+    package var byteCountSaved: UInt64?
+    /// The objects in the cold store, in the partitions that this node collects.
+    package var coldCount: UInt64?
+    package var coldByteCount: UInt64?
+    /// Whether a requested round of moves between tiers has yet to end.
+    package var isTierRoundPending: Bool?
+    /// Why the last round left chunks in another tier than their own. At most 1 KiB.
+    package var tierObstacle: String?
+    /// The chunks that this node has moved between tiers since it started.
+    package var convertedCount: UInt64?
+    package var convertedByteCount: UInt64?
     /// Empty if the node has only one disk. At most 32 items.
     package var disks: [DiskReport]
     /// The number of partitions whose chunk replicas this node counts, and the time of the oldest
@@ -1021,7 +1065,10 @@ package struct StorageReport: Message {
     package var diskFailure: String?
 
     package init(
-        chunkCount: UInt64, byteCount: UInt64, byteCountFree: UInt64, disks: [DiskReport] = [],
+        chunkCount: UInt64, byteCount: UInt64, byteCountFree: UInt64,
+        fragments: [FragmentTotals] = [], byteCountSaved: UInt64? = nil, coldCount: UInt64? = nil,
+        coldByteCount: UInt64? = nil, isTierRoundPending: Bool? = nil, tierObstacle: String? = nil,
+        convertedCount: UInt64? = nil, convertedByteCount: UInt64? = nil, disks: [DiskReport] = [],
         partitionCount: UInt32, checked: UInt64, belowTargetCount: UInt64, lost: [String] = [],
         repairedCount: UInt64, repairedByteCount: UInt64, verified: UInt64, verifiedCount: UInt64,
         damagedCount: UInt64, condemnedCount: UInt64, deletedCount: UInt64,
@@ -1033,6 +1080,14 @@ package struct StorageReport: Message {
         self.chunkCount = chunkCount
         self.byteCount = byteCount
         self.byteCountFree = byteCountFree
+        self.fragments = fragments
+        self.byteCountSaved = byteCountSaved
+        self.coldCount = coldCount
+        self.coldByteCount = coldByteCount
+        self.isTierRoundPending = isTierRoundPending
+        self.tierObstacle = tierObstacle
+        self.convertedCount = convertedCount
+        self.convertedByteCount = convertedByteCount
         self.disks = disks
         self.partitionCount = partitionCount
         self.checked = checked
@@ -1064,6 +1119,22 @@ package struct StorageReport: Message {
         chunkCount = unsafe c.pointee.chunk_count
         byteCount = unsafe c.pointee.byte_count
         byteCountFree = unsafe c.pointee.byte_count_free
+        fragments = unsafe try readList(
+            c.pointee.fragments, count: c.pointee.n_fragments, max: 3, "StorageReport.fragments"
+        ) { item throws(SchemaError) in unsafe try FragmentTotals(Native(item)) }
+        byteCountSaved =
+            unsafe c.pointee.has_byte_count_saved != 0 ? c.pointee.byte_count_saved : nil
+        coldCount = unsafe c.pointee.has_cold_count != 0 ? c.pointee.cold_count : nil
+        coldByteCount = unsafe c.pointee.has_cold_byte_count != 0 ? c.pointee.cold_byte_count : nil
+        isTierRoundPending =
+            unsafe c.pointee.has_is_tier_round_pending != 0
+            ? c.pointee.is_tier_round_pending != 0 : nil
+        tierObstacle =
+            unsafe try c.pointee.tier_obstacle != nil
+            ? readText(c.pointee.tier_obstacle, max: 1024, "StorageReport.tier_obstacle") : nil
+        convertedCount = unsafe c.pointee.has_converted_count != 0 ? c.pointee.converted_count : nil
+        convertedByteCount =
+            unsafe c.pointee.has_converted_byte_count != 0 ? c.pointee.converted_byte_count : nil
         disks = unsafe try readList(
             c.pointee.disks, count: c.pointee.n_disks, max: 32, "StorageReport.disks"
         ) { item throws(SchemaError) in unsafe try DiskReport(Native(item)) }
@@ -1101,6 +1172,39 @@ package struct StorageReport: Message {
         unsafe c.pointee.chunk_count = chunkCount
         unsafe c.pointee.byte_count = byteCount
         unsafe c.pointee.byte_count_free = byteCountFree
+        unsafe (c.pointee.fragments, c.pointee.n_fragments) = try arena.list(
+            fragments, max: 3, "StorageReport.fragments"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__FragmentTotals.self)
+        }
+        if let byteCountSaved {
+            unsafe c.pointee.has_byte_count_saved = 1
+            unsafe c.pointee.byte_count_saved = byteCountSaved
+        }
+        if let coldCount {
+            unsafe c.pointee.has_cold_count = 1
+            unsafe c.pointee.cold_count = coldCount
+        }
+        if let coldByteCount {
+            unsafe c.pointee.has_cold_byte_count = 1
+            unsafe c.pointee.cold_byte_count = coldByteCount
+        }
+        if let isTierRoundPending {
+            unsafe c.pointee.has_is_tier_round_pending = 1
+            unsafe c.pointee.is_tier_round_pending = isTierRoundPending ? 1 : 0
+        }
+        if let tierObstacle {
+            unsafe c.pointee.tier_obstacle = try arena.text(
+                tierObstacle, max: 1024, "StorageReport.tier_obstacle")
+        }
+        if let convertedCount {
+            unsafe c.pointee.has_converted_count = 1
+            unsafe c.pointee.converted_count = convertedCount
+        }
+        if let convertedByteCount {
+            unsafe c.pointee.has_converted_byte_count = 1
+            unsafe c.pointee.converted_byte_count = convertedByteCount
+        }
         unsafe (c.pointee.disks, c.pointee.n_disks) = try arena.list(
             disks, max: 32, "StorageReport.disks"
         ) { item throws(SchemaError) in
