@@ -104,7 +104,8 @@ package struct Setting: Sendable {
         searchLanguage, automaticShards,
         replicaCount, replicaCountPerNode, shardSettleTime, membersOnly, concurrentMovesMax,
         ssoLocalAdministrator, ssoRequired,
-        teamRestoreTime, thumbnailsInAdvance, trashTime, manualUpgrades, downloadAlertSize,
+        teamRestoreTime, thumbnailsInAdvance, coldAfter, tierInterval, warmAfter, trashTime,
+        manualUpgrades, downloadAlertSize,
         usageInterval, versionTime,
     ]
 
@@ -305,6 +306,18 @@ package struct Setting: Sendable {
     package static let thumbnailsInAdvance = Setting(
         "thumbnails.pregenerate", .flag(default: true), since: FormatVersion.jobs,
         "Whether images and videos get a thumbnail after their upload, and not only on request.")
+    package static let coldAfter = Setting(
+        "tier.cold-after", .duration(second...36_500 * day, default: 90 * day),
+        since: FormatVersion.tiers,
+        "How long a chunk is unused before it moves to the cold store, if there is one.")
+    package static let tierInterval = Setting(
+        "tier.interval", .duration(second...30 * day, default: 6 * hour),
+        since: FormatVersion.tiers,
+        "The time between two searches for chunks that belong in another tier.")
+    package static let warmAfter = Setting(
+        "tier.warm-after", .duration(second...36_500 * day, default: 7 * day),
+        since: FormatVersion.tiers,
+        "How long a chunk is unused before fragments replace its replicas, if coding is on.")
     static let downloadAlertSize = Setting(
         "usage.download-alert", .byteCount(1...1 << 60, default: 5_000_000_000),
         since: FormatVersion.teams,

@@ -106,8 +106,12 @@ extension Transaction {
             throw refusal(.noNode, set.node)
         }
         try check(set.revision, against: before.revision, set.node)
-        if before.state == set.state { return ControlAnswer(number: set.node) }
-        guard before.state.leads(to: set.state, isForced: set.isForced) else {
+        let isDeclaredDead =
+            set.isDead == true && set.state == .draining && before.isDead != true
+            && cluster.formatVersion >= FormatVersion.tiers
+        if before.state == set.state, !isDeclaredDead { return ControlAnswer(number: set.node) }
+        guard before.state == set.state || before.state.leads(to: set.state, isForced: set.isForced)
+        else {
             throw refusal(
                 .nodeState, set.node, value: UInt64(before.state.rawValue),
                 limit: UInt64(set.state.rawValue))
@@ -122,12 +126,15 @@ extension Transaction {
         }
         var node = before
         node.state = set.state
+        if isDeclaredDead { node.isDead = true }
+        if set.state == .active { node.isDead = nil }
         if set.state == .removed {
             node.zone = nil
             node.certificates = []
             try unpinShards(set.node)
         }
         try replace(before, with: node, set.node)
+        if isDeclaredDead { return try record(.nodeDeclaredDead, set.node, name: node.name) }
         return try record(
             .nodeState, set.node, name: node.name, value: UInt64(set.state.rawValue))
     }

@@ -7,7 +7,7 @@ internal import Schema
 //
 // 1. An epoch's table never changes, and no epoch is reused. One epoch is current. During a change
 //    there is also a next one. A node confirms a partition when it has its chunks.
-// 2. The next epoch becomes current once every entry of its table is confirmed.
+// 2. The next epoch becomes current once every entry of its tables is confirmed.
 // 3. A newer plan replaces the next one. So a node that dies during a change blocks nothing.
 // 4. Confirmations for other epochs than the next one change nothing.
 extension Transaction {
@@ -17,30 +17,47 @@ extension Transaction {
         let members = begin.members
         guard !members.isEmpty else { throw refusal(.placementEmpty) }
         guard try areCurrent(members) else { throw refusal(.placementOutdated, latest) }
-        guard let table = PlacementTable(members: members.map(\.member), encoded: begin.table)
+        guard PlacementTable(members: members.map(\.member), encoded: begin.table) != nil
         else {
             throw refusal(.partitionsMalformed, value: UInt64(begin.table.count), limit: 24_576)
         }
-        let epoch = latest + 1
+        let before = latest == 0 ? nil : try placement(latest)
+        var row = before ?? PlacementRow(members: [], created: time, table: [])
+        (row.members, row.table) = (members, begin.table)
+        if cluster.formatVersion >= FormatVersion.tiers { row.coding = begin.coding }
+        try checkCoding(of: row, after: before)
+        let isCodingChanged = row.code != before?.code || row.accepted != before?.accepted
+        guard before?.members != members || isCodingChanged else {
+            throw refusal(.placementSame, latest)
+        }
+        let epoch = try beginChange(to: row)
+        var answer =
+            isCodingChanged
+            ? try record(.codingChanged, epoch, name: row.code?.description ?? "off")
+            : try record(.placementBegun, epoch, value: UInt64(members.count))
+        answer.epoch = epoch
+        return answer
+    }
+
+    /// Stores a valid placement under a new epoch, and returns that epoch.
+    func beginChange(to row: PlacementRow) throws(Failure) -> UInt64 {
+        let epoch = (cluster.placementNext ?? cluster.placementEpoch) + 1
+        var row = row
+        row.created = time
+        try put(row, at: placementKey(epoch))
         if cluster.placementEpoch == 0 {
             // This is the cluster's first placement table, so no chunk has to move.
             cluster.placementEpoch = epoch
-        } else {
-            guard try placement(latest).members != members else {
-                throw refusal(.placementSame, latest)
-            }
-            // Invariant 3: a newer plan replaces the pending placement.
-            if let next = cluster.placementNext { remove(placementKey(next)) }
-            cluster.placementNext = epoch
-            let current = try placementTable(cluster.placementEpoch)
-            try put(change(from: current, to: table), at: placementChangeKey)
+            return epoch
         }
-        try put(
-            PlacementRow(members: members, created: time, table: begin.table),
-            at: placementKey(epoch))
-        var answer = try record(.placementBegun, epoch, value: UInt64(members.count))
-        answer.epoch = epoch
-        return answer
+        // Invariant 3: a newer plan replaces the pending placement.
+        if let next = cluster.placementNext { remove(placementKey(next)) }
+        cluster.placementNext = epoch
+        let current = try placementTable(cluster.placementEpoch)
+        var change = change(from: current, to: try placementTable(epoch))
+        change.awaited = try awaitedFragments(from: cluster.placementEpoch, to: epoch)
+        try put(change, at: placementChangeKey)
+        return epoch
     }
 
     /// Whether a proposed placement's members are sorted, and match the current storage nodes. The
@@ -86,22 +103,26 @@ extension Transaction {
         guard try isNext(confirm.epoch) else { return ControlAnswer(epoch: confirm.epoch) }
         let table = try placementTable(confirm.epoch)
         var change = try placementChange()
-        let before = change.placeCount
+        let before = change
+        change.confirmFragments(confirm)
         for partition in 0..<PlacementTable.partitionCount
         where confirm.partitions[partition / 8] & 1 << UInt8(partition % 8) != 0 {
             if let copy = table.owners(of: partition).firstIndex(of: confirm.node) {
                 change.confirm(partition * PlacementTable.copyCountMax + copy)
             }
         }
-        if change.placeCount > before { try put(change, at: placementChangeKey) }
+        if change != before { try put(change, at: placementChangeKey) }
         return ControlAnswer(epoch: confirm.epoch, count: change.placeCount)
     }
 
     /// Makes the pending chunk placement the current one (invariant 2).
     func finishPlacement(_ finish: FinishPlacement) throws(Failure) -> ControlAnswer {
         guard try isNext(finish.epoch) else { return ControlAnswer(epoch: finish.epoch) }
-        let count = Int(try placementChange().placeCount)
-        let goal = try placementTable(finish.epoch).copyCount * PlacementTable.partitionCount
+        let change = try placementChange()
+        let count = Int(change.placeCount)
+        let goal =
+            try placementTable(finish.epoch).copyCount * PlacementTable.partitionCount
+            + change.awaitedCount
         guard count == goal else {
             throw refusal(
                 .placementUnfinished, finish.epoch, value: UInt64(count), limit: UInt64(goal))
@@ -152,12 +173,6 @@ extension Transaction {
             row.places.count == Self.placeCount / 8
         else { throw damaged("a placement's change", key) }
         return row
-    }
-}
-
-extension Schema.PlacementMember {
-    fileprivate var member: Placement.PlacementMember {
-        Placement.PlacementMember(node: node, weight: weight, zone: zone)
     }
 }
 
