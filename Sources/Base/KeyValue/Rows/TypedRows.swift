@@ -24,6 +24,11 @@ extension TypedRows {
 
     package func bytes(at key: [UInt8]) throws(CommandFailure<Refusal>) -> [UInt8]? {
         try countRead()
+        return try uncountedBytes(at: key)
+    }
+
+    /// For callers that charge the read budget themselves.
+    package func uncountedBytes(at key: [UInt8]) throws(CommandFailure<Refusal>) -> [UInt8]? {
         do throws(StoreError) {
             return try changes.read(key, over: state)
         } catch {

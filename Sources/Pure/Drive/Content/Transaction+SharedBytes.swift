@@ -52,8 +52,20 @@ extension Transaction {
     /// The preceding versions with which the given version can share bytes at no quota cost, oldest
     /// first.
     func versions(of file: UInt64, before number: UInt64) throws(Failure) -> [StoredVersion] {
-        let found = Array(
-            try versions(of: file, beyond: number, descending: true, laterThan: .max).reversed())
+        var found: [StoredVersion] = []
+        if number <= min(4, limits.comparedVersionCount + 1) {
+            // A few lookups are cheaper than a scan, which must sort the pending changes.
+            for earlier in stride(from: 1, to: number, by: 1) {
+                let key = keys.version(file, earlier)
+                guard let bytes = try uncountedBytes(at: key) else { continue }
+                found.append((earlier, try decode(VersionRow.self, bytes, at: key)))
+            }
+            // Earlier releases scan, and all replicas must count the same work.
+            try countReads(1 + found.count)
+        } else {
+            found = try versions(of: file, beyond: number, descending: true, laterThan: .max)
+            found.reverse()
+        }
         return Array(found[try firstCompared(with: found.count, in: found.map(\.row))...])
     }
 
