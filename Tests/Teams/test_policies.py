@@ -86,3 +86,23 @@ def test_the_retention_times_reach_idle_drives(anna, setting):
     eventually(lambda: not anna.api("GET", "trash")["items"], 90)
     eventually(lambda: len(anna.api("GET", f"files/{file}/versions")["versions"]) == 1, 90)
     assert anna.api("GET", f"files/{file}/download") == b"two"
+
+
+@pytest.mark.parametrize("name, value", [
+    ("links.allowed", False), ("links.need-password", True), ("sharing.members-only", True),
+    ("links.max-age", 86_400), ("trash.time", 86_400), ("versions.time", 86_400)])
+def test_an_administrator_sets_one_policy_with_each_request(admin, anna, name, value):
+    def policies():
+        return anna.api("GET", "policies?resource_id=root")["cluster"]
+
+    def change(settings):
+        return admin.refusal("PATCH", "admin/policies", settings | {"current_password": admin.password})
+
+    before = policies()
+    assert change({}) == change(before) == change({"trash.time": 0}) == (400, "bad_field")
+    try:
+        assert change({name: value}) is None
+        assert policies() == before | {name: value}
+    finally:
+        change({name: None})
+    assert policies() == before

@@ -5,7 +5,7 @@ import zipfile
 
 from axe_playwright_python.sync_playwright import Axe
 from conftest import row
-from local_cluster import User
+from local_cluster import User, cluster
 from playwright.sync_api import expect
 
 
@@ -41,6 +41,28 @@ def test_a_manager_tightens_policies_and_the_link_dialog_and_the_audit_log_show_
     page.get_by_role("button", name="Show entries").click()
     expect(page.get_by_role("region", name="Audit log").get_by_text("Policy set")).to_have_count(3)
     assert Axe().run(page).response["violations"] == []
+
+
+def test_an_administrator_sets_the_policies_of_all_drives(open_page):
+    admin = User(f"p{uuid.uuid4().hex[:8]}")
+    cluster("cairn", "admin", "user", "set", admin.name, "--administrator")
+    wanted = {"links.need-password": True, "trash.time": 10 * 86_400}
+    page = open_page("/drive/admin", user=admin)
+    page.get_by_role("button", name="Edit policies").click()
+    page.get_by_label("Require a password for links").check()
+    page.get_by_label("Days that the trash keeps items").fill("")
+    try:
+        page.get_by_role("button", name="Save").click()
+        expect(page.get_by_text("Enter a number of days.")).to_be_visible()
+        assert Axe().run(page).response["violations"] == []
+        page.get_by_label("Days that the trash keeps items").fill("10")
+        page.get_by_role("button", name="Save").click()
+        page.get_by_role("button", name="Shorten").click()
+        expect(page.get_by_role("dialog")).to_have_count(0)
+        assert admin.api("GET", "policies?resource_id=root")["cluster"].items() >= wanted.items()
+    finally:
+        for name in wanted:
+            cluster("cairn", "admin", "settings", "reset", name)
 
 
 def test_a_user_downloads_their_data(open_page):

@@ -156,6 +156,9 @@ import Testing
         Case(
             send: #"PATCH teams/{name}/policies {"links.allowed":false}"#,
             between: #"PATCH teams/{name}/policies {"links.allowed":null}"#),
+        Case(
+            send: #"PATCH admin/policies {"trash.time":8640000}"#,
+            between: #"PATCH admin/policies {"trash.time":null}"#),
         Case(before: group, send: "DELETE admin/groups/{group_id}"),
         Case(before: group, send: "PUT " + member, between: "DELETE " + member),
         Case(before: group, "PUT " + member, send: "DELETE " + member, between: "PUT " + member),

@@ -168,6 +168,7 @@ import Testing
             DELETE admin/groups/{group_id}/members/{user_id}
             DELETE admin/groups/{group_id}
             GET admin/domains
+            PATCH admin/policies {"links.max-age":null}
             GET admin/sso
             PUT admin/sso {}
             POST admin/sso/check

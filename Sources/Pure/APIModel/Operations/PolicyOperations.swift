@@ -59,4 +59,20 @@ extension API {
         package static let fields: [Field<Self>] =
             [.path("name", \.team)] + Field.embedding(\.policy, Policy.fields)
     }
+
+    package struct UpdateClusterPolicy: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .patch, "admin/policies",
+            "Change exactly one of the cluster's policies. With null, it returns to its default.",
+            access: .administrator)
+
+        package var policy = Policy()
+        package var confirmation = Confirmation()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            Field.embedding(\.policy, Policy.fields)
+            + Field.embedding(\.confirmation, Confirmation.fields)
+    }
 }

@@ -4,7 +4,7 @@ internal import Identity
 
 // Handlers for the policies of drives.
 extension RESTService {
-    static let policyRoutes = [Route(getPolicies), Route(updateTeamPolicy)]
+    static let policyRoutes = [Route(getPolicies), Route(updateTeamPolicy), Route(updateClusterPolicy)]
 
     private func getPolicies(_ input: API.GetPolicies, _ call: APICall) async throws
         -> API.DrivePolicies
@@ -19,22 +19,31 @@ extension RESTService {
     private func updateTeamPolicy(_ input: API.UpdateTeamPolicy, _ call: APICall) async throws
         -> API.NoContent
     {
-        let policy = input.policy
-        let changes = [
-            policy.allowsLinks.map(PolicyChange.allowsLinks),
-            policy.linkAgeMax.map(PolicyChange.linkAgeMax),
-            policy.linksNeedPassword.map(PolicyChange.linksNeedPassword),
-            policy.isMembersOnly.map(PolicyChange.isMembersOnly),
-            policy.trashTime.map(PolicyChange.trashTime),
-            policy.versionTime.map(PolicyChange.versionTime),
-        ]
-        try await files.changePolicy(
-            ofTeam: input.team, changes.compactMap(\.self), for: call.caller)
+        try await files.changePolicy(ofTeam: input.team, input.policy.changes, for: call.caller)
+        return API.NoContent()
+    }
+
+    private func updateClusterPolicy(_ input: API.UpdateClusterPolicy, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await files.changeClusterPolicy(
+            input.policy.changes, confirmation: Confirmation(input.confirmation), for: call.caller)
         return API.NoContent()
     }
 }
 
 extension API.Policy {
+    fileprivate var changes: [PolicyChange] {
+        [
+            allowsLinks.map(PolicyChange.allowsLinks),
+            linkAgeMax.map(PolicyChange.linkAgeMax),
+            linksNeedPassword.map(PolicyChange.linksNeedPassword),
+            isMembersOnly.map(PolicyChange.isMembersOnly),
+            trashTime.map(PolicyChange.trashTime),
+            versionTime.map(PolicyChange.versionTime),
+        ].compactMap(\.self)
+    }
+
     fileprivate init(_ policy: Policy) {
         func seconds(_ time: Duration?) -> Int?? { .some(time.map { Int($0.components.seconds) }) }
         self.init()

@@ -9,6 +9,7 @@ import { countText, sizeText, timeText } from "../base/format.js";
 import { activityCharts } from "./activity-charts.js";
 import { backgroundJobs } from "./background-jobs.js";
 import { auditSection } from "./cluster-audit.js";
+import { policiesSection } from "./cluster-policies.js";
 import { renderClusterStatus } from "./cluster-status.js";
 import { containAccount, provisioningSection, securityAlerts } from "./security.js";
 import { erasureButtons } from "./erasure.js";
@@ -131,6 +132,7 @@ customElements.define(
                     this.#usersSection(people, groups.items),
                     this.#groupsSection(groups.items, domains.items),
                     this.#linksSection(links),
+                    policiesSection(this.host.api),
                     provisioningSection(this.host.api),
                 ]);
             } catch (error) {

@@ -1,11 +1,11 @@
-// The dialog in which a team's managers tighten the cluster's policies.
+// The dialog in which administrators set the cluster's policies, and managers tighten a team's.
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
 
 const day = 86_400;
 // Each switch has a label, and the value that restricts.
 const switches = {
-    "sharing.members-only": ["Only members have access", true],
+    "sharing.members-only": ["Only team members have access", true],
     "links.allowed": ["Forbid public links", false],
     "links.need-password": ["Require a password for links", true],
 };
@@ -14,16 +14,19 @@ const times = {
     "trash.time": "Days that the trash keeps items",
     "versions.time": "Days that old versions are kept",
 };
+const retention = ["trash.time", "versions.time"];
+
+const isSet = (value) => value !== null && value !== undefined;
 
 function daysText(seconds) {
-    return seconds === null ? "" : String(Number((seconds / day).toPrecision(5)));
+    return seconds ? String(Number((seconds / day).toPrecision(5))) : "";
 }
 
-function fields({ cluster, team, effective }) {
+function fields({ cluster, own, effective }) {
     return [
         h("p.hint", {}, "Policies also apply to existing shares, links, trash and versions."),
         ...Object.entries(switches).map(([name, [label]]) => {
-            const [checked, disabled] = [effective[name] !== null, cluster[name] !== null];
+            const [checked, disabled] = [effective[name] !== null, isSet(cluster[name])];
             return h(
                 "label.check",
                 {},
@@ -35,27 +38,49 @@ function fields({ cluster, team, effective }) {
             field(cluster[name] ? `${label} (at most ${daysText(cluster[name])})` : label, {
                 name,
                 inputmode: "decimal",
-                value: daysText(team[name]),
-                placeholder: daysText(cluster[name]) || "No limit",
+                value: daysText(own[name]),
+                placeholder: daysText(cluster[name]) || (retention.includes(name) ? "" : "No limit"),
             })
         ),
     ];
 }
 
 // Returns only the settings that the user has changed.
-function changesOf(values, { cluster, team }) {
+function changesOf(values, { cluster, own }) {
     const changes = {};
     for (const [name, [, restricting]] of Object.entries(switches)) {
         const value = name in values ? restricting : null;
-        if (cluster[name] === null && value !== team[name]) changes[name] = value;
+        if (!isSet(cluster[name]) && value !== own[name]) changes[name] = value;
     }
     for (const name of Object.keys(times)) {
         const text = values[name].trim();
-        if (text === daysText(team[name])) continue;
-        if (text && !(text > 0 && text <= 36_500)) throw { message: "Enter a number of days." };
+        if (text === daysText(own[name])) continue;
+        const needsNumber = text || retention.includes(name) && !cluster[name];
+        if (needsNumber && !(text > 0 && text <= 36_500)) {
+            throw { message: "Enter a number of days." };
+        }
         changes[name] = text ? Math.ceil(text * day) : null;
     }
     return changes;
+}
+
+// Edits `policies.own`, within the limits of `policies.cluster`.
+export function editPolicies(title, policies, send) {
+    openDialog(title, (close) =>
+        form(fields(policies), "Save", async (values) => {
+            const changes = changesOf(values, policies);
+            const save = async () => {
+                await send(changes);
+                close();
+            };
+            const isShorter = (key) => changes[key] && changes[key] < policies.effective[key];
+            if (Object.keys(changes).length === 0) close();
+            else if (!retention.some(isShorter)) await save();
+            else {
+                const text = "Trashed items or versions that exceed the new time are deleted now.";
+                confirmAction("Shorten the retention?", text, "Shorten", save);
+            }
+        }));
 }
 
 export async function openPolicies({ name, root_folder_id: root }, { api, showError }) {
@@ -65,23 +90,9 @@ export async function openPolicies({ name, root_folder_id: root }, { api, showEr
     } catch (error) {
         return showError("Couldn't load the policies.", error);
     }
-    openDialog(
+    editPolicies(
         `Policies of “${name}”`,
-        (close) =>
-            form(fields(policies), "Save", async (values) => {
-                const changes = changesOf(values, policies);
-                const save = async () => {
-                    await api("PATCH", `teams/${name}/policies`, changes);
-                    close();
-                };
-                const isShorter = (key) => changes[key] && changes[key] < policies.effective[key];
-                if (Object.keys(changes).length === 0) close();
-                else if (!["trash.time", "versions.time"].some(isShorter)) await save();
-                else {
-                    const text =
-                        "Trashed items or versions that exceed the new time are deleted now.";
-                    confirmAction("Shorten the retention?", text, "Shorten", save);
-                }
-            }),
+        { ...policies, own: policies.team },
+        (changes) => api("PATCH", `teams/${name}/policies`, changes),
     );
 }

@@ -1,0 +1,34 @@
+// The section of the administration page that sets the policies of all drives.
+import { sendConfirmed } from "../account/confirm.js";
+import { errorMessage } from "../api/request.js";
+import { h } from "../base/dom.js";
+import { editPolicies } from "../teams/policies.js";
+
+async function edit(api) {
+    const { cluster: own } = await api("GET", "policies?resource_id=root");
+    const save = async (changes) => {
+        // A request changes one setting. After a failure, `own` shows which ones were saved.
+        for (const [name, value] of Object.entries(changes)) {
+            await sendConfirmed(api, "PATCH", "admin/policies", { [name]: value });
+            own[name] = value;
+        }
+    };
+    editPolicies("Policies of all drives", { cluster: {}, own, effective: own }, save);
+}
+
+export function policiesSection(api) {
+    const problem = h("p.field-error", { role: "alert" });
+    const onclick = () => {
+        problem.textContent = "";
+        edit(api).catch((error) => problem.textContent = errorMessage(error));
+    };
+    const button = h("button.command.outlined", { type: "button", onclick }, "Edit policies");
+    return h(
+        "section",
+        {},
+        h("h2", {}, "Policies"),
+        h("p.hint", {}, "Set limits for sharing and retention. Teams can tighten them."),
+        h("p.button-row", {}, button),
+        problem,
+    );
+}
