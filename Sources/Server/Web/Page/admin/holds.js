@@ -52,6 +52,17 @@ function showFiles(hold, api) {
     load([], null);
 }
 
+// A browser can't resume a download of whole drives, so exports use the command line.
+function showExport(hold) {
+    const command = (label, value) =>
+        field(label, { value, readonly: true, onfocus: (event) => event.target.select() });
+    openDialog(`Export ${hold.case}`, [
+        h("p", {}, "These commands export all drives of the case. An interrupted export resumes."),
+        command("Login command", `cairn login ${location.origin}`),
+        command("Export command", `cairn hold export ${hold.case} --to ./${hold.case}`),
+    ]);
+}
+
 customElements.define(
     "cairn-holds",
     class extends HTMLElement {
@@ -86,6 +97,7 @@ customElements.define(
                     fullTimeText(hold.created_at),
                     hold.created_by,
                     button("View files", () => showFiles(hold, this.host.api)),
+                    button("Export", () => showExport(hold)),
                     button("Release", () => this.#release(hold)),
                 ];
             });
@@ -101,7 +113,7 @@ customElements.define(
                 ),
                 table(
                     "Drives on hold",
-                    ["Case", "Drive", "Since", "Added by", "Files", "Hold"],
+                    ["Case", "Drive", "Since", "Added by", "Files", "Export", "Hold"],
                     rows,
                 ),
                 h("p.button-row", {}, h("button.command.outlined", add, icon("plus"), "Add hold")),
