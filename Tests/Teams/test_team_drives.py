@@ -85,6 +85,23 @@ def test_a_deleted_team_can_be_restored_until_its_time_is_over(admin, anna, sett
     assert anna.names(admin.api("POST", "teams", {"name": name, "manager": anna.name})["root_folder_id"]) == []
 
 
+def test_a_deleted_team_leaves_shared_with_me(admin, anna, ben, team, setting):
+    def counts():
+        return [len(user.api("GET", "shared-with-me")["items"]) for user in (anna, ben)]
+
+    name = team["name"]
+    for folder in team["root_folder_id"], "root":
+        anna.api("POST", "shares", {"resource_id": anna.put(folder, "plan.txt", b"plan"), "share_with": [ben.name]})
+    eventually(lambda: counts() == [1, 2])
+    admin.cairn("team", "delete", name)
+    assert counts() == [0, 1]
+    admin.cairn("team", "restore", name)
+    assert counts() == [1, 2]
+    admin.cairn("team", "delete", name)
+    eventually(lambda: setting("teams.restore-time", "1s") or name not in admin.cairn("team", "list", "--all"))
+    assert counts() == [0, 1]
+
+
 def test_a_removed_users_drive_keeps_its_ids_and_shares(anna, ben):
     leaver, name = Member(), unique("archive")
     own, foreign = leaver.put("root", "notes.txt", b"notes"), ben.put("root", "plan.txt", b"plan")

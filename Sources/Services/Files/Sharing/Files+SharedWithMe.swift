@@ -46,8 +46,14 @@ extension Files {
         let scope = CursorScope("shared-with-me", [], for: caller)
         let found = try await incomingShares(
             after: position(of: page.cursor, in: scope), countMax: page.limit, for: caller)
+        // A deleted team keeps its grants, because it may be restored.
+        let drives = Set(found.shares.map(\.item.drive)).sorted { $0.rawValue < $1.rawValue }
+        let areDeleted = try await concurrently(drives) {
+            try await authenticator.isOwnerDeleted(of: $0)
+        }
+        let deleted = Set(zip(drives, areDeleted).filter(\.1).map(\.0))
         return ResultPage(
-            elements: found.shares, cursor: try await cursor(at: found.next, in: scope))
+            elements: found.shares.filter { !deleted.contains($0.item.drive) }, cursor: try await cursor(at: found.next, in: scope))
     }
 
     /// The drives that hold the "shared with me" lists of the caller's account, groups and domain.

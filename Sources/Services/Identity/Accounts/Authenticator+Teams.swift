@@ -42,6 +42,13 @@ extension Authenticator {
         return team
     }
 
+    /// Whether the team or user that owns a drive is deleted. It checks no rights.
+    package func isOwnerDeleted(of drive: DriveID) async throws -> Bool {
+        let question = AccountQuery(account: drive.owner.rawValue)
+        guard let row = try await account(question)?.account.row else { return true }
+        return row.status == .deleted || row.team != nil && row.status != .active
+    }
+
     package func allTeams(for caller: Caller) async throws -> [Team] {
         try caller.requireAdministrator()
         let quota = try await settings()[.quota].number ?? 0
