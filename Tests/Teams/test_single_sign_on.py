@@ -108,6 +108,17 @@ def test_an_outage_logs_nobody_out(provider, anna, admin, setting):
     assert logins == [(403, "sso_required"), None]
 
 
+def test_requiring_single_sign_on_needs_a_local_administrator(anna, admin, setting):
+    setting("sso.local-administrator", "nobody")
+    with pytest.raises(AssertionError, match="no active administrator"):
+        setting("sso.required", "true")
+    setting("sso.local-administrator", admin.name)
+    setting("sso.required", "true")
+    for name in "nobody", anna.name, admin.name.upper():
+        with pytest.raises(AssertionError, match="no active administrator"):
+            setting("sso.local-administrator", name)
+
+
 def test_a_logout_token_works_once_and_an_id_token_is_none(provider, anna):
     user = log_in(provider, anna)
     assert anna.refusal("POST", "login/sso/logout", f"logout_token={provider.id_token}") == (400, "bad_provider_token")

@@ -129,6 +129,7 @@ struct SettingsCommands {
         _ item: SettingInfo, _ setting: Setting, to value: SettingValue,
         by command: ControlCommandBody
     ) async throws {
+        try await SingleSignOnCommands(admin: admin).refuseLockout(by: setting, value)
         let (before, after) = (setting.text(item.value), setting.text(value))
         let (old, new) = (before.isEmpty ? "empty" : before, after.isEmpty ? "empty" : after)
         guard let answer = try await admin.change(command, "\(item.name): \(old) becomes \(new)")

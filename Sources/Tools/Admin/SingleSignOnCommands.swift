@@ -125,17 +125,33 @@ struct SingleSignOnCommands {
         guard let provider else { throw AdminCommands.Refused(description: Self.off) }
         _ = try await admin.askGateway(.checkProvider(ClientCheckProvider(provider: provider)))
         let name = values[.ssoLocalAdministrator].text ?? ""
-        if values[.ssoRequired].flag == true {
-            guard let row = try? await account(name).row, row.isAdministrator, row.status == .active
-            else {
-                throw AdminCommands.Refused(
-                    description: "the provider works, but nobody could log in during its outage; "
-                        + "set sso.local-administrator to an active administrator")
-            }
-        }
+        if values[.ssoRequired].flag == true { try await requireLocalAdministrator(name) }
         admin.say(
             "\(provider.issuer) is reachable, has signing keys, and doesn't refuse the client.",
             object([("done", .boolean(true))]))
+    }
+
+    /// Refuses a setting's new value if it would require single sign-on of all administrators.
+    func refuseLockout(by changed: Setting, _ newValue: SettingValue) async throws {
+        guard [Setting.ssoRequired.name, Setting.ssoLocalAdministrator.name].contains(changed.name),
+            case .settings(let values) = try await admin.cluster.control(.settings(SettingsQuery()))
+        else { return }
+        func value(of setting: Setting) -> SettingValue {
+            setting.name == changed.name ? newValue : values[setting]
+        }
+        guard value(of: .ssoRequired).flag == true else { return }
+        try await requireLocalAdministrator(value(of: .ssoLocalAdministrator).text ?? "")
+    }
+
+    private func requireLocalAdministrator(_ name: String) async throws {
+        do {
+            // The lookup ignores case, but a login compares the setting exactly.
+            let row = try await account(name).row
+            if row.name == name, row.isAdministrator, row.status == .active { return }
+        } catch let error as ControlError where error.code == .noAccount {}
+        throw AdminCommands.Refused(
+            description: "no active administrator is named \"\(name)\", so nobody could log in "
+                + "during an outage of the provider; set sso.local-administrator to one")
     }
 
     private func unlink() async throws {
