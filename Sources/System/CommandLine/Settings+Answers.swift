@@ -25,6 +25,11 @@ extension Settings {
         guard ["y", "yes"].contains(readLine()?.lowercased() ?? "") else { throw Cancelled() }
     }
 
+    /// Like `confirm`, but a command without a terminal proceeds.
+    package func confirmOnTerminal(_ consequence: String) throws {
+        if isatty(STDIN_FILENO) == 1 { try confirm(consequence) }
+    }
+
     /// Prints the steps of a dry run.
     package func plan(_ steps: [String]) {
         say(

@@ -156,7 +156,13 @@ struct SingleSignOnCommands {
 
     private func unlink() async throws {
         let name = admin.settings[Self.user]
-        let unlink = UnlinkIdentity(account: try await account(name).account)
+        let found = try await account(name)
+        guard found.row.identity != nil else {
+            return admin.say(
+                "\(name) isn't linked to single sign-on, so nothing was changed.",
+                object([("done", .boolean(!admin.isDryRun))]))
+        }
+        let unlink = UnlinkIdentity(account: found.account)
         guard try await change(.unlink(unlink), "unlink \(name)") else { return }
         admin.say("\(name) is unlinked.", object([("done", .boolean(true))]))
     }

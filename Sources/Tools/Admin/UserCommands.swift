@@ -310,6 +310,11 @@ struct UserCommands {
         }
         let set = SetAccountStatus(
             account: found.account, revision: found.row.revision, status: status)
+        var text = text
+        if status == .active, found.row.isContained {
+            text += ", which ends its containment. To give it a new password, run "
+            text += "`cairn admin user password \(found.row.name)`"
+        }
         try await change(found, by: .setAccountStatus(set), text)
     }
 

@@ -28,7 +28,7 @@ struct RewindCommand {
         sections: [
             HelpSection("Options", [time, author, cancel, FileCommands.dryRun, Terminal.yes]),
             FileCommands.connection,
-        ], action: CommandAction { try await RewindCommand($0).run() })
+        ], action: CommandAction { try await run($0) })
 
     private let settings: Settings
     private let client: APIClient
@@ -44,6 +44,16 @@ struct RewindCommand {
         client = try FileCommands.client(settings)
         path = settings[FileCommands.one]
         folder = try client.item(at: path).id
+    }
+
+    private static func run(_ settings: Settings) async throws {
+        do {
+            try await RewindCommand(settings).run()
+        } catch let error as APIClient.Refused where error.code == "no_item" {
+            throw FileCommandError(
+                "\(settings[FileCommands.one]): no such folder; if it is in the trash, use "
+                    + "`cairn restore` first, or rewind the folder that contained it")
+        }
     }
 
     private func run() async throws {
@@ -105,6 +115,9 @@ struct RewindCommand {
 
     private func showHistory() throws {
         var history = try client.call(API.GetRewindHistory { $0.folder = folder })
+        if settings[Self.cancel], !history.rewinds.contains(where: \.isRunning) {
+            return settings.say("This folder has no running rewind to cancel.", history.json)
+        }
         if settings[Self.cancel], !settings[FileCommands.dryRun] {
             for (place, rewind) in history.rewinds.enumerated() where rewind.isRunning {
                 history.rewinds[place] = try client.call(

@@ -23,6 +23,7 @@ struct TeamCommands {
     static let command: Command<CommandAction> = {
         let (dryRun, connection) = (FileCommands.dryRun, FileCommands.connection)
         let options = HelpSection("Options", [dryRun])
+        let confirmed = HelpSection("Options", [dryRun, Terminal.yes])
         return Command(
             group: "team", summary: "Manage team drives, which belong to a team instead of a user.",
             commands: [
@@ -58,7 +59,7 @@ struct TeamCommands {
                     "delete", summary: "Delete a team drive. For administrators.",
                     discussion: "Its members and links lose access at once. It can be restored for "
                         + "30 days, or as the setting `teams.restore-time` says.",
-                    arguments: [name], sections: [options, connection],
+                    arguments: [name], sections: [confirmed, connection],
                     action: CommandAction { try TeamCommands($0).delete() }),
                 Command(
                     "restore", summary: "Restore a deleted team drive. For administrators.",
@@ -66,7 +67,7 @@ struct TeamCommands {
                     action: CommandAction { try TeamCommands($0).restore() }),
                 Command(
                     "empty-trash", summary: "Empty a team drive's trash. For its managers.",
-                    arguments: [name], sections: [options, connection],
+                    arguments: [name], sections: [confirmed, connection],
                     action: CommandAction { try TeamCommands($0).emptyTrash() }),
             ])
     }()
@@ -98,9 +99,10 @@ struct TeamCommands {
 
     private func create() throws {
         guard !settings[FileCommands.dryRun] else {
-            let names = try client.call(API.ListAllTeams()).items.map(\.name)
-            guard !names.contains(name) else {
-                throw FileCommandError("team:\(name) exists already; choose another name")
+            let teams = try client.call(API.ListAllTeams()).items
+            if let old = teams.first(where: { $0.name == name }) {
+                let state = old.deleted == nil ? "exists already" : "is deleted but can be restored"
+                throw FileCommandError("team:\(name) \(state); choose another name")
             }
             return settings.plan(["create team:\(name)"])
         }
@@ -134,6 +136,7 @@ struct TeamCommands {
 
     private func delete() throws {
         guard try proceed(to: "delete team:\(name)") else { return }
+        try settings.confirmOnTerminal("deletes team:\(name) for all its members")
         try client.call(API.DeleteTeam { $0.name = name })
         settings.sayDone("Deleted team:\(name). `cairn team restore \(name)` brings it back.")
     }
@@ -146,6 +149,7 @@ struct TeamCommands {
 
     private func emptyTrash() throws {
         guard try proceed(to: "empty the trash of team:\(name)") else { return }
+        try settings.confirmOnTerminal("permanently deletes the trash of team:\(name)")
         try client.call(API.EmptyTeamTrash { $0.name = name })
         settings.sayDone()
     }

@@ -66,6 +66,16 @@ package struct AuditLog: Sendable {
         return found.account.account
     }
 
+    /// Finds the drive of a user or a team. A team needs its prefix only if a user has its name.
+    package func drive(named name: String) async throws -> UInt64 {
+        do {
+            return SharedWithMeDrives.drive(ofAccount: try await account(named: name))
+        } catch let error as ControlError where error.code == .noAccount {
+            guard let team = try? await account(named: TeamMark.prefix + name) else { throw error }
+            return SharedWithMeDrives.drive(ofAccount: team)
+        }
+    }
+
     struct Row: Sendable {
         enum Content {
             case control(AuditRow)

@@ -41,7 +41,7 @@ extension Files {
         (filter.since, filter.until) = (since?.stored ?? 0, until?.stored ?? .max)
         if let user { filter.user = try await log.account(named: user) }
         if let owner {
-            filter.drive = AccountID(rawValue: try await log.account(named: owner)).drive.rawValue
+            filter.drive = try await log.drive(named: owner)
         }
         if let item { (filter.drive, filter.item) = (item.drive.rawValue, item.number) }
         let end = page.cursor.flatMap { AuditLogEntry.Position($0) }

@@ -67,6 +67,12 @@ extension Authenticator {
         _ name: String, manager: String? = nil, quota: UInt64? = nil, for caller: Caller
     ) async throws -> Team {
         try await changeTeam(for: caller) {
+            if let old = try? await team(named: name), old.isDeleted {
+                throw ServiceError(
+                    .conflict, "name_taken",
+                    "the deleted team drive \(old.name) keeps its name while it can be restored; "
+                        + "restore it, or choose another name")
+            }
             var number = caller.account.rawValue
             if let manager { number = try await self.manager(named: manager).rawValue }
             return .createTeam(CreateTeam(name: name, manager: number, byteCountMax: quota))

@@ -92,7 +92,7 @@ struct AuditCommand {
         filter.includesDrives = !settings[Self.clusterOnly]
         if let name = settings[Self.user] { filter.user = try await log.account(named: name) }
         if let name = settings[Self.drive] {
-            filter.drive = SharedWithMeDrives.drive(ofAccount: try await log.account(named: name))
+            filter.drive = try await log.drive(named: name)
         }
         if let id = settings[Self.file] {
             let parts = id.dropFirst(id.hasPrefix("id:") ? 3 : 0).split(separator: "-")
