@@ -12,9 +12,8 @@ import { starItems, trashItems } from "./operations.js";
 import { defineCommands, listShortcuts } from "../base/commands.js";
 import { h } from "../base/dom.js";
 import { countText, itemsText } from "../base/format.js";
-import { pickFolder } from "../base/lazy-dialogs.js";
+import { openRewind, pickFolder } from "../base/lazy-dialogs.js";
 import { placeKinds } from "../navigation/places.js";
-import { openRewind } from "../rewind/open-rewind.js";
 import { pickFiles } from "../uploads/collect-files.js";
 import { showError, showToast, undoLast } from "../base/toasts.js";
 import { api, downloadURL, scanRefusal, zipURL } from "../api/client.js";
@@ -244,6 +243,7 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
                 hasRoute("POST folders/{}/rewind"),
             run: ([item]) =>
                 openRewind(
+                    api,
                     item?.file_id ?? state.place.id,
                     `Rewind “${item?.name ?? folderName()}”`,
                 ),

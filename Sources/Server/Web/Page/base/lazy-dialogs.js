@@ -12,3 +12,4 @@ const lazy = (load, name) => async (...options) => {
 
 export const openAuditLog = lazy(() => import("../sharing/audit-log.js"), "cairnOpenAuditLog");
 export const pickFolder = lazy(() => import("../actions/folder-picker.js"), "cairnPickFolder");
+export const openRewind = lazy(() => import("../rewind/rewind-dialog.js"), "cairnOpenRewind");

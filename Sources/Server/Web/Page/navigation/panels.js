@@ -4,7 +4,7 @@ import { showLoadError } from "../api/connection.js";
 import { h, setAttributes } from "../base/dom.js";
 import { showError, showToast } from "../base/toasts.js";
 import { placeKinds } from "./places.js";
-import { openRewind } from "../rewind/open-rewind.js";
+import { openRewind } from "../base/lazy-dialogs.js";
 import { api } from "../api/client.js";
 import { applyTheme, refreshUser } from "./sidebar.js";
 import { loadPreference, savePreference, state } from "../base/state.js";
@@ -96,7 +96,7 @@ export async function showPanel(place) {
         go: goToPlace,
         openSharing,
         openItem: openByID,
-        openRewind,
+        openRewind: (...options) => openRewind(api, ...options),
         refreshUser: refreshUser,
         theme: loadPreference("theme", "system"),
         setTheme: (name) => {
