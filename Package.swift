@@ -462,7 +462,8 @@ let package = Package(
             uses: [
                 "Accounts", "AllocationCounter", "APIModel", "Cluster", "Control", "ControlModel",
                 "Crypto", "Drive", "Identity", "Journal", "JSON", "KeyValue", "Raft",
-                "Replication", "Requests", "Schema", "Storage", "TextMerge", "VirtualWorld",
+                "Replication", "Requests", "Schema", "Storage", "StorageMachines", "VirtualWorld",
+                "TextMerge",
                 "World",
             ]),
         tests(of: "DAV", uses: ["Files", "HTTP", "Identity", "World", "XML"]),

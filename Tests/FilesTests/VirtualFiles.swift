@@ -11,6 +11,7 @@ import Replication
 import Requests
 import Schema
 import Storage
+import StorageMachines
 import Testing
 import VirtualWorld
 import World
@@ -24,7 +25,13 @@ final class VirtualFiles: @unchecked Sendable {
         fileprivate(set) var result: Result<Value, any Error>?
     }
 
+    /// The size of chunks if there are storage nodes.
+    static let chunkByteCount = 4_000
+
     let simulator = Simulator(seed: 1)
+    let storage: StorageMachines?
+    private(set) var storageClient: StorageClient?
+    private var references: ShardReferences?
     private let machine: VirtualWorld.Machine
     private var parts: (files: Files, groups: LocalClient, lane: any Lane)?
     /// The use cases as they are after the cluster was restored from a backup.
@@ -33,9 +40,11 @@ final class VirtualFiles: @unchecked Sendable {
     private var indexDisk: (files: any FileSystem, lane: any Lane)?
     private var tasks: ClusterBackgroundTasks?
 
-    init() throws {
+    /// `hasStorage` adds three storage nodes that collect garbage, and uses the newest format version.
+    init(hasStorage: Bool = false) throws {
         machine = VirtualWorld.Machine(name: "a", simulator: simulator)
         let network = VirtualNetwork(simulator: simulator)
+        storage = hasStorage ? StorageMachines(nodes: 1...3, in: simulator, network) : nil
         let alone = try Membership(voters: [Member(1, incarnation: 1)])
         var small = NodeSetup(
             identity: NodeIdentity(cluster: ClusterID(high: 1, low: 1), node: 1, incarnation: 1),
@@ -43,6 +52,7 @@ final class VirtualFiles: @unchecked Sendable {
             groups: [StateMachineFactory.control: alone, 1: alone],
             store: StoreID(high: 1, low: 1), isNew: true)
         small.journal.segmentByteCount = 8 << 20
+        if hasStorage { small.clusterVersion = FormatVersions.program.max }
         let setup = small
         let (device, notifier) = (InMemoryDisk(), DriveChangeNotifier())
         machine.boot { [unowned self] process in
@@ -63,6 +73,14 @@ final class VirtualFiles: @unchecked Sendable {
             _ = try await groups.command(
                 group: 1, encoded(DriveCommand(body: .openSlots(open))), until: deadline)
         }
+        guard let storage, let storageClient else { return }
+        try run { _ in await storageClient.follow(storage.view) }
+        references = ShardReferences(groups, on: lane)
+        storage.references = references
+        let version = FormatVersions.program.max
+        try command(
+            .reportNode(ReportNode(node: 1, incarnation: 1, versionMin: 1, versionMax: version)))
+        try command(.raiseVersion(RaiseVersion(version: version)))
     }
 
     /// Without this, each test would keep its disk in memory until the process ends.
@@ -81,13 +99,19 @@ final class VirtualFiles: @unchecked Sendable {
         let authenticator = Authenticator(
             groups, Admission(on: process.makeLane("admission", mayBlock: false)),
             clock: world.clock, random: world.random, on: blocking, options)
-        let storage = StorageClient(
+        storageClient = storage?.makeClient(forGateway: 1, in: process, on: lane)
+        var settings = Files.Settings()
+        if storage != nil {
+            (settings.smallByteCountMax, settings.chunkByteCount) = (300, Self.chunkByteCount)
+            settings.chunkTime = .seconds(4)
+        }
+        let client = storageClient ?? StorageClient(
             1, local: nil, on: lane, over: world.messages, byteCountMax: 1 << 20,
             peerName: { _ in nil })
         func files(epoch: UInt64) -> Files {
             Files(
-                groups, storage, ChunkHasher(on: [blocking]), authenticator, notifier,
-                clock: world.clock, epoch: epoch)
+                groups, client, ChunkHasher(on: [blocking]), authenticator, notifier,
+                clock: world.clock, epoch: epoch, settings)
         }
         parts = (files(epoch: 1), groups, lane)
         restored = files(epoch: 2)
@@ -130,6 +154,16 @@ final class VirtualFiles: @unchecked Sendable {
         let (_, groups, lane) = try #require(parts)
         let answer = try run { _ in
             try await groups.command(control: body, by: 0, until: lane.clock.now() + .seconds(5))
+        }
+        try #require(answer.refused == nil)
+    }
+
+    /// Tells a drive about a purge or a full disk, as `RetentionReconciler` does.
+    func send(_ set: SetRetention) throws {
+        let (_, groups, lane) = try #require(parts)
+        let answer = try run { _ in
+            try await groups.command(
+                drive: set.drive, .setRetention(set), until: lane.clock.now() + .seconds(5))
         }
         try #require(answer.refused == nil)
     }
