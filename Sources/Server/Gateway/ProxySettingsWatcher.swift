@@ -13,11 +13,10 @@ enum ProxySettingsWatcher {
         var current: ProxySettings?
         var readAt: UInt64?
         repeat {
-            let index = await replicas.controlIndex
-            guard index == nil || index != readAt,
-                let settings = try? await authenticator.settings()
-            else { continue }
-            readAt = index
+            let settings = await replicas.readIfControlChanged(since: &readAt) {
+                try await authenticator.settings()
+            }
+            guard let settings else { continue }
             let proxy = ProxySettings(
                 publicURL: WebOrigin(settings[.clusterURL].text ?? ""),
                 trustedProxies: IPNetwork.list(settings[.trustedProxies].text ?? "") ?? [])

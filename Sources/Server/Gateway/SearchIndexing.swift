@@ -52,9 +52,11 @@ final class SearchIndexing: Sendable {
         var readAt: UInt64?
         var hasLayout = false
         repeat {
-            let index = await node.replicas.controlIndex
-            if index == nil || index != readAt, let latest = try? await authenticator.settings() {
-                (settings, readAt) = (latest, index)
+            let latest = await node.replicas.readIfControlChanged(since: &readAt) {
+                try await authenticator.settings()
+            }
+            if let latest {
+                settings = latest
                 queries.follow(latest)
             }
             let gateways = await node.indexingGateways()

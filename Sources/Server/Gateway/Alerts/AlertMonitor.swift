@@ -29,20 +29,18 @@ struct AlertMonitor: Sendable {
     func run() async {
         var (delivered, seenIndex) = (0 as UInt64, nil as UInt64?)
         repeat {
-            let index = await node.replicas.controlIndex
-            guard index != seenIndex, let found = await node.alerts(after: delivered) else {
-                continue
+            let found = await node.replicas.readIfControlChanged(since: &seenIndex) {
+                await node.alerts(after: delivered)
             }
+            guard let found else { continue }
             for row in found.alerts {
                 latest.child(row.alert.kind.name).set(Int(row.alert.time / 1_000_000_000))
             }
             delivered = found.log.delivered
             let pending = found.alerts.filter { $0.sequence > found.log.delivered }
-            if pending.isEmpty {
-                seenIndex = index
-            } else if await node.leadsControlGroup {
-                await deliver(pending)
-            }
+            guard !pending.isEmpty else { continue }
+            seenIndex = nil  // Read again until they are delivered.
+            if await node.leadsControlGroup { await deliver(pending) }
         } while await node.replicas.pause(.seconds(2))
     }
 

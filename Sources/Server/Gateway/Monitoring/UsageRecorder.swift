@@ -25,11 +25,10 @@ actor UsageRecorder {
         var (schedule, index) = (nil as ClusterUsageAnswer?, nil as UInt64?)
         var interval = Self.intervalMax
         while await node.replicas.pause(.seconds(2), hasWork: interval < Self.intervalMax) {
-            if case let current = await node.replicas.controlIndex,
-                current != index || schedule == nil
-            {
-                (schedule, index) = (await node.usageSchedule(), current)
+            let latest = await node.replicas.readIfControlChanged(since: &index) {
+                await node.usageSchedule()
             }
+            schedule = latest ?? schedule
             guard let schedule else { continue }
             interval = min(.nanoseconds(schedule.interval), Self.intervalMax)
             guard ContinuousClock.now - last >= interval else { continue }

@@ -181,6 +181,17 @@ package final class Replicas: Sendable {
         get async { await look { $0.status(of: StateMachineFactory.control)?.applied.rawValue } }
     }
 
+    /// Calls `read` unless `controlIndex` is still `seen`, and updates `seen` if that returns a value.
+    /// A node without a replica of the control group always reads.
+    package func readIfControlChanged<Value>(
+        since seen: inout UInt64?, _ read: () async throws -> Value?
+    ) async -> Value? {
+        let index = await controlIndex
+        guard index == nil || index != seen, let value = try? await read() else { return nil }
+        seen = index
+        return value
+    }
+
     /// Pauses a task that follows the cluster's state, for at least `interval`. Any change keeps
     /// the node awake for seconds, so the pause is longer on an idle node, unless the task `hasWork`.
     /// Returns false if the task is cancelled.
