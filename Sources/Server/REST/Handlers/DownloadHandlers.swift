@@ -73,7 +73,9 @@ extension RESTService {
             func header(_ index: Int) throws -> ZipArchive.Header {
                 try ZipArchive.Header(tree, index, isBlocked: blocked.contains(index))
             }
+            var revocation = RevocationCheck(of: caller, authenticator)
             for (index, entry) in tree.entries.enumerated() {
+                try await revocation?.runIfDue()
                 let content: FileContent?
                 do { content = entry.isFolder ? nil : try await lookUp(index) } catch {
                     guard let refusal = ServiceError(error), refusal.isFromScan else { throw error }

@@ -13,6 +13,7 @@ package import World
 // 2. Each chunk in memory is charged to the caller's share. A download waits in turn for the chunk
 //    that it needs next, and reads ahead only if the share has room.
 // 3. A download holds a bounded number of manifest pages, whatever the size of the file.
+// 4. A download ends within seconds after its token is revoked.
 extension Files {
     /// Starts to download `range`, which must lie within the file. It counts against the download
     /// limit of the caller's link.
@@ -154,11 +155,13 @@ package final class Download {
             return try await receive(buffer, 0..<bytes.count)
         }
         try await finishingReads {
+            var revocation = isCounted ? RevocationCheck(of: caller, files.authenticator) : nil
             while true {
                 if reads.isEmpty {
                     guard let chunk = try await nextChunk() else { return }
                     startRead(of: chunk, hasReserve ? nil : try await waitForMemory(for: chunk))
                 }
+                try await revocation?.runIfDue()
                 while wantsReadAhead, let chunk = try await nextChunk(),
                     let memory = memory.tryAcquire(Self.cost(of: chunk), for: caller.client)
                 {
