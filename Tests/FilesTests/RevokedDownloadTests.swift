@@ -31,7 +31,8 @@ import World
         case .contained:
             try node.command(.containAccount(ContainAccount(account: account, since: 0)))
         case .disabled:
-            try node.command(.setAccountStatus(SetAccountStatus(account: account, status: .disabled)))
+            try node.command(
+                .setAccountStatus(SetAccountStatus(account: account, status: .disabled)))
         }
         node.simulator.run(for: .seconds(event == .otherTokenRevoked ? 12 : 6))
         switch try #require(download.result) {

@@ -105,9 +105,11 @@ final class VirtualFiles: @unchecked Sendable {
             (settings.smallByteCountMax, settings.chunkByteCount) = (300, Self.chunkByteCount)
             settings.chunkTime = .seconds(4)
         }
-        let client = storageClient ?? StorageClient(
-            1, local: nil, on: lane, over: world.messages, byteCountMax: 1 << 20,
-            peerName: { _ in nil })
+        let client =
+            storageClient
+            ?? StorageClient(
+                1, local: nil, on: lane, over: world.messages, byteCountMax: 1 << 20,
+                peerName: { _ in nil })
         func files(epoch: UInt64) -> Files {
             Files(
                 groups, client, ChunkHasher(on: [blocking]), authenticator, notifier,

@@ -133,7 +133,8 @@ struct SingleSignOnCommands {
 
     /// Refuses a setting's new value if it would require single sign-on of all administrators.
     func refuseLockout(by changed: Setting, _ newValue: SettingValue) async throws {
-        guard [Setting.ssoRequired.name, Setting.ssoLocalAdministrator.name].contains(changed.name),
+        guard
+            [Setting.ssoRequired.name, Setting.ssoLocalAdministrator.name].contains(changed.name),
             case .settings(let values) = try await admin.cluster.control(.settings(SettingsQuery()))
         else { return }
         func value(of setting: Setting) -> SettingValue {

@@ -42,7 +42,8 @@ extension TeamCommands {
             func text(_ policy: API.Policy?) -> String? {
                 guard let value = policy?.json[setting], value.text != "null" else { return nil }
                 return value.integer.flatMap {
-                    $0 % 86_400 == 0 ? "\($0 / 86_400)d" : Self.time.write(.seconds(UInt32(clamping: $0))).string
+                    $0 % 86_400 == 0
+                        ? "\($0 / 86_400)d" : Self.time.write(.seconds(UInt32(clamping: $0))).string
                 } ?? value.text
             }
             table.add([

@@ -56,9 +56,8 @@ extension Transaction {
     }
 
     func checkPolicy(forNew grant: GrantAccess, on walk: AncestorWalk) throws(Failure) {
-        guard isMembersOnly, grant.role != .denied else { return }
-        if walk.number == WellKnownItem.root {
-            guard isOwner else { throw violation(of: .membersOnly) }
+        // A grant on the root adds a member, which `requireMayGrant` allows only to managers.
+        guard isMembersOnly, grant.role != .denied, walk.number != WellKnownItem.root else {
             return
         }
         var grantee = Actor(only: grant.principal)

@@ -4,7 +4,9 @@ internal import Identity
 
 // Handlers for the policies of drives.
 extension RESTService {
-    static let policyRoutes = [Route(getPolicies), Route(updateTeamPolicy), Route(updateClusterPolicy)]
+    static let policyRoutes = [
+        Route(getPolicies), Route(updateTeamPolicy), Route(updateClusterPolicy),
+    ]
 
     private func getPolicies(_ input: API.GetPolicies, _ call: APICall) async throws
         -> API.DrivePolicies

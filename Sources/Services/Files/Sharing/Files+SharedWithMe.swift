@@ -53,7 +53,8 @@ extension Files {
         }
         let deleted = Set(zip(drives, areDeleted).filter(\.1).map(\.0))
         return ResultPage(
-            elements: found.shares.filter { !deleted.contains($0.item.drive) }, cursor: try await cursor(at: found.next, in: scope))
+            elements: found.shares.filter { !deleted.contains($0.item.drive) },
+            cursor: try await cursor(at: found.next, in: scope))
     }
 
     /// The drives that hold the "shared with me" lists of the caller's account, groups and domain.
