@@ -17,11 +17,12 @@ package struct MaintenanceFailures: Sendable {
         case owedListing = "listing owed replicas"
         case owedClearing = "clearing an owed replica"
         case dropping = "dropping replicas that have moved"
+        case converting = "moving a chunk between tiers"
         case repair = "repairing a replica"
         case retirement = "encrypting older volumes"
 
         /// Whether the step fails when another node is down, which has a report of its own.
-        fileprivate var needsPeers: Bool { [.condemning, .deleting, .repair].contains(self) }
+        fileprivate var needsPeers: Bool { [.condemning, .deleting, .converting, .repair].contains(self) }
     }
 
     private struct Streak {
@@ -53,6 +54,11 @@ package struct MaintenanceFailures: Sendable {
     }
 
     package mutating func recordSuccess(of step: Step) { streaks[step]?.count = 0 }
+
+    /// The reason of the step's latest failure, if that is no older than `time`.
+    func reason(of step: Step, since time: Instant) -> String? {
+        streaks[step].flatMap { $0.last >= time ? $0.reason : nil }
+    }
 
     /// A sentence for each step that keeps failing on this node's own disk.
     package func problems(at now: Instant) -> [String] {

@@ -16,6 +16,8 @@ internal import World
 // 4. A chunk that this node has deleted is fetched again only if two other owners have it. A single
 //    holder has missed the deletion.
 // 5. While the replica count grows, the owners in the next placement set the target.
+// 6. A chunk that is whole in another tier is neither counted nor fetched. Its replicas are being
+//    written or removed by a conversion.
 extension StorageMaintenance {
     func compareReplicas() async -> Next {
         guard let view = await client.view, await node.diskFailure == nil else { return .poll }
@@ -124,7 +126,10 @@ extension StorageMaintenance {
                 }
                 let unlistedCount = Int(unlisted.compactMap(\.self).max() ?? 0)
                 if isCounted { belowTargetCount += max(0, unlistedCount - all.count) }
-                for (id, byteCount) in all {
+                let partial = all.keys.filter { id in lists.values.contains { $0[id] == nil } }
+                // Rule 6: leave converted chunks alone.
+                let converted = await converted(among: partial.sorted(), view)
+                for (id, byteCount) in all where !converted.contains(id) {
                     let copyCount = lists.values.count { $0[id] != nil }
                     // Rule 4: don't fetch a chunk that this node has deleted if only one other
                     // owner has it. That owner has missed the deletion.
@@ -139,7 +144,11 @@ extension StorageMaintenance {
             }
             let left = await fetch(missing, view)
             guard await isCurrent(view) else { break }
-            unreadable.formUnion(left.filter { $0.value == .lost }.keys)
+            let failed = missing.map(\.id).filter { left[$0] == .lost }.sorted()
+            let lost =
+                view.hasTiers
+                ? await lost(among: failed, countMax: StorageNode.lostCountMax, view) : failed
+            unreadable.formUnion(lost ?? [])
         }
         return belowTargetCount
     }
@@ -153,6 +162,7 @@ extension StorageMaintenance {
     /// Repairs the replicas that reads have found damaged.
     func repairDamaged(_ view: PlacementView) async {
         for id in await node.takeDamaged() + unrepaired.keys.sorted() { await repair(id, view) }
+        await repairDamagedFragments()
     }
 
     private func repair(_ id: Digest, _ view: PlacementView) async {
@@ -162,6 +172,11 @@ extension StorageMaintenance {
             return
         }
         let outcome = await fetch(id, byteCount, view, replacing: true)
-        if outcome != .copied { unrepaired[id] = outcome }
+        if outcome == .lost, view.hasTiers {
+            let outcome = await replace(id, .replica)
+            unrepaired[id] = outcome == .copied ? nil : outcome
+        } else if outcome != .copied {
+            unrepaired[id] = outcome
+        }
     }
 }

@@ -18,13 +18,15 @@ internal import World
 //    otherwise. It doesn't wait for an unreachable node that leaves the placement. That node's
 //    replica is not deleted.
 // 7. A new owner may fetch a chunk after it was condemned. So it also collects its own replicas.
+// 8. Each fragment is collected like a replica. A silent holder isn't waited for, because one
+//    condemned fragment already keeps the chunk from counting as stored.
 extension StorageMaintenance {
     struct GarbageCollectorState {
         /// A batch of chunks that are marked for deletion, with the number that each owner gave
         /// each mark. The deletion must present these numbers.
         struct CondemnedBatch {
             let chunks: [Digest]
-            let numbers: [UInt64: [UInt64]]
+            let numbers: [PieceHolder: [UInt64]]
             let epoch: UInt64
             /// The time that all shards' clocks must reach before the deletion (rule 3).
             let due: UInt64
@@ -45,6 +47,8 @@ extension StorageMaintenance {
         /// Nodes that are leaving the chunk placement, and didn't answer when this search for
         /// garbage began.
         var silent: Set<UInt64> = []
+        /// The totals of the deleted pieces whose bytes are retained.
+        var deleted: [PieceKind: (count: UInt64, byteCount: UInt64)] = [:]
         /// The time since the last search.
         var rested = Duration.zero
     }
@@ -68,6 +72,7 @@ extension StorageMaintenance {
         // Rule 6: garbage collection doesn't wait for unreachable nodes that are leaving.
         garbage.silent = await leaving.subtracting(client.digests(of: leaving).keys)
         garbage.found = []
+        await condemnFragments(view)
         await condemnGarbage(view)
         garbage.suspected = garbage.found
         return .after(garbageCheckInterval)
@@ -128,7 +133,7 @@ extension StorageMaintenance {
     }
 
     private func condemn(_ chunks: [Digest], at owners: [UInt64], _ view: PlacementView) async {
-        var numbers: [UInt64: [UInt64]] = [:]
+        var numbers: [PieceHolder: [UInt64]] = [:]
         for owner in owners {
             guard
                 let condemned = await attempt(
@@ -136,8 +141,44 @@ extension StorageMaintenance {
             else {
                 return
             }
-            numbers[owner] = condemned
+            numbers[PieceHolder(kind: .replica, node: owner)] = condemned
         }
+        await scheduleDeletion(of: chunks, numbers, view)
+    }
+
+    /// Finds the fragments of unreferenced chunks and marks them for deletion (rule 8).
+    private func condemnFragments(_ view: PlacementView) async {
+        guard !view.fragmentTables.isEmpty else { return }
+        let summary = await summarize(view)
+        let partitions = summary.partitions(collectedBy: client.own, view)
+        await survey(partitions.filter(summary.hasFragments), summary, view) { survey in
+            let coded = survey.chunks.map { $0.filter { $0.kind != .replica } }.filter {
+                !$0.pieces.isEmpty && !garbage.waiting.contains($0.id)
+            }
+            let references = await references(to: coded.map(\.id))
+            let unreferenced = coded.filter { references[$0.id] == false }
+            if garbage.found.count < Self.suspectedCountMax {
+                garbage.found.formUnion(unreferenced.map(\.id))
+            }
+            await collect(unreferenced.filter { garbage.suspected.contains($0.id) }, view)
+        }
+    }
+
+    /// Marks the listed pieces of chunks that seem unreferenced, and schedules their deletion.
+    func collect(_ chunks: [ChunkPieces], _ view: PlacementView) async {
+        let unmarked = chunks.filter { !garbage.waiting.contains($0.id) }
+        for batch in unmarked.batches(countMax: limits.askedCountMax)
+        where garbage.waiting.count < Self.suspectedCountMax {
+            let numbers = await condemnPieces(of: batch, view).numbers.mapValues { marks in
+                batch.map { chunk in marks.first { $0.id == chunk.id }?.number ?? 0 }
+            }
+            if !numbers.isEmpty { await scheduleDeletion(of: batch.map(\.id), numbers, view) }
+        }
+    }
+
+    private func scheduleDeletion(
+        of chunks: [Digest], _ numbers: [PieceHolder: [UInt64]], _ view: PlacementView
+    ) async {
         guard let times = await groups.times() else { return }
         let due = times.upperBound + UInt64(settings.condemnedTime.nanoseconds)
         garbage.condemned.append(
@@ -165,7 +206,8 @@ extension StorageMaintenance {
                 // garbage.
                 await attempt(.deleting) {
                     try await client.delete(
-                        deleted.map { (condemned.chunks[$0], numbers[$0]) }, at: owner, view.epoch)
+                        deleted.map { (condemned.chunks[$0], numbers[$0]) }, at: owner.node,
+                        view.epoch, kind: owner.kind)
                 }
             }
         }
@@ -177,7 +219,7 @@ extension StorageMaintenance {
     /// space.
     func purgeOldChunks() async -> Next {
         for age in [settings.deletedTime, .seconds(86_400), .seconds(3_600), .zero] {
-            await purge(olderThan: age)
+            for kind in node.kinds { await purge(kind, olderThan: age) }
             guard await report().isNearlyFull, statistics.deletedCount > 0 else { break }
         }
         return .after(settings.purgeInterval)
@@ -186,14 +228,15 @@ extension StorageMaintenance {
     /// Purges the retained bytes of chunks that were deleted longer ago than `age`. It checks for
     /// references first, because after a rollback of the metadata, files may refer to deleted
     /// chunks again.
-    private func purge(olderThan age: Duration) async {
+    private func purge(_ kind: PieceKind, olderThan age: Duration) async {
         var last: Digest?
         while !isStopped,
             let deleted = await attempt(
-                .purgeListing, { try await node.deleted(olderThan: age, after: last) })
+                .purgeListing, { try await node.deleted(olderThan: age, after: last, kind: kind) })
         {
-            statistics.deletedCount = UInt64(deleted.count)
-            statistics.deletedByteCount = UInt64(deleted.byteCount)
+            garbage.deleted[kind] = (UInt64(deleted.count), UInt64(deleted.byteCount))
+            statistics.deletedCount = garbage.deleted.values.reduce(0) { $0 + $1.count }
+            statistics.deletedByteCount = garbage.deleted.values.reduce(0) { $0 + $1.byteCount }
             guard !deleted.due.isEmpty else { return }
             last = deleted.due.last
             for start in stride(from: 0, to: deleted.due.count, by: limits.askedCountMax) {
@@ -204,13 +247,13 @@ extension StorageMaintenance {
                     if isReferenced {
                         // Reading a deleted chunk restores it. Check that this worked, since it may
                         // fail on a full disk.
-                        guard (try? await node.read(id, for: .maintenance)) != nil,
-                            (try? await node.state(of: id))?.byteCount != nil
+                        guard (try? await node.read(id, for: .maintenance, kind: kind)) != nil,
+                            (try? await node.state(of: id, kind: kind))?.byteCount != nil
                         else { continue }
                     }
                     purged.append(id)
                 }
-                guard await attempt(.purging, { try await node.purge(purged) }) != nil else {
+                guard await attempt(.purging, { try await node.purge(purged, kind: kind) }) != nil else {
                     return
                 }
             }

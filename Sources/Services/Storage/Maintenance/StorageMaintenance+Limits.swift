@@ -22,6 +22,13 @@ extension StorageMaintenance {
         package var fetchedCountMax = 64
         /// The number of concurrent transfers under user load.
         package var fetchedCountMaxBusy = 8
+        /// Smaller chunks stay replicas: their fragments would waste most of a block each.
+        package var codedByteCountMin = 256 << 10
+        /// The number and total size of the chunks that go through a conversion together.
+        package var convertedCountMax = 64
+        package var convertedByteCountMax = 32 << 20
+        /// The number of pieces whose lists are merged together, unless one partition has more.
+        package var surveyedCountMax = 4_000
 
         package init() {}
     }

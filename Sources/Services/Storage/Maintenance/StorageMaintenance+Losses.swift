@@ -41,7 +41,11 @@ extension StorageMaintenance {
         guard !chunks.isEmpty, let areInFiles = await groups.areInFiles(chunks) else { return }
         for (id, isInFile) in zip(chunks, areInFiles) where !isStopped {
             let deadline = await client.now + Self.answerTime
-            if isInFile, (try? await client.read(id, 0..<1, until: deadline)) == nil { continue }
+            if isInFile, (try? await client.read(id, 0..<1, until: deadline)) == nil {
+                guard latestView?.hasTiers == true,
+                    (try? await client.readChunk(id, until: deadline)) != nil
+                else { continue }
+            }
             await node.unmarkLost(id)
         }
     }
@@ -57,6 +61,15 @@ extension StorageMaintenance {
             last = end
             let own = page.filter { view.current.owners(of: $0.partition).first == client.own }
             let byteCounts = node.inventory.byteCounts(of: own, at: client.lane.time)
+            if view.hasTiers {
+                let others = zip(own, byteCounts).filter { $1 == nil }.map(\.0)
+                let countMax = Self.missingCountMax - found.count
+                guard let lost = await lost(among: others, countMax: countMax, view) else {
+                    return nil
+                }
+                found.formUnion(lost)
+                continue
+            }
             var absent: [Digest] = []
             for (id, byteCount) in zip(own, byteCounts) where byteCount == nil {
                 guard let isAbsent = await isMissingEverywhere(id, view) else { return nil }
@@ -68,6 +81,8 @@ extension StorageMaintenance {
             // Rule 3: chunks of unfinished uploads don't count as lost.
             found.formUnion(zip(absent, areInFiles).filter(\.1).map(\.0))
         }
+        // If coding or the cold store was turned on meanwhile, chunks may have moved there.
+        guard latestView?.hasTiers == view.hasTiers else { return nil }
         return await client.view?.current == view.current ? found : nil
     }
 

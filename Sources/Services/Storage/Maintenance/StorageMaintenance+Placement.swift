@@ -20,7 +20,7 @@ extension StorageMaintenance {
     func takeOver(_ view: PlacementView) async {
         guard view.next != nil else { return statistics.awaitedCount = 0 }
         await node.follow(view.epoch)
-        if epoch != view.epoch { (epoch, confirmed) = (view.epoch, []) }
+        if epoch != view.epoch { (epoch, confirmed, tiers.takenOver) = (view.epoch, [], []) }
         let own = client.own
         var missing = (0..<PlacementTable.partitionCount).filter { partition in
             view.mustConfirm(own, partition) && !confirmed.contains(partition)
@@ -29,16 +29,29 @@ extension StorageMaintenance {
         let former = view.current.owners(ofAny: missing)
         let digests = await client.digests(of: former, since: view.epoch)
         missing = leastReplicatedFirst(missing, digests)
-        backlogs.placement = await backlog(in: missing, digests)
+        backlogs.placement = await backlog(
+            in: missing.filter { view.mustConfirmReplicas(own, $0) }, digests)
         defer { backlogs.placement = nil }
+        var summary = missing.isEmpty || view.fragmentTables.isEmpty ? nil : await summarize(view)
+        if let summary {
+            backlogs.placement?.count += UInt64(awaitedFragmentCount(in: missing, summary, view))
+        }
         // Confirm partitions to the control group in batches.
         for start in stride(from: 0, to: missing.count, by: limits.confirmedCountMax) {
             var done: [Int] = []
-            for partition in missing[start...].prefix(limits.confirmedCountMax) where !isStopped {
+            let batch = Array(missing[start...].prefix(limits.confirmedCountMax))
+            for partition in batch where !isStopped {
+                guard view.mustConfirmReplicas(own, partition) else {
+                    done.append(partition)
+                    continue
+                }
                 let (owners, listCountMin) = sources(of: partition, view)
                 let known = owners.compactMap { digests[$0]?[partition] }
                 // Owners that gave no digests are down or behind, and would give no lists either.
-                guard known.count >= listCountMin else { continue }
+                guard known.count >= listCountMin else {
+                    if view.hasTiers { await rescue(partition, digests, view) }
+                    continue
+                }
                 // Most partitions of a small cluster are empty, so their chunks needn't be listed. A
                 // digest equal to this node's wouldn't be enough to skip the listing, because a local
                 // replica may be marked for deletion.
@@ -46,6 +59,13 @@ extension StorageMaintenance {
                     guard await takeOver(partition, view) else { continue }
                 }
                 done.append(partition)
+            }
+            if let known = summary {
+                let fresh = await refreshed(known, view)
+                summary = fresh
+                let open = batch.filter { !tiers.takenOver.contains($0) }
+                tiers.takenOver.formUnion(await takeOverFragments(in: open, fresh, view))
+                done = done.filter(tiers.takenOver.contains)
             }
             guard !isStopped, await client.view?.epoch == view.epoch else { return }
             guard !done.isEmpty else { continue }
@@ -98,6 +118,24 @@ extension StorageMaintenance {
         return await fetch(wanted, view).values.allSatisfy { $0 == .lost }
     }
 
+    /// Fetches the last replicas of a partition that can't be confirmed while its other owners are
+    /// silent. A cluster with an erasure code is expected to survive the loss of two nodes.
+    private func rescue(
+        _ partition: Int, _ digests: [UInt64: [PartitionDigests.Partition]], _ view: PlacementView
+    ) async {
+        for owner in view.current.owners(of: partition) {
+            guard let digest = digests[owner]?[partition], digest.count > 0,
+                await node.digests.partitions[partition].count < digest.count,
+                let list = try? await client.list(
+                    partition, at: owner, view.epoch, until: client.now + Self.answerTime),
+                let own = try? await client.list(
+                    partition, at: client.own, view.epoch, until: client.now + Self.answerTime)
+            else { continue }
+            let wanted = list.filter { own[$0.key] == nil }
+            _ = await fetch(wanted.map { MissingChunk(id: $0, byteCount: $1, copyCount: 1) }, view)
+        }
+    }
+
     // MARK: Owed replicas
 
     func sendOwedReplicas(_ view: PlacementView) async {
@@ -129,6 +167,7 @@ extension StorageMaintenance {
 
     /// Hands chunks that this node no longer owns to their owners, and drops them (rule 3).
     func handOff(_ view: PlacementView) async {
+        if view.hasTiers { return await handOffPieces(view) }
         guard view.next == nil else { return }
         let own = client.own
         let partitions = await node.digests.partitions

@@ -1,5 +1,6 @@
 internal import Chunks
 internal import Crypto
+internal import Placement
 internal import Schema
 internal import World
 
@@ -24,10 +25,10 @@ extension StorageMaintenance {
         guard let progress = await attempt(.scrubResuming, { try await node.verification() }),
             let page = await attempt(
                 .scrubListing,
-                { try await node.list(after: progress.last, countMax: limits.scrubbedCountMax) })
+                { try await scrubbedPieces(after: progress.last) })
         else { return .retry() }
-        for (id, byteCount) in page where !isStopped && scrubPace != .begin {
-            await verify(id)
+        for (id, kind, byteCount) in page where !isStopped && scrubPace != .begin {
+            await verify(id, kind)
             await pauseWhileUsual(time(for: byteCount))
             if scrubPace == .fast, await client.isBusy { await pace(byteCount, isThrottled: true) }
         }
@@ -39,6 +40,21 @@ extension StorageMaintenance {
         }
         let isSaved = await saveScrubProgress(page.last?.0, since: progress.began)
         return isSaved ? .after(.zero) : .retry()
+    }
+
+    /// The next page of pieces. All kinds are merged in hash order, so that one hash is the progress.
+    private func scrubbedPieces(
+        after last: Digest?
+    ) async throws(StorageError) -> [(Digest, PieceKind, Int)] {
+        var pieces: [(Digest, PieceKind, Int)] = []
+        for kind in node.kinds {
+            let page = try await node.list(
+                after: last, countMax: limits.scrubbedCountMax, kind: kind)
+            pieces += page.map { ($0, kind, $1) }
+        }
+        pieces.sort { $0 < $1 }
+        guard let end = pieces.prefix(limits.scrubbedCountMax).last?.0 else { return [] }
+        return pieces.filter { $0.0 <= end }
     }
 
     /// If `last` is nil, a new scrub begins.
@@ -55,10 +71,10 @@ extension StorageMaintenance {
         }
     }
 
-    private func verify(_ id: Digest) async {
+    private func verify(_ id: Digest, _ kind: PieceKind) async {
         statistics.verifiedCount += 1
         do throws(StorageError) {
-            _ = try await node.read(id, revives: false, for: .maintenance)
+            _ = try await node.read(id, revives: false, for: .maintenance, kind: kind)
         } catch {
             guard error.kind == .refused(.damaged), let view = await client.view else { return }
             statistics.damagedCount += 1
@@ -67,7 +83,8 @@ extension StorageMaintenance {
     }
 
     private func time(for byteCount: Int) async -> Duration {
-        let all = Double(await node.digests.byteCount)
+        var all = 0.0
+        for kind in node.kinds { all += Double(await node.digests(of: kind).byteCount) }
         let seconds = Double(settings.scrubInterval.components.seconds)
         let rate = max(all / seconds, Double(settings.scrubRateMin))
         return .seconds(Double(byteCount) / rate)

@@ -34,6 +34,8 @@ extension StorageMaintenance {
         let short = settings.comparisonIntervalShort
         let tasks = [
             start { await $0.compareReplicas() },
+            start { await $0.compareFragments() },
+            start { await $0.runTierRound() },
             start(every: Self.interval) { await $0.takeOver($1) },
             start(every: Self.interval) { await $0.sendOwedReplicas($1) },
             start(every: short) { await $0.repairDamaged($1) },

@@ -13,6 +13,7 @@ internal import World
 /// - `+GarbageCollection`: deletes chunks that no file refers to.
 /// - `+Losses`: finds chunks that files refer to and no node has.
 /// - `+Retirement`: empties and removes the volumes of a former data key.
+/// - `Tiers/`: moves chunks between tiers, and repairs and rebalances fragments.
 package actor StorageMaintenance {
     package struct Settings: Sendable {
         /// The interval between anti-entropy comparisons with other nodes. The short interval
@@ -40,6 +41,12 @@ package actor StorageMaintenance {
         package var deletedTime = Duration.seconds(7 * 86_400)
         /// The interval between searches for lost chunks.
         package var lossInterval = Duration.seconds(6 * 3_600)
+        /// The times without use after which a chunk becomes fragments, and an object in the cold
+        /// store. Nil means never.
+        package var warmAfter: Duration?
+        package var coldAfter: Duration?
+        /// The interval between the rounds that move chunks between tiers.
+        package var tierInterval = Duration.seconds(3_600)
         package var limits = Limits()
 
         package init() {}
@@ -102,6 +109,7 @@ package actor StorageMaintenance {
     var searchedTable: PlacementTable?
     var backlogs: (comparison: Backlog?, placement: Backlog?)
     var garbage = GarbageCollectorState()
+    var tiers = TierState()
     var checkpointed = Instant(nanoseconds: 0)
     var scrubPace = ScrubPace.usual
     package internal(set) var failures = MaintenanceFailures()
@@ -184,8 +192,9 @@ package actor StorageMaintenance {
         let lost = unrepaired.filter { $0.value == .lost }.keys
         report.lost = await node.lostChunks.union(missing).union(lost).union(unreadable).sorted()
             .prefix(StorageNode.lostCountMax).map { "\($0)" }
+        await addTiers(to: &report, view)
         let now = await client.now
-        for backlog in [backlogs.comparison, backlogs.placement].compactMap(\.self) {
+        for backlog in [backlogs.comparison, backlogs.placement, tiers.backlog].compactMap(\.self) {
             let doneCount = statistics.repairedCount - backlog.repairedCountBefore
             let leftCount = backlog.count - min(backlog.count, doneCount)
             report.missingCount = (report.missingCount ?? 0) + leftCount
@@ -201,7 +210,7 @@ package actor StorageMaintenance {
 
     /// The chunks that one repair round must fetch, for estimating when it ends.
     struct Backlog {
-        let count: UInt64
+        var count: UInt64
         let began: Instant
         let repairedCountBefore: UInt64
     }

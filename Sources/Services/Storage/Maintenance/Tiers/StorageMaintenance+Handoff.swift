@@ -6,7 +6,7 @@ internal import World
 
 // Handing off strays: pieces that the placement doesn't assign to this node. The chunk may have
 // been converted since, so a handoff is a conversion to its present form that removes only the
-// stray. Strays of unreferenced chunks are left to garbage collection, unless a form is whole.
+// stray. If no form is whole and nothing refers to the chunk, the node collects its stray.
 extension StorageMaintenance {
     func handOffPieces(_ view: PlacementView) async {
         guard mayConvert(view) else { return }
@@ -22,6 +22,10 @@ extension StorageMaintenance {
             }
             let doubtful = strays.filter { storedForm(of: $0, view) == nil }
             let references = await references(to: doubtful.map(\.id))
+            let unreferenced = doubtful.filter { references[$0.id] == false }.map { chunk in
+                chunk.filter { isStray($0, chunk.id.partition) }
+            }
+            await collect(unreferenced, view)
             let byForm = Dictionary(grouping: strays) { chunk in
                 storedForm(of: chunk, view)
                     ?? (references[chunk.id] == true ? fullestForm(of: chunk, view) : nil)
@@ -45,7 +49,7 @@ extension StorageMaintenance {
     }
 
     /// The partitions in which this node has pieces that the current tables don't assign to it.
-    func partitionsWithStrays(_ view: PlacementView) async -> [Int] {
+    private func partitionsWithStrays(_ view: PlacementView) async -> [Int] {
         var found: Set<Int> = []
         for kind in node.kinds {
             let holder = PieceHolder(kind: kind, node: client.own)

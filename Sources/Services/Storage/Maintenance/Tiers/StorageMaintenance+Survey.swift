@@ -30,13 +30,15 @@ extension StorageMaintenance {
             summary.pieceCount(in: $0)
         }
         for batch in batches where isUnchanged(view) {
-            if await client.now - summary.time > Self.summaryAgeMax {
-                summary = await summarize(view)
-            }
+            summary = await refreshed(summary, view)
             if await client.isBusy { await pause(.milliseconds(40)) }
             await visit(list(batch.sorted(), summary, view, withStrays: withStrays))
         }
         return isUnchanged(view)
+    }
+
+    func refreshed(_ summary: PieceSummary, _ view: PlacementView) async -> PieceSummary {
+        await client.now - summary.time > Self.summaryAgeMax ? summarize(view) : summary
     }
 
     /// Like `isCurrent`, but false also once a placement change has finished.

@@ -15,10 +15,8 @@ internal import World
 //    removed. The fragments are then the remains of a conversion or a deletion, or the chunk is lost.
 extension StorageMaintenance {
     /// The fragments of a partition that only the next table assigns to this node.
-    func gainedFragments(in partition: Int, _ view: PlacementView) -> [PieceHolder] {
-        view.codedForms.flatMap { view.holders(of: $0, in: partition, isNext: true) }.filter {
-            $0.node == client.own && !view.assigns($0, in: partition)
-        }
+    private func gainedFragments(in partition: Int, _ view: PlacementView) -> [PieceHolder] {
+        view.gainedFragments(client.own, partition).map { PieceHolder(kind: $0, node: client.own) }
     }
 
     /// Returns those partitions in which this node now has all the fragments that it gains.
