@@ -22,7 +22,9 @@ package struct MaintenanceFailures: Sendable {
         case retirement = "encrypting older volumes"
 
         /// Whether the step fails when another node is down, which has a report of its own.
-        fileprivate var needsPeers: Bool { [.condemning, .deleting, .converting, .repair].contains(self) }
+        fileprivate var needsPeers: Bool {
+            [.condemning, .deleting, .converting, .repair].contains(self)
+        }
     }
 
     private struct Streak {

@@ -253,7 +253,8 @@ extension StorageMaintenance {
                     }
                     purged.append(id)
                 }
-                guard await attempt(.purging, { try await node.purge(purged, kind: kind) }) != nil else {
+                guard await attempt(.purging, { try await node.purge(purged, kind: kind) }) != nil
+                else {
                     return
                 }
             }

@@ -14,7 +14,8 @@ extension StorageMaintenance {
         // A move to the cold store marks all replicas first. Others belong to a chunk that is in
         // use again, and are repaired although it has an object.
         let owners = view.holders(of: .replicas, in: partition)
-        let counts = await storedCounts(of: ids.filter { !found.contains($0) }, view) { _ in owners }
+        let counts = await storedCounts(of: ids.filter { !found.contains($0) }, view) { _ in owners
+        }
         for id in ids where !found.contains(id) && counts[id] == nil {
             if await isCold(id, view) { found.insert(id) }
         }
@@ -88,7 +89,9 @@ extension StorageMaintenance {
                     of: $1.value, at: $1.key.node, view.epoch, deadline, kind: $1.key.kind)
             }
             for case (let asked, .success(let byteCounts)) in results {
-                for case (let id, _?) in zip(asked.value, byteCounts) { counts[id, default: 0] += 1 }
+                for case (let id, _?) in zip(asked.value, byteCounts) {
+                    counts[id, default: 0] += 1
+                }
             }
         }
         return counts

@@ -26,7 +26,8 @@ extension StorageMaintenance {
         var done: Set<Int> = []
         var listed: [Int] = []
         for partition in partitions
-        where hasEnoughLists(of: partition, view, isSilent: { !summary.answering.contains($0.node) })
+        where hasEnoughLists(
+            of: partition, view, isSilent: { !summary.answering.contains($0.node) })
         {
             if summary.hasFragments(in: partition), !gainedFragments(in: partition, view).isEmpty {
                 listed.append(partition)

@@ -142,14 +142,17 @@ extension StorageMaintenance {
         _ chunk: ChunkPieces, from form: ChunkForm, for purpose: ReadPurpose
     ) async throws(StorageError) -> ChunkBuffer {
         let holders = chunk.holders(of: form)
-        var rest = holders.filter { $0.node == client.own } + holders.filter { $0.node != client.own }
+        var rest =
+            holders.filter { $0.node == client.own } + holders.filter { $0.node != client.own }
         var fragments: [Int: ChunkBuffer] = [:]
         var failure = StorageError(
             .refused(.damaged), "too few intact pieces of chunk \(chunk.id) are left")
         while !rest.isEmpty {
             let asked = Array(rest.prefix(max(1, form.neededCount - fragments.count)))
             rest.removeFirst(asked.count)
-            let results = await concurrently(asked) { try await $0.read(chunk, at: $1, for: purpose) }
+            let results = await concurrently(asked) {
+                try await $0.read(chunk, at: $1, for: purpose)
+            }
             for (holder, result) in results {
                 switch (holder.kind, result) {
                 case (.replica, .success(let replica)): if replica.matchesHash { return replica }
