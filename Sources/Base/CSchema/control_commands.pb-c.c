@@ -373,7 +373,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[68] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[69] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1181,6 +1181,18 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
   },
   {
     NULL, /* CODE_SIZE */
+    800,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, change_cold_store),
+    &cairn__change_cold_store__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     820,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -1192,7 +1204,7 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[12 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[13 + 1] =
 {
   { 1, 0 },
   { 60, 50 },
@@ -1205,18 +1217,19 @@ static const ProtobufCIntRange cairn__control_command__number_ranges[12 + 1] =
   { 620, 62 },
   { 640, 65 },
   { 780, 66 },
-  { 820, 67 },
-  { 0, 68 }
+  { 800, 67 },
+  { 820, 68 },
+  { 0, 69 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  68,
+  69,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  12,  cairn__control_command__number_ranges,
+  13,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4772,7 +4785,7 @@ const ProtobufCMessageDescriptor cairn__control_error__descriptor =
   (ProtobufCMessageInit) cairn__control_error__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[103] =
+static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[105] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4873,22 +4886,24 @@ static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number
   { NULL, NULL, 605 }, /* CODE_SIZE */
   { NULL, NULL, 620 }, /* CODE_SIZE */
   { NULL, NULL, 621 }, /* CODE_SIZE */
+  { NULL, NULL, 800 }, /* CODE_SIZE */
+  { NULL, NULL, 801 }, /* CODE_SIZE */
   { NULL, NULL, 820 }, /* CODE_SIZE */
   { NULL, NULL, 821 }, /* CODE_SIZE */
   { NULL, NULL, 822 }, /* CODE_SIZE */
   { NULL, NULL, 823 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__control_error_code__value_ranges[] = {
-{1, 0},{100, 85},{110, 86},{500, 87},{560, 88},{600, 91},{620, 97},{820, 99},{0, 103}
+{1, 0},{100, 85},{110, 86},{500, 87},{560, 88},{600, 91},{620, 97},{800, 99},{820, 101},{0, 105}
 };
 const ProtobufCEnumDescriptor cairn__control_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  103,
+  105,
   cairn__control_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  8,
+  9,
   cairn__control_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

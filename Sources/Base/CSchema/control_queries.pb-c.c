@@ -2294,8 +2294,20 @@ const ProtobufCMessageDescriptor cairn__slot_move_info__descriptor =
   (ProtobufCMessageInit) cairn__slot_move_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__placement_query__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__placement_query__field_descriptors[2] =
 {
+  {
+    NULL, /* CODE_SIZE */
+    800,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__PlacementQuery, has_has_secrets),
+    offsetof(Cairn__PlacementQuery, has_secrets),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
   {
     NULL, /* CODE_SIZE */
     820,
@@ -2309,24 +2321,25 @@ static const ProtobufCFieldDescriptor cairn__placement_query__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__placement_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__placement_query__number_ranges[2 + 1] =
 {
-  { 820, 0 },
-  { 0, 1 }
+  { 800, 0 },
+  { 820, 1 },
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor cairn__placement_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__PlacementQuery),
-  1,
+  2,
   cairn__placement_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__placement_query__number_ranges,
+  2,  cairn__placement_query__number_ranges,
   (ProtobufCMessageInit) cairn__placement_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__placement_answer__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__placement_answer__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2388,21 +2401,34 @@ static const ProtobufCFieldDescriptor cairn__placement_answer__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    800,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__PlacementAnswer, cold_store),
+    &cairn__cold_store_row__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__placement_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__placement_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 800, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__placement_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__PlacementAnswer),
-  5,
+  6,
   cairn__placement_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__placement_answer__number_ranges,
+  2,  cairn__placement_answer__number_ranges,
   (ProtobufCMessageInit) cairn__placement_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -3261,7 +3261,7 @@ const ProtobufCEnumDescriptor cairn__account_token_kind__descriptor =
   cairn__account_token_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[72] =
+static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[81] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -3334,19 +3334,28 @@ static const ProtobufCEnumValue cairn__audit_kind__enum_values_by_number[72] =
   { NULL, NULL, 740 }, /* CODE_SIZE */
   { NULL, NULL, 741 }, /* CODE_SIZE */
   { NULL, NULL, 780 }, /* CODE_SIZE */
+  { NULL, NULL, 800 }, /* CODE_SIZE */
+  { NULL, NULL, 801 }, /* CODE_SIZE */
+  { NULL, NULL, 802 }, /* CODE_SIZE */
+  { NULL, NULL, 803 }, /* CODE_SIZE */
+  { NULL, NULL, 804 }, /* CODE_SIZE */
+  { NULL, NULL, 805 }, /* CODE_SIZE */
+  { NULL, NULL, 806 }, /* CODE_SIZE */
+  { NULL, NULL, 807 }, /* CODE_SIZE */
+  { NULL, NULL, 808 }, /* CODE_SIZE */
   { NULL, NULL, 820 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__audit_kind__value_ranges[] = {
-{1, 0},{60, 43},{110, 45},{500, 47},{560, 50},{600, 57},{620, 65},{740, 68},{780, 70},{820, 71},{0, 72}
+{1, 0},{60, 43},{110, 45},{500, 47},{560, 50},{600, 57},{620, 65},{740, 68},{780, 70},{800, 71},{820, 80},{0, 81}
 };
 const ProtobufCEnumDescriptor cairn__audit_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  72,
+  81,
   cairn__audit_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  10,
+  11,
   cairn__audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

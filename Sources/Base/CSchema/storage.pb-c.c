@@ -1750,7 +1750,7 @@ const ProtobufCMessageDescriptor cairn__fragment_totals__descriptor =
   (ProtobufCMessageInit) cairn__fragment_totals__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[33] =
+static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[34] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2148,23 +2148,36 @@ static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[3
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    800,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__StorageReport, cold),
+    &cairn__cold_report__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__storage_report__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__storage_report__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 720, 24 },
   { 740, 25 },
-  { 0, 33 }
+  { 800, 33 },
+  { 0, 34 }
 };
 const ProtobufCMessageDescriptor cairn__storage_report__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageReport),
-  33,
+  34,
   cairn__storage_report__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__storage_report__number_ranges,
+  4,  cairn__storage_report__number_ranges,
   (ProtobufCMessageInit) cairn__storage_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -16,6 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 #include "alerts.pb-c.h"
 #include "backup_schedule.pb-c.h"
+#include "cold.pb-c.h"
 #include "control_rows.pb-c.h"
 #include "login_commands.pb-c.h"
 #include "holds.pb-c.h"
@@ -134,6 +135,8 @@ typedef enum _Cairn__ControlErrorCode {
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_OTHER_REGION = 821,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_REGION_NOT_READY = 822,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_NO_EMPTY_SLOTS = 823,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_NO_COLD_STORE = 800,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_COLD_STORE_EXISTS = 801,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_NO_SHARD = 41,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_CONTROL_SHARD = 42,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_SHARD_STATE = 43,
@@ -263,6 +266,7 @@ typedef enum {
   CAIRN__CONTROL_COMMAND__BODY_SET_PUSH_SUBSCRIPTION = 70,
   CAIRN__CONTROL_COMMAND__BODY_CREATE_CLUSTER_KEY = 102,
   CAIRN__CONTROL_COMMAND__BODY_CHANGE_BACKUP_SCHEDULE = 110,
+  CAIRN__CONTROL_COMMAND__BODY_CHANGE_COLD_STORE = 800,
   CAIRN__CONTROL_COMMAND__BODY_CHANGE_LOGINS = 600
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_COMMAND__BODY__CASE)
 } Cairn__ControlCommand__BodyCase;
@@ -354,6 +358,7 @@ struct  Cairn__ControlCommand
     Cairn__SetPushSubscription *set_push_subscription;
     Cairn__CreateClusterKey *create_cluster_key;
     Cairn__ChangeBackupSchedule *change_backup_schedule;
+    Cairn__ChangeColdStore *change_cold_store;
     Cairn__ChangeLogins *change_logins;
   };
 };

@@ -16,6 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 #include "alerts.pb-c.h"
 #include "backup_schedule.pb-c.h"
+#include "cold.pb-c.h"
 #include "control_commands.pb-c.h"
 #include "control_rows.pb-c.h"
 #include "login_commands.pb-c.h"
@@ -640,6 +641,11 @@ struct  Cairn__PlacementQuery
 {
   ProtobufCMessage base;
   /*
+   * Whether the answer has the cold store's secrets. Only the cluster itself gets them.
+   */
+  protobuf_c_boolean has_has_secrets;
+  protobuf_c_boolean has_secrets;
+  /*
    * Absent for the default region.
    */
   protobuf_c_boolean has_region;
@@ -647,7 +653,7 @@ struct  Cairn__PlacementQuery
 };
 #define CAIRN__PLACEMENT_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__placement_query__descriptor) \
-    , 0, 0 }
+    , 0, 0, 0, 0 }
 
 
 struct  Cairn__PlacementAnswer
@@ -665,10 +671,11 @@ struct  Cairn__PlacementAnswer
   uint64_t epoch_next;
   Cairn__PlacementRow *next;
   Cairn__PlacementChangeRow *change;
+  Cairn__ColdStoreRow *cold_store;
 };
 #define CAIRN__PLACEMENT_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__placement_answer__descriptor) \
-    , 0, NULL, 0, 0, NULL, NULL }
+    , 0, NULL, 0, 0, NULL, NULL, NULL }
 
 
 struct  Cairn__AccountsQuery

@@ -48,6 +48,8 @@ package enum ControlErrorCode: UInt32, CaseIterable, Sendable {
     case otherRegion = 821
     case regionNotReady = 822
     case noEmptySlots = 823
+    case noColdStore = 800
+    case coldStoreExists = 801
     case noShard = 41
     case controlShard = 42
     case shardState = 43
@@ -173,6 +175,7 @@ package enum ControlCommandBody: Equatable, Sendable {
     case setPushSubscription(SetPushSubscription)
     case createClusterKey(CreateClusterKey)
     case changeBackupSchedule(ChangeBackupSchedule)
+    case changeColdStore(ChangeColdStore)
     case changeLogins(ChangeLogins)
 }
 
@@ -347,6 +350,8 @@ package struct ControlCommand: Message {
         case 110:
             body = unsafe try .changeBackupSchedule(
                 ChangeBackupSchedule(Native(c.pointee.change_backup_schedule)))
+        case 800:
+            body = unsafe try .changeColdStore(ChangeColdStore(Native(c.pointee.change_cold_store)))
         case 600:
             body = unsafe try .changeLogins(ChangeLogins(Native(c.pointee.change_logins)))
         default: throw .missing(field: "ControlCommand.body")
@@ -587,6 +592,10 @@ package struct ControlCommand: Message {
             unsafe c.pointee.body_case = .init(rawValue: 110)
             unsafe c.pointee.change_backup_schedule = try value.fill(arena).bound(
                 to: Cairn__ChangeBackupSchedule.self)
+        case .changeColdStore(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 800)
+            unsafe c.pointee.change_cold_store = try value.fill(arena).bound(
+                to: Cairn__ChangeColdStore.self)
         case .changeLogins(let value):
             unsafe c.pointee.body_case = .init(rawValue: 600)
             unsafe c.pointee.change_logins = try value.fill(arena).bound(

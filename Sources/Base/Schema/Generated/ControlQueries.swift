@@ -1216,10 +1216,13 @@ package struct SlotMoveInfo: Message {
 }
 
 package struct PlacementQuery: Message {
+    /// Whether the answer has the cold store's secrets. Only the cluster itself gets them.
+    package var hasSecrets: Bool?
     /// Absent for the default region.
     package var region: UInt32?
 
-    package init(region: UInt32? = nil) {
+    package init(hasSecrets: Bool? = nil, region: UInt32? = nil) {
+        self.hasSecrets = hasSecrets
         self.region = region
     }
 
@@ -1227,11 +1230,16 @@ package struct PlacementQuery: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__PlacementQuery.self)
+        hasSecrets = unsafe c.pointee.has_has_secrets != 0 ? c.pointee.has_secrets != 0 : nil
         region = unsafe c.pointee.has_region != 0 ? c.pointee.region : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__placement_query__init, for: "PlacementQuery")
+        if let hasSecrets {
+            unsafe c.pointee.has_has_secrets = 1
+            unsafe c.pointee.has_secrets = hasSecrets ? 1 : 0
+        }
         if let region {
             unsafe c.pointee.has_region = 1
             unsafe c.pointee.region = region
@@ -1248,16 +1256,18 @@ package struct PlacementAnswer: Message {
     package var epochNext: UInt64?
     package var next: PlacementRow?
     package var change: PlacementChangeRow?
+    package var coldStore: ColdStoreRow?
 
     package init(
         epoch: UInt64, current: PlacementRow? = nil, epochNext: UInt64? = nil,
-        next: PlacementRow? = nil, change: PlacementChangeRow? = nil
+        next: PlacementRow? = nil, change: PlacementChangeRow? = nil, coldStore: ColdStoreRow? = nil
     ) {
         self.epoch = epoch
         self.current = current
         self.epochNext = epochNext
         self.next = next
         self.change = change
+        self.coldStore = coldStore
     }
 
     package static let layout = unsafe Layout(cairn__placement_answer__init)
@@ -1271,6 +1281,9 @@ package struct PlacementAnswer: Message {
         next = unsafe try c.pointee.next != nil ? PlacementRow(Native(c.pointee.next)) : nil
         change =
             unsafe try c.pointee.change != nil ? PlacementChangeRow(Native(c.pointee.change)) : nil
+        coldStore =
+            unsafe try c.pointee.cold_store != nil
+            ? ColdStoreRow(Native(c.pointee.cold_store)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1289,6 +1302,10 @@ package struct PlacementAnswer: Message {
         if let change {
             unsafe c.pointee.change = try change.fill(arena).bound(
                 to: Cairn__PlacementChangeRow.self)
+        }
+        if let coldStore {
+            unsafe c.pointee.cold_store = try coldStore.fill(arena).bound(
+                to: Cairn__ColdStoreRow.self)
         }
         return unsafe Native(c)
     }

@@ -96,6 +96,15 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
     case nodeDeclaredDead = 741
     case placementBegun = 22
     case placementFinished = 23
+    case coldStoreAdded = 800
+    case coldCredentialsChanged = 801
+    case coldRemovalBegun = 802
+    case coldRemovalCancelled = 803
+    case coldStoreRemoved = 804
+    case coldStoreAbandoned = 805
+    case coldLossFound = 806
+    case coldVerificationBegun = 807
+    case coldVerificationFinished = 808
     case accountCreated = 24
     case accountUpdated = 25
     case accountStatus = 26

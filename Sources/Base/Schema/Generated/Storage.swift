@@ -1016,6 +1016,7 @@ package struct StorageReport: Message {
     /// The objects in the cold store, in the partitions that this node collects.
     package var coldCount: UInt64?
     package var coldByteCount: UInt64?
+    package var cold: ColdReport?
     /// Whether a requested round of moves between tiers has yet to end.
     package var isTierRoundPending: Bool?
     /// Why the last round left chunks in another tier than their own. At most 1 KiB.
@@ -1067,15 +1068,15 @@ package struct StorageReport: Message {
     package init(
         chunkCount: UInt64, byteCount: UInt64, byteCountFree: UInt64,
         fragments: [FragmentTotals] = [], byteCountSaved: UInt64? = nil, coldCount: UInt64? = nil,
-        coldByteCount: UInt64? = nil, isTierRoundPending: Bool? = nil, tierObstacle: String? = nil,
-        convertedCount: UInt64? = nil, convertedByteCount: UInt64? = nil, disks: [DiskReport] = [],
-        partitionCount: UInt32, checked: UInt64, belowTargetCount: UInt64, lost: [String] = [],
-        repairedCount: UInt64, repairedByteCount: UInt64, verified: UInt64, verifiedCount: UInt64,
-        damagedCount: UInt64, condemnedCount: UInt64, deletedCount: UInt64,
-        deletedByteCount: UInt64, awaitedCount: UInt32, missingCount: UInt64? = nil,
-        secondsLeft: UInt64? = nil, started: UInt64? = nil, epoch: UInt64? = nil,
-        isPlacementChanging: Bool? = nil, replicaCount: UInt32? = nil, searched: UInt64? = nil,
-        diskFailure: String? = nil
+        coldByteCount: UInt64? = nil, cold: ColdReport? = nil, isTierRoundPending: Bool? = nil,
+        tierObstacle: String? = nil, convertedCount: UInt64? = nil,
+        convertedByteCount: UInt64? = nil, disks: [DiskReport] = [], partitionCount: UInt32,
+        checked: UInt64, belowTargetCount: UInt64, lost: [String] = [], repairedCount: UInt64,
+        repairedByteCount: UInt64, verified: UInt64, verifiedCount: UInt64, damagedCount: UInt64,
+        condemnedCount: UInt64, deletedCount: UInt64, deletedByteCount: UInt64,
+        awaitedCount: UInt32, missingCount: UInt64? = nil, secondsLeft: UInt64? = nil,
+        started: UInt64? = nil, epoch: UInt64? = nil, isPlacementChanging: Bool? = nil,
+        replicaCount: UInt32? = nil, searched: UInt64? = nil, diskFailure: String? = nil
     ) {
         self.chunkCount = chunkCount
         self.byteCount = byteCount
@@ -1084,6 +1085,7 @@ package struct StorageReport: Message {
         self.byteCountSaved = byteCountSaved
         self.coldCount = coldCount
         self.coldByteCount = coldByteCount
+        self.cold = cold
         self.isTierRoundPending = isTierRoundPending
         self.tierObstacle = tierObstacle
         self.convertedCount = convertedCount
@@ -1126,6 +1128,7 @@ package struct StorageReport: Message {
             unsafe c.pointee.has_byte_count_saved != 0 ? c.pointee.byte_count_saved : nil
         coldCount = unsafe c.pointee.has_cold_count != 0 ? c.pointee.cold_count : nil
         coldByteCount = unsafe c.pointee.has_cold_byte_count != 0 ? c.pointee.cold_byte_count : nil
+        cold = unsafe try c.pointee.cold != nil ? ColdReport(Native(c.pointee.cold)) : nil
         isTierRoundPending =
             unsafe c.pointee.has_is_tier_round_pending != 0
             ? c.pointee.is_tier_round_pending != 0 : nil
@@ -1188,6 +1191,9 @@ package struct StorageReport: Message {
         if let coldByteCount {
             unsafe c.pointee.has_cold_byte_count = 1
             unsafe c.pointee.cold_byte_count = coldByteCount
+        }
+        if let cold {
+            unsafe c.pointee.cold = try cold.fill(arena).bound(to: Cairn__ColdReport.self)
         }
         if let isTierRoundPending {
             unsafe c.pointee.has_is_tier_round_pending = 1
