@@ -57,3 +57,10 @@ extension SlotsAnswer {
         Set(runs.map(\.shard)).filter { self.region(ofShard: $0) == region }.sorted()
     }
 }
+
+extension [ShardInfo] {
+    /// The control group, and the shards that belong in a region's backup.
+    package func backedUp(by region: UInt32?, _ regions: RegionTable) -> [UInt64] {
+        filter { $0.shard == 0 || regions.backupRegion(of: $0.row) == region }.map(\.shard)
+    }
+}

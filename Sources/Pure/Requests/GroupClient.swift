@@ -138,7 +138,7 @@ package struct GroupClient: Sendable {
     }
 
     let settings: Settings
-    package internal(set) var slots: SlotMap
+    package var slots: SlotMap
     var now = Duration.zero
     /// Pending requests, by the number that the caller gave them. Requests that the client makes
     /// itself are numbered from `ownFirst`.

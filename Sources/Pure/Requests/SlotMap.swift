@@ -9,16 +9,34 @@ package struct SlotMap: Sendable {
     /// The epoch of the slot table that was read last; 0 before that.
     package private(set) var epoch: UInt64 = 0
 
+    /// Finds a drive's region in a table of regions. If nil, regions are ignored.
+    package var findRegion: (@Sendable (RegionTable, _ drive: UInt64) -> UInt32?)?
+    /// The latest answer that had regions, and the highest shard that it knew.
+    private var regional: (table: SlotsAnswer, shardMax: UInt64)?
+
     package init(_ shard: (_ slot: UInt32) -> UInt64) {
         shards = (0..<HashSlots.count).map(shard)
     }
 
     package func shard(of drive: UInt64) -> UInt64 { shards[Int(HashSlots.slot(of: drive))] }
 
+    /// Whether the drive's shard is known to be in the drive's region. Until then it must not get a
+    /// command, because a shard writes even a refused command to its log.
+    package func staysInRegion(_ drive: UInt64) -> Bool {
+        guard let region = findRegion?(regional?.table.regions ?? .empty, drive) else { return true }
+        return regional?.table.region(ofShard: shard(of: drive)) == region
+    }
+
     /// Records the new shard that a drive's former shard has named. A late answer may name a shard
     /// that has since lost the drive and was removed. So the next read asks for the whole table,
     /// not only for changes.
     package mutating func learn(_ drive: UInt64, isIn shard: UInt64) {
+        // A slot never leaves its region, so a shard outside it can only be a former one.
+        if let (table, shardMax) = regional, let region = table.region(ofShard: self.shard(of: drive)),
+            shard <= shardMax, table.region(ofShard: shard) != region
+        {
+            return
+        }
         shards[Int(HashSlots.slot(of: drive))] = shard
         epoch = 0
     }
@@ -27,6 +45,7 @@ package struct SlotMap: Sendable {
         // Once a refusal has updated a slot (`learn`), accept only a whole slot table. A list of
         // changes couldn't correct that slot.
         guard answer.epoch >= epoch, epoch > 0 || !answer.runs.isEmpty else { return }
+        guard answer.epoch >= regional?.table.epoch ?? 0 else { return }
         let table = answer.runs.flatMap {
             Array(repeating: $0.shard, count: Int(min($0.slotCount, HashSlots.count)))
         }
@@ -35,5 +54,6 @@ package struct SlotMap: Sendable {
             shards[Int(change.slot)] = change.shard
         }
         epoch = answer.epoch
+        if answer.regions != nil { regional = (answer, shards.max() ?? 0) }
     }
 }

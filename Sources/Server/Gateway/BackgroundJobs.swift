@@ -20,6 +20,7 @@ final class BackgroundJobs: Sendable {
         let recorder = JobRecorder(registry, logger)
         var settings = JobWorker.Settings()
         settings.concurrency = max(1, EventLoop.coreCount / 2)
+        settings.region = { try node.region }
         let worker = JobWorker(
             handlers, node.replicas.client, authenticator, node.replicas.watch, on: lane, settings
         ) { recorder.record($0, $1, $2) }

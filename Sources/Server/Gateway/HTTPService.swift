@@ -56,6 +56,7 @@ package final class HTTPService: Sendable {
         var files = try Self.files(of: node, authenticator)
         let queries = QueryEmbeddings(EmbeddingsHealth(authenticator))
         files.embedder = queries
+        files.regions = node.storage.regions
         self.files = files
         let disk = try folder.files(in: ".")
         indexing = try await SearchIndexing(files, queries, authenticator, node: node, disk)

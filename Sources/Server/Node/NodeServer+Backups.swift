@@ -8,11 +8,17 @@ package import World
 
 // What scheduled backups need from their node.
 extension NodeServer {
-    /// The schedule in this node's replica, which may be stale. Nil if it can't be read, as during
-    /// an upgrade.
+    /// The schedule of this node's region, from its replica, which may be stale. Nil if it can't be
+    /// read, as during an upgrade.
     package func backupSchedule() async -> BackupScheduleAnswer? {
+        let own = try? await LocalControlClient(replicas).queryLocal(.node(NodeQuery(node: node)))
+        guard case .nodes(let found) = own, let row = found.nodes.first?.row else { return nil }
+        return await backupSchedule(of: row.region)
+    }
+
+    package func backupSchedule(of region: UInt32?) async -> BackupScheduleAnswer? {
         let answer = try? await LocalControlClient(replicas).queryLocal(
-            .backupSchedule(BackupScheduleQuery()))
+            .backupSchedule(BackupScheduleQuery(region: region)))
         guard case .backupSchedule(let schedule) = answer else { return nil }
         return schedule
     }

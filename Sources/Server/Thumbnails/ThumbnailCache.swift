@@ -5,7 +5,7 @@ internal import World
 /// A disk cache of thumbnails with two generations, each in a folder. New entries go into the young
 /// generation. When that is full, the old generation is emptied and the two swap. A hit in the old
 /// generation is promoted.
-actor ThumbnailCache {
+actor ThumbnailCache: ThumbnailStore {
     /// The cache's folder in the data folder.
     static let folder = "pictures"
     private static let byteCountMaxOfEach = 512 << 20

@@ -12,6 +12,7 @@ package import World
 ///    once at a time, and a failure is remembered for an hour.
 /// 4. A request never waits for memory while it holds a share of the renderers.
 /// 5. If the programs aren't installed, there are no thumbnails, and the page shows icons.
+/// 6. A second instance handles the files of other regions, and keeps everything in memory.
 package actor Thumbnails {
     package enum Size: String, Sendable {
         case small, medium, large
@@ -50,7 +51,9 @@ package actor Thumbnails {
     let sourceByteCountMax: Int
     let files: Files
     private let admission: Admission
-    let cache: ThumbnailCache
+    let cache: any ThumbnailStore
+    /// The instance for other regions. Nil in that instance.
+    let foreign: Thumbnails?
     private let lane: any Lane
     var idleRenderers: [ThumbnailRenderer]
     /// The sources that are being rendered, and the requests that wait for each.
@@ -72,15 +75,30 @@ package actor Thumbnails {
         _ admission: Admission,
         makeLane: (String) throws -> any Lane
     ) rethrows {
+        let lane = try makeLane("thumbnails")
+        let lanes = try (0..<admission.thumbnails.limits.total).map { try makeLane("renderer-\($0)") }
+        let foreign = Thumbnails(
+            MemoryThumbnailCache(), workFolder.companion ?? workFolder, files, admission, on: lane,
+            renderingOn: lanes, foreign: nil)
+        self.init(
+            ThumbnailCache(in: dataFolder, disk, on: lane), workFolder, files, admission, on: lane,
+            renderingOn: lanes, foreign: foreign)
+    }
+
+    private init(
+        _ cache: any ThumbnailStore, _ workFolder: WorkFolder, _ files: Files, _ admission: Admission,
+        on lane: any Lane, renderingOn lanes: [any Lane], foreign: Thumbnails?
+    ) {
         self.files = files
         self.admission = admission
-        let lane = try makeLane("thumbnails")
         self.lane = lane
-        cache = ThumbnailCache(in: dataFolder, disk, on: lane)
+        self.cache = cache
+        self.foreign = foreign
         documents = DocumentCache(in: workFolder)
         sourceByteCountMax = workFolder.fileByteCountMax
-        idleRenderers = try (0..<admission.thumbnails.limits.total).map {
-            ThumbnailRenderer("\($0)", in: workFolder, on: try makeLane("renderer-\($0)"))
+        // The two instances share the lanes, and begin at opposite ends of them.
+        idleRenderers = (foreign == nil ? lanes.reversed() : lanes).enumerated().map {
+            ThumbnailRenderer(foreign == nil ? "foreign-\($0)" : "\($0)", in: workFolder, on: $1)
         }
     }
 
@@ -97,7 +115,10 @@ package actor Thumbnails {
     package func thumbnail(of content: FileContent, _ size: Size, for caller: Caller) async throws
         -> Thumbnail
     {
-        let source = try self.source(of: content)
+        if let foreign, !files.isInOwnRegion(content.id.drive) {
+ return try await foreign.thumbnail(of: content, size, for: caller)
+}
+ let source = try self.source(of: content)
         let name = Self.name(of: content, size)
         let reserveByteCount = files.reserveByteCount(for: content)
         while true {

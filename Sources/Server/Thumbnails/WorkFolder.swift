@@ -19,6 +19,8 @@ package final class WorkFolder: Sendable {
     let fileByteCountMax: Int
     /// The size limit for all documents that are being viewed.
     let documentsByteCountMax: Int
+    /// The folder in memory that takes the files of other regions. Nil if this one is in memory.
+    let companion: WorkFolder?
     private let pathOnDisk: String?
     private let claim = Mutex<Claim?>(nil)
 
@@ -26,6 +28,7 @@ package final class WorkFolder: Sendable {
     package init(in dataFolder: String, isInMemory: Bool) {
         let folder = "\(dataFolder)/\(ThumbnailCache.folder)"
         Self.removeWorkspaces(in: folder)
+        companion = isInMemory ? nil : WorkFolder(in: dataFolder, isInMemory: true)
         guard isInMemory else {
             pathOnDisk = folder
             (fileByteCountMax, documentsByteCountMax) = (
@@ -53,6 +56,7 @@ package final class WorkFolder: Sendable {
 
     /// Frees the memory, which would outlast the process.
     package func close() {
+        companion?.close()
         guard let claim = claim.withLock({ $0.take() }) else { return }
         withExtendedLifetime(claim) { Self.remove(claim.path) }
     }
@@ -74,7 +78,7 @@ package final class WorkFolder: Sendable {
         var template = Array("\(memory)/cairn-new-XXXXXX".utf8CString)
         guard mount?[2] == "tmpfs", unsafe mkdtemp(&template) != nil else {
             throw SandboxFailure(
-                description: "an encrypted node reads files in memory; "
+                description: "encrypted files and those of other regions are read in memory;  "
                     + "mount a writable tmpfs at \(memory)")
         }
         let draft = String(decoding: template.dropLast().map(UInt8.init), as: UTF8.self)

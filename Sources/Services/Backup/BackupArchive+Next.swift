@@ -8,20 +8,22 @@ extension BackupArchive {
     /// has to be read before `groups`.
     package func next(
         of cluster: FixedBytes<16>, _ groups: [UInt64], groupNext: UInt64, isLogOnly: Bool,
-        made: UInt64
-    ) throws -> BackupRun {
-        var run = try next(of: cluster, groups, isLogOnly: isLogOnly, made: made)
+        made: UInt64, region: UInt32? = nil
+) throws -> BackupRun {
+        var run = try next(of: cluster, groups, isLogOnly: isLogOnly, made: made, region)
         run.groupNext = groupNext
+        run.region = region
         return run
     }
 
     private func next(
-        of cluster: FixedBytes<16>, _ groups: [UInt64], isLogOnly: Bool, made: UInt64
-    ) throws -> BackupRun {
+        of cluster: FixedBytes<16>, _ groups: [UInt64], isLogOnly: Bool, made: UInt64, _ region: UInt32?
+) throws -> BackupRun {
         let last = try lastReadable()
         if let last, last.cluster != cluster {
             throw BackupError.otherCluster("\(last.cluster)")
         }
+        if let last, last.region != region { throw BackupError.otherRegion }
         guard isLogOnly else {
             var stored = try sums()
             var previous: [UInt64: [BackupBlock]] = [:]

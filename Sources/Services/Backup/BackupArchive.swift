@@ -372,6 +372,7 @@ package enum BackupError: Error, CustomStringConvertible {
     case blocksPruning(String)
     case version(String, UInt32)
     case otherCluster(String)
+    case otherRegion
     case notCovered(String, [String])
 
     package var description: String {
@@ -393,7 +394,9 @@ package enum BackupError: Error, CustomStringConvertible {
         case .version(let name, let version):
             "backup \(name) has format version \(version), which this release does not support; "
                 + "use the release that created it"
-        case .otherCluster(let cluster):
+        case .otherRegion:
+ "the archive belongs to another region; use one archive for each `--data-region`"
+ case .otherCluster(let cluster):
             "this archive holds backups of cluster \(cluster); each cluster needs a folder of its own"
         case .notCovered(let time, let ranges):
             // These times sort as text.

@@ -150,6 +150,7 @@ package struct BackupRun: Sendable {
     private var cut: UInt64 = 0
     /// The number that the next new group would have got when the backup began.
     var groupNext: UInt64 = 0
+    var region: UInt32?
 
     /// The limit for the known blocks that one page request lists.
     private static let knownCountMax = 512
@@ -432,7 +433,7 @@ package struct BackupRun: Sendable {
         phase = .over
         effects.manifest = BackupManifest(
             version: BackupArchive.version, cluster: cluster, time: cut, made: made,
-            groups: groups.compactMap { parts[$0]?.record })
+            groups: groups.compactMap { parts[$0]?.record }, region: region)
     }
 
     private mutating func end(_ failure: Failure, _ effects: inout Effects) {

@@ -46,7 +46,10 @@ package struct Files: Sendable {
     }
 
     let groups: LocalClient
-    let storage: StorageClient
+    /// The client of this node's region. A drive's chunks need `storage(of:)`.
+    let localStorage: StorageClient
+    /// If nil, all drives are in this node's region.
+    package var regions: RegionalClients?
     let hashing: ChunkHasher
     let pendingReads = PendingReads()
     let credit = UploadCredit()
@@ -73,7 +76,7 @@ package struct Files: Sendable {
         _ settings: Settings = Settings()
     ) {
         self.groups = groups
-        self.storage = storage
+        localStorage = storage
         askIndex = { await storage.askIndex(at: $0, $1, until: $2) }
         self.hashing = hashing
         self.authenticator = authenticator

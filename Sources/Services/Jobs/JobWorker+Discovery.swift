@@ -16,6 +16,7 @@ extension JobWorker {
         var isControlStale = true
         var settings: SettingsAnswer?
         var slots = SlotMap { _ in StateMachineFactory.firstShard }
+        /// The shards of this node's region. Jobs write files to disk, so they stay there.
         var shards: [UInt64] = []
         /// The drives that have the right kinds enabled, and those that have to be checked.
         var checkedDrives: Set<UInt64> = []
@@ -81,7 +82,7 @@ extension JobWorker {
     }
 
     private func markStale(_ shards: [UInt64]) {
-        for kind in kinds { kind.staleShards.formUnion(shards) }
+        for kind in kinds { kind.staleShards.formUnion(shards.filter(discovery.shards.contains)) }
     }
 
     private func readControlGroup() async throws {
@@ -94,7 +95,7 @@ extension JobWorker {
             guard case .slots(let slots) = answer, !slots.runs.isEmpty else {
                 throw ControlError(code: .noCluster)
             }
-            take(slots)
+            take(slots, in: slots.regions == nil ? nil : try settings.region())
             take(values)
         } catch let error as ServiceError where error.code == "upgrade_unfinished" {
             // Finishing the upgrade changes the control group.
@@ -104,10 +105,10 @@ extension JobWorker {
         }
     }
 
-    private func take(_ slots: SlotsAnswer) {
+    private func take(_ slots: SlotsAnswer, in region: UInt32?) {
         guard slots.epoch != discovery.slots.epoch || discovery.shards.isEmpty else { return }
         discovery.slots.take(slots)
-        discovery.shards = Set(slots.runs.map(\.shard)).sorted()
+        discovery.shards = slots.shards(in: region)
         discovery.nextQueries = [:]
         for kind in kinds { (kind.heads, kind.staleShards) = ([:], Set(discovery.shards)) }
         // A drive may have moved behind the sweep.
@@ -143,7 +144,8 @@ extension JobWorker {
         if let drive = discovery.uncheckedDrives.min() {
             discovery.uncheckedDrives.remove(drive)
             do {
-                _ = try await check(from: drive, count: 1, in: discovery.slots.shard(of: drive))
+                let shard = discovery.slots.shard(of: drive)
+ if discovery.shards.contains(shard) { _ = try await check(from: drive, count: 1, in: shard) }
             } catch {
                 discovery.isSweepWanted = true
                 throw error

@@ -31,6 +31,8 @@ package actor JobWorker {
         /// The time between two renewals of a lease. It must be well below the lease's lifetime.
         package var renewalInterval = Duration.seconds(60)
         package var answerTime = Duration.seconds(10)
+        /// The region whose jobs the worker runs, in a cluster with regions. Throws while unknown.
+        package var region: @Sendable () throws -> UInt32? = { nil }
 
         package init() {}
     }

@@ -10,6 +10,8 @@ package struct PlacementView: Sendable {
     package var next: PlacementTable?
     /// Where storage nodes listen for chunks.
     package var addresses: [UInt64: Endpoint]
+    /// The addresses of other regions' nodes, for reports and searches. They get no chunks.
+    package var foreignAddresses: [UInt64: Endpoint] = [:]
     /// The code of the warm tier, in the latest placement. Nil if coding is off.
     package var code: ErasureCode?
     /// The current table of each code that has ever been on.
@@ -30,6 +32,8 @@ package struct PlacementView: Sendable {
         self.next = next
         self.addresses = addresses
     }
+
+    func address(of node: UInt64) -> Endpoint? { addresses[node] ?? foreignAddresses[node] }
 
     /// All nodes that should hold a replica of the chunk.
     package func owners(of chunk: Digest) -> [UInt64] {

@@ -9,6 +9,7 @@ package enum AdminSubcommand: Sendable {
     case status, watch, doctor, audit
     case nodeList, nodeDescribe, nodeAdd, nodeSet, nodeRemove, nodeForget, nodeReplace
     case nodeDrain, nodeUndrain
+    case regionAdd, regionList
     case groupList, groupDescribe, groupTransfer, groupBalance, groupSkipEntry
     case shardList, shardAdd, shardRemove, shardSplit, shardMove, shardKeep, shardPlace
     case userList, userDescribe, userAdd, userSet, userDisable, userEnable, userRemove
@@ -55,7 +56,9 @@ package enum AdminSubcommand: Sendable {
             try await NodeCommands(admin: AdminCommands(settings)).run(self)
         case .groupList, .groupDescribe, .groupTransfer, .groupBalance:
             try await GroupCommands(admin: AdminCommands(settings)).run(self)
-        case .groupSkipEntry: try await SkipEntryCommand(admin: AdminCommands(settings)).run()
+        case .regionAdd: try await RegionCommands(admin: AdminCommands(settings)).add()
+ case .regionList: try await RegionCommands(admin: AdminCommands(settings)).list()
+ case .groupSkipEntry: try await SkipEntryCommand(admin: AdminCommands(settings)).run()
         case .shardList, .shardAdd, .shardRemove, .shardSplit, .shardMove, .shardKeep, .shardPlace:
             try await ShardCommands(admin: AdminCommands(settings)).run(self)
         case .userList, .userDescribe, .userAdd, .userSet, .userDisable, .userEnable, .userRemove,

@@ -1,3 +1,4 @@
+internal import Cluster
 internal import CommandLine
 internal import Control
 internal import JSON
@@ -36,7 +37,7 @@ struct ErasureCommands {
 
     func erase() async throws {
         // An administrator who erases their own account can't ask for these afterwards.
-        let (chunks, backups) = try await expiry()
+        let (chunks, backups) = try await expiry(of: found.account)
         guard let found = try await run(.begin, "the account, files and name of") else { return }
         let lines = [
             "Erased account \(found.account). Its drive and its addresses are being removed.",
@@ -69,12 +70,13 @@ struct ErasureCommands {
         }
     }
 
-    private func expiry() async throws -> (chunks: UInt64, backups: UInt64?) {
+    private func expiry(of account: UInt64) async throws -> (chunks: UInt64, backups: UInt64?) {
+ let region = try await admin.cluster.regions().region(ofAccount: account)
         guard
             case .settings(let settings) = try await admin.cluster.control(
                 .settings(SettingsQuery())),
             case .backupSchedule(let schedule) = try await admin.cluster.control(
-                .backupSchedule(BackupScheduleQuery()))
+                .backupSchedule(BackupScheduleQuery(region: region)))
         else { throw ControlError(code: .malformed) }
         let (now, policy) = (try await admin.cluster.time(), schedule.policy)
         // Garbage collection needs two runs, waits for uploads, and purges after seven days.

@@ -10,6 +10,8 @@ internal import World
 package struct ClusterBackup: Sendable {
     private let cluster: BackupConnection
     private let archive: BackupArchive
+    /// The backup has the control group, and this region's shards and chunks.
+    private let region: UInt32?
     /// Whether new data is read back and verified before the backup is published.
     private let isVerified: Bool
     /// Receives sentences about the progress.
@@ -24,10 +26,11 @@ package struct ClusterBackup: Sendable {
     private static let askCountMax = 8
 
     package init(
-        _ cluster: BackupConnection, _ archive: BackupArchive, isVerified: Bool,
+        _ cluster: BackupConnection, _ archive: BackupArchive, region: UInt32? = nil, isVerified: Bool,
         say: @escaping @Sendable (String) -> Void
     ) {
         self.say = say
+        self.region = region
         self.cluster = cluster
         self.archive = archive
         self.isVerified = isVerified
@@ -89,7 +92,7 @@ package struct ClusterBackup: Sendable {
         let groupNext = try await cluster.cluster().shardNext
         let run = try archive.next(
             of: id, try await groups(), groupNext: groupNext, isLogOnly: isLogOnly,
-            made: UInt64(max(0, SystemClock.shared.wallTime().nanosecondsSince1970)))
+            made: UInt64(max(0, SystemClock.shared.wallTime().nanosecondsSince1970)), region: region)
         return try await carryOut(run, members, isFallback: isFallback)
     }
 
@@ -138,9 +141,9 @@ package struct ClusterBackup: Sendable {
     private func copyChunks(
         for manifest: inout BackupManifest
     ) async throws -> ChunkBackup.ChunkCopyResult {
-        let nodes = try await cluster.nodes().filter { $0.row.state != .removed }
+        let nodes = try await cluster.nodes().inRegion(region).filter { $0.row.state != .removed }
         let source = ClusterChunkSource(
-            cluster: cluster, nodes: nodes.compactMap(\.row.addressForClients))
+            cluster: cluster, region: region, nodes: nodes.compactMap(\.row.addressForClients))
         var told = ContinuousClock.now
         return try await ChunkBackup(from: source, to: archive, isVerified: isVerified)
             .copy(for: &manifest) { copiedCount, count in
@@ -217,7 +220,11 @@ package struct ClusterBackup: Sendable {
     // MARK: The cluster
 
     private func groups() async throws -> [UInt64] {
-        try await (cluster.shards().map(\.shard) + [StateMachineFactory.map]).sorted()
+        let (shards, regions) = try await (cluster.shards(), cluster.regions())
+        if let row = regions[region], !row.isReady {
+            throw ControlError(code: .regionNotReady, name: row.name)
+        }
+        return (shards.backedUp(by: region, regions) + [StateMachineFactory.map]).sorted()
     }
 
     /// The members that each group can be read from.

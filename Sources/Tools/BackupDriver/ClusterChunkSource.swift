@@ -8,7 +8,8 @@ internal import World
 /// Gets chunks for a backup over the native protocol.
 struct ClusterChunkSource: ChunkSource {
     let cluster: BackupConnection
-    /// Each of these nodes can fetch any chunk from the nodes that store it.
+    let region: UInt32?
+    /// Each of these nodes can fetch any chunk of the region from the nodes that store it.
     let nodes: [Endpoint]
 
     func contents(of read: ClientReadChunks, turn: Int) async throws -> ChunkContents {
@@ -28,7 +29,7 @@ struct ClusterChunkSource: ChunkSource {
     }
 
     func areInFiles(_ chunks: [Digest]) async throws -> [Bool] {
-        var check = ChunkReferenceCheck(chunks: chunks.map(\.array), isOfFiles: true)
+        var check = ChunkReferenceCheck(chunks: chunks.map(\.array), isOfFiles: true, in: region)
         let query = try ShardQuery(question: .references(check.query)).encoded()
         var inputs = [ChunkReferenceCheck.Input.begin]
         while !inputs.isEmpty {

@@ -59,12 +59,14 @@ extension API {
         package var name = ""
         package var manager: String?
         package var quota: Int?
+        package var region: String?
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .required("name", \.name),
             .optional("manager", \.manager, "A user's name. Defaults to you."),
             .optional("quota", \.quota),
+ .optional("region", \.region, "The region that stores the drive. It can't be changed."),
         ]
     }
 

@@ -49,19 +49,25 @@ struct BackupMonitor: Sendable {
             let history = health.row.history
             backedUp.set(Int((history.backup?.time ?? 0) / Self.second))
             verified.set(Int((history.verification?.time ?? 0) / Self.second))
-            if health.needsOperator { await notify(last: health.row.notified) }
+            for region in node.regions?.numbers ?? [] {
+                guard let schedule = await node.backupSchedule(of: region) else { continue }
+                if schedule.row.destination != nil { isScheduled = true }
+                if BackupHealth(schedule, at: BackupScheduler.now).needsOperator {
+                    await notify(last: schedule.row.notified, region)
+                }
+            }
         } while await node.replicas.pause(.seconds(2), hasWork: isScheduled)
     }
 
     /// Notifies at most once a day.
-    private func notify(last: UInt64?) async {
+    private func notify(last: UInt64?, _ region: UInt32?) async {
         let now = BackupScheduler.now
         guard last.map({ max($0, now) - min($0, now) >= Self.reminderInterval }) ?? true,
             await node.leadsControlGroup
         else { return }
         do {
             // The time is stored first, so that a drive that fails can't cause a flood in others.
-            let note = ChangeBackupSchedule(step: .alert(NoteBackupAlert(time: now)))
+            let note = ChangeBackupSchedule(region: region, step: .alert(NoteBackupAlert(time: now)))
             try await LocalControlClient(node.replicas).command(.changeBackupSchedule(note))
             try await authenticator.reportOverdueBackups()
         } catch {

@@ -158,7 +158,7 @@ actor BackupScheduler {
     private func send(_ hold: HoldBackupLease) async throws -> Bool {
         do {
             try await LocalControlClient(node.replicas).command(
-                .changeBackupSchedule(ChangeBackupSchedule(step: .hold(hold))))
+                .changeBackupSchedule(ChangeBackupSchedule(region: node.region, step: .hold(hold))))
             return true
         } catch let error as ControlError where error.code == .changed { return false }
     }

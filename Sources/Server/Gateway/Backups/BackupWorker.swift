@@ -41,9 +41,10 @@ struct BackupWorker: Sendable {
     func backUp(
         _ kind: BackupTimetable.Kind, to archive: BackupArchive
     ) async throws -> ClusterBackup.CreatedBackup {
-        let cluster = try BackupConnection(
+        let region = try node.region
+ let cluster = try BackupConnection(
             await node.adminAddresses(), token: token, timeout: .seconds(30), on: network)
-        let backup = ClusterBackup(cluster, archive, isVerified: true) { [logger] in
+        let backup = ClusterBackup(cluster, archive, region: region, isVerified: true) { [logger] in
             logger.info("backup in progress", ["note": .text($0)])
         }
         let result: Result<ClusterBackup.CreatedBackup, any Error>
@@ -78,20 +79,20 @@ struct BackupWorker: Sendable {
                     + "`cairn admin backup schedule set`")
         }
         return try ScheduledArchive(
-            destination, BackupSecrets(decoding: bytes), cluster: node.cluster.bytes16,
-            timeout: leaseTime / 2)
+            destination, BackupSecrets(decoding: bytes), cluster: node.cluster.bytes16, region: node.region,
+ timeout: leaseTime / 2)
     }
 
     /// Answers `cairn admin backup schedule set` with the destination and its sealed secrets.
     static func test(
         _ request: ClientTestBackups, on node: NodeServer, _ authenticator: Authenticator
     ) async throws -> [UInt8] {
-        let cluster = node.cluster.bytes16
+        let (cluster, region) = (node.cluster.bytes16, try node.region)
         let lane = try EventLoop(name: "backup-test", mayBlock: true)
         defer { lane.stop() }
         try await Task.detached(executorPreference: lane) {
             try await ScheduledArchive(
-                request.destination, request.secrets, cluster: cluster, timeout: .seconds(10)
+                request.destination, request.secrets, cluster: cluster, region: region, timeout: .seconds(10)
             ).prepare(isNew: request.isNew)
         }.value
         var destination = request.destination

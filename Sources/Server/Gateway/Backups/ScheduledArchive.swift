@@ -24,7 +24,7 @@ struct ScheduledArchive {
     /// `timeout` is how long a request to an S3 store may stall.
     init(
         _ destination: BackupDestination, _ secrets: BackupSecrets, cluster: FixedBytes<16>,
-        timeout: Duration
+        region: UInt32?, timeout: Duration
     ) throws {
         storage = ArchiveStorage(
             try ArchiveLocation(
@@ -33,7 +33,11 @@ struct ScheduledArchive {
                 credentials: secrets.credentials.map { try S3Credentials(parsing: $0) },
                 timeout: timeout))
         key = try secrets.key.map { try UnlockKey(text: String(decoding: $0, as: UTF8.self)) }
-        self.cluster = "\(cluster)"
+        self.cluster = Self.owner(cluster, region)
+    }
+
+    private static func owner(_ cluster: FixedBytes<16>, _ region: UInt32?) -> String {
+        "\(cluster)" + (region.map { ", region \($0)" } ?? "")
     }
 
     /// Opens the archive, whose calls fail once `stop` is set.
@@ -96,10 +100,11 @@ struct ScheduledArchive {
             try archive.store.readIfPresent(Self.marker).map {
                 String(decoding: $0, as: UTF8.self)
             },
-            try archive.lastReadable().map { "\($0.cluster)" },
+            try archive.lastReadable().map { Self.owner($0.cluster, $0.region) },
         ]
         if let other = owners.compactMap(\.self).first(where: { $0 != cluster }) {
-            throw BackupError.otherCluster(other)
+            let isOwnCluster = other.prefix { $0 != "," } == cluster.prefix { $0 != "," }
+ throw isOwnCluster ? BackupError.otherRegion : .otherCluster(other)
         }
         try archive.store.write(Self.marker, Array(cluster.utf8))
         try archive.store.sync()

@@ -6,6 +6,7 @@ package import Platform
 internal import Raft
 internal import Replication
 internal import Schema
+internal import Storage
 internal import Synchronization
 package import Telemetry
 package import World
@@ -158,13 +159,14 @@ package final class NativeService: Sendable {
         if secret.account == 0, admission.isOwners(shown) { return nil }
         do {
             if secret.account == 0 {
-                guard !byItself,
-                    case .backupSchedule(let schedule) = try await control.ask(
-                        .backupSchedule(BackupScheduleQuery()), within: .milliseconds(750)),
+                for region in storage?.regions.table?.numbers ?? [nil] where !byItself {
+                    if case .backupSchedule(let schedule) = try await control.ask(
+                        .backupSchedule(BackupScheduleQuery(region: region)), within: .milliseconds(750)),
                     let lease = schedule.row.lease,
                     Secrets.matches(shown, hash: lease.secretHash.array)
-                else { return refusal }
-                return nil
+                    { return nil }
+                }
+                return refusal
             }
             // The timeout for the account lookup is longer than an election, and shorter than the
             // client's timeout for authentication.

@@ -65,7 +65,7 @@ package struct ClusterRestore {
             versionMax: FormatVersions.program.max, key: FixedBytes(array: try request.keyHash))
         let lane = try EventLoop(name: "restore", mayBlock: true)
         let disk = try NodeStorage.place(in: folder)
-        let (founder, lost) = try await onLane(lane) {
+        let (founder, lost, groups) = try await onLane(lane) {
             let store = try RocksStore(
                 in: "\(folder.replicas)/\(Node.stateFolder)", folder.storeSettings)
             let applier = Self.applier(on: store, try folder.files(in: "replicas"), lane)
@@ -74,8 +74,9 @@ package struct ClusterRestore {
                     try archive.restore(group, at: time, into: applier)
                 }
                 try Self.requireShards(of: manifest, applier)
+ let groups = try manifest.groups.map(\.group) + Self.addEmptyShards(to: manifest, applier)
                 let founder = try settle(
-                    applier, cluster, identity, secret: secret, authority: authority, request)
+                    applier, cluster, identity, manifest.region, secret: secret, authority: authority, request)
                 let membership = try Membership(
                     voters: [Member(NodeID(founder.number), incarnation: incarnation)])
                 var chunks = try RestoredChunkWriter(archive, to: disk)
@@ -84,8 +85,8 @@ package struct ClusterRestore {
                 let drives =
                     try chunks.missing.isEmpty
                     ? [] : RestoredUserDriveReader.all(at: time, in: applier)
-                for group in manifest.groups { try applier.found(group.group, membership) }
-                return (founder, try LostFiles(lacking: chunks.missing, in: drives, applier))
+                for group in groups { try applier.found(group, membership) }
+                return (founder, try LostFiles(lacking: chunks.missing, in: drives, applier), groups)
             }
         }
         lane.stop()
@@ -96,7 +97,7 @@ package struct ClusterRestore {
         var record = NodeRecord(
             cluster: cluster, node: NodeID(founder.number), incarnation: incarnation,
             store: StoreID(high: try word(), low: try word()), isFounder: true)
-        try await smokeTest(manifest.groups.map(\.group), folder, record, certificates)
+        try await smokeTest(groups, folder, record, certificates)
         record.hasStarted = true
         let token = AccessToken(
             .admin, authority: authority.fingerprint, account: founder.administrator.account,
@@ -164,22 +165,12 @@ package struct ClusterRestore {
         }
     }
 
-    /// Throws unless the backup has all shards that the restored control group names.
+    /// Throws unless the backup has all shards that the restored control group names for its region.
     private static func requireShards(
         of manifest: BackupManifest, _ applier: isolated Applier
     ) throws {
-        var named: Set<UInt64> = []
-        var after: UInt64?
-        while true {
-            let query = ControlQuery(
-                actor: 0, question: .shards(ShardsQuery(after: after, countMax: 1000)))
-            let bytes = try applier.ask(StateMachineFactory.control, encoded(query))
-            guard case .shards(let page) = try ControlQueryAnswer(decoding: bytes).answer
-            else { throw RestoreError.refused("its shards can't be read") }
-            named.formUnion(page.shards.map(\.shard))
-            after = page.shards.last?.shard
-            if !page.hasMore { break }
-        }
+        let regions = try slots(applier).regions ?? .empty
+        let named = Set(try shards(applier).backedUp(by: manifest.region, regions))
         let had = Set(manifest.groups.map(\.group)).subtracting([StateMachineFactory.map])
         guard had == named else {
             throw RestoreError.otherShards(
@@ -190,11 +181,11 @@ package struct ClusterRestore {
     /// Adapts the restored control group to the new cluster: registers its node and gives an
     /// administrator access.
     private func settle(
-        _ applier: isolated Applier, _ cluster: ClusterID, _ identity: Schema.NodeIdentity,
+        _ applier: isolated Applier, _ cluster: ClusterID, _ identity: Schema.NodeIdentity, _ region: UInt32?,
         secret: [UInt8], authority: ClusterCertificateAuthority, _ request: SigningRequest
     ) throws -> FoundingNode {
         let joined = try perform(
-            .restoreCluster(RestoreCluster(cluster: cluster.bytes16, node: identity)), applier)
+            .restoreCluster(RestoreCluster(cluster: cluster.bytes16, node: identity, region: region)), applier)
         guard let number = joined.number else { throw ControlError(code: .malformed) }
         let issued = try authority.issue(for: request, to: NodeID(number), at: now)
         try perform(

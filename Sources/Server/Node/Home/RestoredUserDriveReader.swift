@@ -34,7 +34,9 @@ struct RestoredUserDriveReader {
                     RestoredUserDriveReader(
                         ownerName: info.row.name, owner: info.account, shard: shard, time: time))
             }
-            guard answer.hasMore else { return drives }
+            guard answer.hasMore else {
+ // A backup lacks the shards of other regions.
+ return drives.filter { applier.time(of: $0.shard) != nil } }
         }
     }
 
@@ -47,7 +49,7 @@ struct RestoredUserDriveReader {
             guard case .moves(let answer) = try control(.moves(query), applier) else {
                 throw RestoreError.refused("its slot moves can't be read")
             }
-            for item in answer.moves { try thaw(item, applier) }
+            for item in answer.moves where applier.time(of: item.row.to) != nil { try thaw(item, applier) }
             guard answer.hasMore, let last = answer.moves.last else { return }
             after = last.move
         }
@@ -73,7 +75,7 @@ struct RestoredUserDriveReader {
             isSwitched ? row.to : row.from, encoded(DriveCommand(body: .stepSlot(step))))
     }
 
-    private static func control(
+    static func control(
         _ question: ControlQueryQuestion, _ applier: isolated Applier
     ) throws -> ControlQueryAnswerAnswer {
         let query = ControlQuery(actor: 0, question: question)

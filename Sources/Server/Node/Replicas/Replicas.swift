@@ -96,7 +96,7 @@ package final class Replicas: Sendable {
                     whenStarted: { host in
                         // Start with a new cluster's map from slots (partitions of the drives) to
                         // shards. Later changes are read from the control group.
-                        let slots = SlotMap { _ in StateMachineFactory.firstShard }
+                        let slots = SlotMap.initial
                         host.assumeIsolated { host in
                             let tasks = ClusterBackgroundTasks.begin(
                                 on: host, slots: slots, watch: watch)

@@ -52,11 +52,11 @@ extension RESTService {
     /// Signs one operation for each chunk. Its URL is on one of `nodes` that owns the chunk, or else
     /// on this gateway. `isDirect` tells whether any URL is on such a node.
     func signedURLs(
-        for chunks: [(hash: Digest, operation: some APIOperation)], on nodes: [UInt64: String],
+        for chunks: [(hash: Digest, operation: some APIOperation)], in drive: DriveID, on nodes: [UInt64: String],
         _ call: APICall
     ) async throws -> (urls: [String], isDirect: Bool) {
         guard !chunks.isEmpty else { return ([], false) }
-        let owners = await files.owners(of: chunks.map(\.hash), among: Set(nodes.keys))
+        let owners = await files.owners(of: chunks.map(\.hash), in: drive, among: Set(nodes.keys))
         let (signer, gateway) = (try await signer(for: call), call.origin.url)
         let urls = try zip(chunks, owners).map { chunk, owner in
             try (owner.flatMap { nodes[$0] } ?? gateway) + signer.target(of: chunk.operation)

@@ -86,7 +86,10 @@ extension Thumbnails {
         _ name: String, of content: FileContent, for caller: Caller,
         _ rendering: @escaping Rendering
     ) async throws -> Thumbnail {
-        try Self.checkPreviewable(content, byteCountMax: sourceByteCountMax)
+        if let foreign, !files.isInOwnRegion(content.id.drive) {
+ return try await foreign.preview(name, of: content, for: caller, rendering)
+}
+ try Self.checkPreviewable(content, byteCountMax: sourceByteCountMax)
         if let cached = try await cached(name, for: caller) { return cached }
         try previewFailures.check(name, at: files.clock.now())
         let (share, reserve) = try await acquireRenderer(

@@ -13,19 +13,21 @@ package struct ClusterView: Equatable, Sendable {
         package var hostsGroups: Bool
         /// The node's failure zone. Nil if the node is a zone of its own.
         package var zone: String?
+        package var region: UInt32?
         /// Whether the node has been unreachable for at least a short time.
         package var isAway = false
         /// Whether the node has been unreachable for so long that it counts as lost.
         package var isLost = false
 
         package init(
-            _ id: NodeID, _ state: NodeState, hostsGroups: Bool = true, zone: String? = nil,
+            _ id: NodeID, _ state: NodeState, hostsGroups: Bool = true, zone: String? = nil, region: UInt32? = nil,
             isAway: Bool = false, isLost: Bool = false
         ) {
             self.id = id
             self.state = state
             self.hostsGroups = hostsGroups
             self.zone = zone
+            self.region = region
             self.isAway = isAway || isLost
             self.isLost = isLost
         }
@@ -78,6 +80,8 @@ package struct ClusterView: Equatable, Sendable {
     package var membershipIndexes: [UInt64: LogIndex] = [:]
     /// The nodes that an operator has pinned each shard to.
     package var homes: [UInt64: NodeSet] = [:]
+    /// The region of each shard outside the default region.
+    package var regions: [UInt64: UInt32] = [:]
     /// Members of groups that the control group doesn't list, from this node's replicas. They may
     /// include removed nodes. Nil if a replica is missing here.
     package var unlisted: NodeSet?

@@ -303,6 +303,7 @@ package struct GroupReconciler: Sendable {
             starting: Set(starting), led: led)
         cluster.membershipIndexes = map.shards.mapValues(\.membershipIndexNow)
         cluster.homes = map.shards.mapValues { NodeSet($0.homes.map { NodeID($0.node) }) }
+        cluster.regions = map.shards.compactMapValues(\.region)
         cluster.voterCountMax = settings.voterCountMax
         cluster.shardVoterCountMax = min(settings.voterCountMax, map.policy.replicaCount)
         return cluster
@@ -431,7 +432,7 @@ extension ClusterView.Node {
             case .removed: .removed
             }
         self.init(
-            NodeID(item.node), state, hostsGroups: item.row.roles.metadata, zone: item.row.zone)
+            NodeID(item.node), state, hostsGroups: item.row.roles.metadata, zone: item.row.zone, region: item.row.region)
     }
 }
 

@@ -41,6 +41,8 @@ package enum MembershipPlanner {
         var steps: [MembershipStep] = []
         for group in view.led {
             let wanted = assignment.voters(of: group.number)
+            // If all nodes of a region are draining, its shards stay where they are.
+            if wanted.isEmpty, !view.regions.isEmpty { continue }
             let away = NodeSet(view.nodes.filter(\.isAway).map(\.id))
             let heirs = group.present.intersection(wanted).subtracting(away)
             if !wanted.contains(view.own), !heirs.isEmpty {

@@ -40,6 +40,8 @@ extension FormatVersions {
 }
 
 extension [ClusterNodeInfo] {
+    package func inRegion(_ region: UInt32?) -> Self { filter { $0.row.region == region } }
+
     /// The nodes that should store chunks, in ascending order of their IDs.
     package var placementMembers: [PlacementMember] {
         filter { $0.row.state == .active && $0.row.roles.storage && $0.row.weight > 0 }

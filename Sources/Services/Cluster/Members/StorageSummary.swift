@@ -21,8 +21,8 @@ package struct StorageSummary {
     package let failedDisks: [UInt64]
     /// The nodes that answer, and have a working disk with space for another chunk.
     private let writableNodes: [UInt64]
-    /// The number of replicas that each chunk can have, given the nodes that answer.
-    private let replicaCount: Int
+    /// For each region, the reports whose replica counts can be added up.
+    private let regionCounts: [[StorageReport]]
     /// The IDs of lost chunks. Any node may have found them, even one that stores no chunks.
     package let lost: [String]
 
@@ -32,14 +32,16 @@ package struct StorageSummary {
         silentNodes = nodes.filter { $0.storage == nil }.map(\.node.node)
         failedDisks = nodes.filter { $0.storage?.diskFailure != nil }.map(\.node.node)
         writableNodes = nodes.filter { $0.storage?.takesChunks == true }.map(\.node.node)
-        let answering = nodes.filter(\.isReached).map(\.node)
-        replicaCount = min(answering.placementMembers.count, PlacementTable.copyCountMax)
+        let regions = Set(nodes.map { $0.node.row.region ?? 0 } + [0]).sorted()
+ regionCounts = regions.map { region in Self.counts(of: nodes.filter { $0.node.row.region ?? 0 == region }) }
         lost = Set(all.flatMap { $0.storage?.lost ?? [] }).sorted()
     }
 
     /// The nodes' reports whose replica counts are based on the latest placement table. Counts
     /// based on different tables may overlap, and so can't be added up.
-    private var counts: [StorageReport] {
+    private static func counts(of nodes: [Node]) -> [StorageReport] {
+ let (reports, answering) = (nodes.compactMap(\.storage), nodes.filter(\.isReached).map(\.node))
+ let replicaCount = min(answering.placementMembers.count, PlacementTable.copyCountMax)
         func stage(_ report: StorageReport) -> (UInt64, Int) {
             (report.epoch ?? 0, report.isPlacementChanging == false ? 1 : 0)
         }
@@ -49,7 +51,8 @@ package struct StorageSummary {
         }
     }
 
-    private var countedCount: Int { counts.reduce(0) { $0 + Int($1.partitionCount) } }
+    private var counts: [StorageReport] { regionCounts.flatMap(\.self) }
+ private var countedCount: Int { regionCounts.map { $0.reduce(0) { $0 + Int($1.partitionCount) } }.min() ?? 0 }
     /// The number of chunk partitions whose replicas no node has counted. Their health is unknown.
     package var uncountedCount: Int { max(0, PlacementTable.partitionCount - countedCount) }
     /// Whether the replicas of all chunk partitions have been counted. The nodes' totals alone

@@ -12,6 +12,7 @@ package import Raft
 ///    has at least two groups fewer. So no exchange is ever reversed.
 /// 5. Nodes that an operator has chosen for a group come first, as long as they are joining or
 ///    active, and not lost.
+/// 6. A shard's voters are in its region, even if it then has too few.
 ///
 /// Only shards count as load: the control group, and groups that it doesn't list, are on every node
 /// or on the first few.
@@ -42,7 +43,7 @@ package struct VoterAssignment {
         }
         for shard in shards {
             voters[shard] = voters(
-                from: view.members[shard] ?? [], homes: view.homes[shard] ?? [],
+                from: view.members[shard] ?? [], homes: view.homes[shard] ?? [], region: view.regions[shard],
                 countMax: view.shardVoterCountMax, isLoad: true)
         }
     }
@@ -50,9 +51,9 @@ package struct VoterAssignment {
     package func voters(of group: UInt64) -> NodeSet { voters[group] ?? control }
 
     private mutating func voters(
-        from present: NodeSet, homes: NodeSet = [], countMax: Int, isLoad: Bool
+        from present: NodeSet, homes: NodeSet = [], region: UInt32? = nil, countMax: Int, isLoad: Bool
     ) -> NodeSet {
-        let fit = nodes.values.filter { $0.hostsGroups && $0.isFit }
+        let fit = nodes.values.filter { $0.hostsGroups && $0.isFit && (!isLoad || $0.region == region) }
         let well = NodeSet(fit.filter { !$0.isLost }.map(\.id))
         // Invariant 5: the nodes that an operator has chosen for the group come first.
         let chosen = NodeSet(homes.intersection(well).prefix(countMax))

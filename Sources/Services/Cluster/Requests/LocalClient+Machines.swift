@@ -10,6 +10,7 @@ extension LocalClient {
         trace: RequestTrace? = nil
     ) async throws(Failure) -> DriveAnswer {
         countRequest(for: drive)
+        if !initialSlots.staysInRegion(drive) { try await findRegion(of: drive, until: deadline) }
         let command = GroupClient.Question.command(
             try bytes(of: DriveCommand(body: body)), trace: trace)
         return try message(

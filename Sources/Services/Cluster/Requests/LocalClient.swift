@@ -15,6 +15,7 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     package let host: ReplicaHost
     let barriers: ReadBarriers
     private let lane: any Lane
+    let initialSlots: SlotMap
     private let load = Mutex(DriveLoad())
     private let callerLast = Atomic<UInt64>(0)
     private var requests: GroupClient
@@ -27,6 +28,7 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     package init(on host: isolated ReplicaHost, slots: SlotMap, seed: UInt64) {
         self.host = host
         lane = host.lane
+        initialSlots = slots
         barriers = ReadBarriers(on: host)
         requests = GroupClient(slots: slots, seed: seed)
     }
@@ -118,6 +120,12 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
 
     private func cancel(_ caller: UInt64) {
         host.enter { [self] _ in step(.cancel(caller)) }
+    }
+
+    func withSlots<Value: Sendable>(_ body: @escaping @Sendable (inout SlotMap) -> Value) async -> Value {
+        await withCheckedContinuation { continuation in
+            host.enter { [self] _ in continuation.resume(returning: body(&requests.slots)) }
+        }
     }
 
     // MARK: On the host's lane

@@ -1,6 +1,6 @@
 package import Schema
 
-/// Asks all shards whether they refer to certain chunks, before those are deleted. The caller sends
+/// Asks a region's shards whether they refer to certain chunks, before those are deleted. The caller sends
 /// the requests, which all need linearizable answers:
 ///
 ///     slot table → references, of each shard in the table → slot table
@@ -40,6 +40,7 @@ package struct ChunkReferenceCheck {
     /// The query for each shard.
     package let query: ReferencesQuery
     private let chunkCount: Int
+    private let region: UInt32?
     private var areReferenced: [Bool] = []
     private var epoch: UInt64?
     private var waiting: Set<UInt64> = []
@@ -47,10 +48,11 @@ package struct ChunkReferenceCheck {
 
     /// Each chunk ID has 32 bytes. With `isOfFiles`, only references from files count, not those
     /// from uploads in progress.
-    package init(chunks: [[UInt8]], isOfFiles: Bool = false) {
+    package init(chunks: [[UInt8]], isOfFiles: Bool = false, in region: UInt32? = nil) {
         precondition(chunks.allSatisfy { $0.count == 32 }, "an id has 32 bytes")
         query = ReferencesQuery(chunks: chunks.flatMap { $0 }, isOfFiles: isOfFiles ? true : nil)
         chunkCount = chunks.count
+        self.region = region
     }
 
     package mutating func step(_ input: Input, into effects: inout Effects) {
@@ -73,11 +75,11 @@ package struct ChunkReferenceCheck {
     private mutating func take(_ answer: SlotsAnswer, into effects: inout Effects) {
         if answer.epoch == epoch {
             effects.outcome = .areReferenced(areReferenced)
-        } else if roundCount < Self.roundCountMax, !answer.runs.isEmpty {
+        } else if roundCount < Self.roundCountMax, !answer.shards(in: region).isEmpty {
             roundCount += 1
             epoch = answer.epoch
             areReferenced = Array(repeating: false, count: chunkCount)
-            waiting = Set(answer.runs.map(\.shard))
+            waiting = Set(answer.shards(in: region))
             effects.shards = waiting.sorted()
         } else {
             effects.outcome = .unknown

@@ -2,15 +2,15 @@ internal import Replication
 package import Schema
 package import World
 
-// Queries that the chunk storage sends to all shards.
+// Queries that the chunk storage sends to all shards of its region.
 extension LocalClient {
     /// Whether drives refer to each chunk (`ChunkReferenceCheck`), or nil if that is unknown. Chunk IDs
     /// have 32 bytes. Pass `table` if no control group knows the shards.
     package func areReferenced(
-        _ chunks: [[UInt8]], isOfFiles: Bool = false, by table: SlotsAnswer? = nil,
+        _ chunks: [[UInt8]], isOfFiles: Bool = false, by table: SlotsAnswer? = nil, in region: UInt32? = nil,
         until deadline: Instant
     ) async -> [Bool]? {
-        var survey = ChunkReferenceCheck(chunks: chunks, isOfFiles: isOfFiles)
+        var survey = ChunkReferenceCheck(chunks: chunks, isOfFiles: isOfFiles, in: region)
         var inputs = [ChunkReferenceCheck.Input.begin]
         while let input = inputs.popLast() {
             var effects = ChunkReferenceCheck.Effects()
@@ -59,12 +59,12 @@ extension LocalClient {
     /// `last`. Empty at the end; nil if a shard doesn't answer. May miss chunks of a drive that
     /// moves meanwhile.
     package func referencedChunks(
-        after last: FixedBytes<32>?, by table: SlotsAnswer? = nil, until deadline: Instant
+        after last: FixedBytes<32>?, by table: SlotsAnswer? = nil, in region: UInt32? = nil, until deadline: Instant
     ) async -> [[UInt8]]? {
         guard let slots = await slots(table, until: deadline) else { return nil }
         var names: Set<[UInt8]> = []
         var end: [UInt8]?
-        for shard in Set(slots.runs.map(\.shard)).sorted() {
+        for shard in slots.shards(in: region) {
             let query = ReferencedChunksQuery(after: last)
             guard
                 case .referencedChunks(let answer) = await ask(
@@ -87,11 +87,11 @@ extension LocalClient {
     /// The earliest and the latest of the shards' clocks, in nanoseconds since 1970. Nil if one of
     /// them doesn't answer.
     package func shardTimes(
-        by table: SlotsAnswer? = nil, until deadline: Instant
+        by table: SlotsAnswer? = nil, in region: UInt32? = nil, until deadline: Instant
     ) async -> ClosedRange<UInt64>? {
         guard let slots = await slots(table, until: deadline) else { return nil }
         var times: [UInt64] = []
-        for shard in Set(slots.runs.map(\.shard)).sorted() {
+        for shard in slots.shards(in: region) {
             guard let time = try? await time(of: shard, until: deadline) else { return nil }
             times.append(time)
         }

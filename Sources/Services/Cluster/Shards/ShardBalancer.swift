@@ -161,10 +161,10 @@ package struct ShardBalancer: Sendable {
             shards = answer.shards
             return .query(.slots(SlotsQuery()))
         case .slots(let answer):
-            let planner = ShardPlanner(
-                basis.map.policy, nodes: basis.map.nodes, shards: shards, slots: answer.runs,
+            let planners = ShardPlanner.all(
+                basis.map.policy, nodes: basis.map.nodes, shards: shards, slots: answer,
                 slotCount: settings.slotCount)
-            let command = planner.next(mayShrink: basis.mayShrink)
+            let command = planners.compactMap { $0.next(mayShrink: basis.mayShrink) }.first
             let isCurrent =
                 shards.count == basis.map.shards.count
                 && shards.allSatisfy { basis.map.shards[$0.shard] == $0.row }

@@ -13,21 +13,37 @@ package struct ShardPlanner {
     static let slotCountMax = 1024
 
     private let nodes: [ClusterNodeInfo]
-    private let target: Int
+    package let target: Int
     /// The shards that should have slots, and the others.
     private let kept: [ShardInfo]
     private let surplus: [ShardInfo]
-    /// The shard of each slot that is to be spread.
-    private let slots: [UInt64]
+    /// The slots that are to be spread, each with its shard.
+    private let slots: [(slot: Int, shard: UInt64)]
+
+    /// A planner for each region, with only that region's nodes, shards and slots. A new region's
+    /// slots are still in the default region's shards, so all of them move.
+    package static func all(
+        _ policy: ShardPolicy, nodes: [ClusterNodeInfo], shards: [ShardInfo], slots: SlotsAnswer,
+        slotCount: Int = Int(HashSlots.count)
+    ) -> [ShardPlanner] {
+        let regions = slots.regions ?? .empty
+        return regions.numbers.map { region in
+            ShardPlanner(
+                policy, nodes: nodes.inRegion(region), shards: shards.filter { $0.row.region == region },
+                slots: slots.runs, slotCount: slotCount
+            ) { regions.region(ofSlot: $0) == region }
+        }
+    }
 
     /// Only the first `slotCount` slots of the table are spread.
     package init(
         _ policy: ShardPolicy, nodes: [ClusterNodeInfo], shards: [ShardInfo], slots: [SlotRun],
-        slotCount: Int = Int(HashSlots.count)
+        slotCount: Int = Int(HashSlots.count), includes: (_ slot: UInt32) -> Bool = { _ in true }
     ) {
         self.nodes = nodes
-        self.slots = Array(
-            slots.flatMap { repeatElement($0.shard, count: Int($0.slotCount)) }.prefix(slotCount))
+        self.slots = slots.flatMap { repeatElement($0.shard, count: Int($0.slotCount)) }
+.prefix(slotCount).enumerated().filter { includes(UInt32($0.offset)) }
+.map { ($0.offset, $0.element) }
         target = policy.shardCount(for: nodes)
         let shards = shards.filter { $0.shard != StateMachineFactory.control }
         let oldest = shards.map(\.shard).min()
@@ -85,7 +101,7 @@ package struct ShardPlanner {
     /// Moves slots to the shard that lacks the most (invariant 2).
     private var moves: ControlCommandBody? {
         var excess: [UInt64: Int] = [:]
-        for shard in slots { excess[shard, default: 0] += 1 }
+        for (_, shard) in slots { excess[shard, default: 0] += 1 }
         // The slots that can't be divided evenly stay with the fullest shards.
         let fullestFirst = kept.map(\.shard).sorted {
             (excess[$1] ?? 0, $0) < (excess[$0] ?? 0, $1)
@@ -100,8 +116,8 @@ package struct ShardPlanner {
         var left = min(Self.slotCountMax, -(excess[to] ?? 0))
         var ranges: [SlotRange] = []
         // Taking adjacent slots keeps the slot table short.
-        for slot in slots.indices.reversed() where left > 0 && excess[slots[slot]] ?? 0 > 0 {
-            excess[slots[slot]]? -= 1
+        for (slot, shard) in slots.reversed() where left > 0 && excess[shard] ?? 0 > 0 {
+            excess[shard]? -= 1
             left -= 1
             let count = ranges.last?.first == UInt32(slot + 1) ? ranges.removeLast().slotCount : 0
             ranges.append(SlotRange(first: UInt32(slot), slotCount: count + 1))

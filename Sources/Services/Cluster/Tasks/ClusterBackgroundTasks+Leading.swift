@@ -78,6 +78,10 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
 
     private func ask(_ question: Question, for group: UInt64) {
         guard let leadership = led[group]?.leadership else { return }
+        if case .deliver(let delivery, _, _) = question, mightLeaveRegion(delivery, of: group) {
+            refreshSlots(for: group)
+            return step(group, outbox: .delivered(delivery, isDone: false))
+        }
         ask(PendingRequest(group: group, leadership: leadership, question: question))
     }
 
@@ -221,6 +225,12 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
                 .deliver(resumption.delivery, series: series, after: resumption.after), for: group)
         }
         for delivery in effects.clear { ask(.clear(delivery), for: group) }
+    }
+
+    /// Whether an outdated slot map could send a region's delivery to the default region.
+    private func mightLeaveRegion(_ delivery: Delivery, of group: UInt64) -> Bool {
+        let isInDefaultRegion = reconciler?.map?.shards[group].map { $0.region == nil } ?? false
+        return !isInDefaultRegion && slots?.staysInRegion(delivery.target) == false
     }
 
     private func epoch(of group: UInt64) -> UInt16 { host.assumeIsolated { $0.epoch(of: group) } }

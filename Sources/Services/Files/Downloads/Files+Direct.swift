@@ -9,8 +9,8 @@ internal import Storage
 // 2. A chunk is downloaded like a range of its file, with the same checks and the same counting.
 extension Files {
     /// Picks an owner of each chunk among `nodes`.
-    package func owners(of chunks: [Digest], among nodes: Set<UInt64>) async -> [UInt64?] {
-        nodes.isEmpty ? chunks.map { _ in nil } : await storage.owners(of: chunks, among: nodes)
+    package func owners(of chunks: [Digest], in drive: DriveID, among nodes: Set<UInt64>) async -> [UInt64?] {
+        nodes.isEmpty ? chunks.map { _ in nil } : await storage(of: drive).owners(of: chunks, among: nodes)
     }
 
     /// Whether the caller can download a file chunk by chunk from storage nodes. A small file is
@@ -23,7 +23,7 @@ extension Files {
     /// follows a redirect has no fallback.
     package func holder(of content: FileContent, among nodes: Set<UInt64>) async -> UInt64? {
         guard !nodes.isEmpty, let first = content.firstPage.fileChunks.first else { return nil }
-        return await storage.holder(of: first.hash, among: nodes)
+        return await storage(of: content.id.drive).holder(of: first.hash, among: nodes)
     }
 
     /// Looks up the chunk that begins at `offset` in a version of a file. The content is good only

@@ -183,7 +183,7 @@ package final class Download {
             startRead(of: first, lease)
             let following = chunks.prefix { $0.offset < range.upperBound }.map(\.hash) + others
             if !following.isEmpty {
-                try await files.storage.checkReadable(
+                try await files.storage(of: content.id.drive).checkReadable(
                     Array(following.prefix(Files.checkedChunkCountMax)), until: deadline)
             }
             try await fetchEarlyPages(from: chunks.last?.end ?? first.end)
@@ -228,12 +228,12 @@ package final class Download {
     }
 
     private func source(of part: Range<Int>, _ chunk: FileChunk) -> ChunkRead.Source {
-        let cache = files.storage.cache
+        let cache = files.storage(of: content.id.drive).cache
         if let bytes = cache.bytes(part, of: chunk.hash) { return .cache(bytes) }
         let fillsCache =
             part.count == chunk.byteCount && content.byteCount <= cache.fileByteCountMax
         return .storage(
-            files.storage.reading(chunk.hash, part, fillsCache: fillsCache, until: deadline))
+            files.storage(of: content.id.drive).reading(chunk.hash, part, fillsCache: fillsCache, until: deadline))
     }
 
     /// A chunk read can't be interrupted. So after a failure, its buffer counts against the

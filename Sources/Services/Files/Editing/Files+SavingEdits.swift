@@ -22,7 +22,7 @@ extension Files {
                 var content = Content(checksum: checksum.fixed, source: .small(.init(data: bytes)))
                 if bytes.count > settings.smallByteCountMax {
                     if save.outside != .conflict { try await requireUnlocked(id, gateway) }
-                    let stored = try await storeChunk(of: bytes)
+                    let stored = try await storeChunk(of: bytes, in: id.drive)
                     content.source = .inlineChunks(ShortContent(chunks: stored.chunks))
                     checked = stored.checked
                 }

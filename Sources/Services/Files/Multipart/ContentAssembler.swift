@@ -1,4 +1,3 @@
-internal import Chunks
 internal import Cluster
 internal import Crypto
 internal import Identity
@@ -65,7 +64,8 @@ final class ContentAssembler {
     }
 
     /// Appends a range of a file that is stored in chunks. Only the chunks that the range's ends
-    /// cut through are read, and their pieces are stored as new chunks.
+    /// cut through are read, and their pieces are stored as new chunks. From another region, all
+    /// chunks are.
     func append(_ range: Range<UInt64>, of content: FileContent) async throws {
         var position = range.lowerBound
         var chunks = content.firstPage.fileChunks.drop { $0.end <= position }
@@ -80,7 +80,9 @@ final class ContentAssembler {
             }
             let end = min(chunk.end, range.upperBound)
             let piece = Int(position - chunk.offset)..<Int(end - chunk.offset)
-            let id = piece.count == chunk.byteCount ? chunk.hash : try await store(piece, of: chunk)
+            let source = content.id.drive
+ let isShared = piece.count == chunk.byteCount && files.areInSameRegion(source, drive)
+ let id = isShared ? chunk.hash : try await store(piece, of: chunk, in: source)
             try await append([(id, piece.count)])
             position = end
         }
@@ -93,7 +95,7 @@ final class ContentAssembler {
             return StoredContent(source: .upload(UploadReference(number: try await begun())))
         }
         let checked = await files.groups.timeAgreed()
-        try await files.checkStored(undeclared)
+        try await files.checkStored(undeclared, in: drive)
         let chunks = ShortContent(chunks: ChunkList.encoded(undeclared))
         return StoredContent(source: .inlineChunks(chunks), checked: checked, reserved: upload)
     }
@@ -117,28 +119,15 @@ final class ContentAssembler {
         let add = AddChunks(
             upload: try await begun(), page: pageCount, chunks: ChunkList.encoded(undeclared))
         _ = try await files.change(.addChunks(add), in: drive, caller)
-        try await files.checkStored(undeclared)
+        try await files.checkStored(undeclared, in: drive)
         pageCount += 1
         undeclared = []
     }
 
     /// Stores a piece of a chunk as a new chunk, and returns its hash.
-    private func store(_ piece: Range<Int>, of chunk: FileChunk) async throws -> Digest {
+    private func store(_ piece: Range<Int>, of chunk: FileChunk, in source: DriveID) async throws -> Digest {
         let space = ReserveSpace(upload: try await begun(), byteCount: UInt64(piece.count))
         _ = try await files.change(.reserveSpace(space), in: drive, caller)
-        // One lease covers both buffers, because a request must not hold memory while it waits.
-        let (memory, capacity) = (files.admission.memory, ChunkBuffer.capacity(for: piece.count))
-        let cost = capacity + StorageClient.bufferByteCount(forChunkOf: chunk.byteCount)
-        let lease = try await memory.acquire(min(cost, memory.limits.perClient), for: caller.client)
-        let deadline = files.clock.now() + files.settings.chunkTime
-        let bytes = try await files.storage.reading(chunk.hash, piece, until: deadline).bytes()
-        let copy = ChunkBuffer(in: AlignedBuffer(capacity: capacity))
-        copy.lease = lease
-        _ = bytes.buffer.withBytes { copy.append($0.extracting(bytes.range)) }
-        guard copy.byteCount == piece.count else { throw ServiceError.wrongChunkLength }
-        await files.computeHash(copy, 0, of: nil)
-        let id = copy.id
-        try await files.storage.storing(copy, until: deadline).value
-        return id
+        return try await files.copy(piece, of: (chunk.hash, chunk.byteCount), from: source, to: drive, caller)
     }
 }

@@ -24,6 +24,7 @@ extension Files {
     ) async throws -> SavedFile {
         if caller.isReadOnly { throw ServiceError.readOnly }
         try file.check(for: caller)
+        try requireSameRegion(staging: id.drive, target: file.drive)
         let key = completionKey(of: id, selection, file)
         let answer: DriveAnswer
         do {
@@ -84,7 +85,7 @@ extension Files {
             return try await ContentAssembler.run(self, begin, in: file.drive, caller) { joined in
                 try await forEachPage(of: parts, in: upload, caller) { chunks in
                     try await joined.append(chunks)
-                    if let verifier { try await readBack(chunks, into: verifier, caller) }
+                    if let verifier { try await readBack(chunks, in: id.drive, into: verifier, caller) }
                 }
                 let stored = try await joined.finish()
                 let content = try content(stored, of: file, selection, verifier)

@@ -44,7 +44,8 @@ extension Files {
         guard let reservation = try await reserveSpace(for: &chunks, of: &commands, folder, caller)
         else { return nil }
         let checked = await groups.timeAgreed()
-        for (chunk, failure) in zip(chunks, try await concurrently(chunks) { await store($0) }) {
+        let failures = try await concurrently(chunks) { await store($0, in: folder.drive) }
+ for (chunk, failure) in zip(chunks, failures) {
             if let failure { commands[chunk.index].refuse(DriveError(code: failure)) }
         }
         return (reservation, checked)
@@ -94,13 +95,13 @@ extension Files {
     }
 
     /// Stores a chunk, and returns the reason if that fails.
-    private func store(_ chunk: CommitChunk) async -> DriveErrorCode? {
+    private func store(_ chunk: CommitChunk, in drive: DriveID) async -> DriveErrorCode? {
         let capacity = ChunkBuffer.capacity(for: chunk.bytes.count)
         let buffer = ChunkBuffer(chunk.hash, in: AlignedBuffer(capacity: capacity))
         let bytes = chunk.bytes
         _ = unsafe buffer.append(bytes.span.bytes)
         do {
-            try await storage.store(buffer, until: deadline)
+            try await storage(of: drive).store(buffer, until: deadline)
             return nil
         } catch { return error.kind == .refused(.full) ? .storageFull : .storageUnavailable }
     }
@@ -146,7 +147,7 @@ extension Files {
         }
         for page in 0..<manifest.pageCount {
             if page > 0 { chunks = try await self.chunks(onPage: page, of: id, caller) }
-            do { try await checkStored(chunks) } catch {
+            do { try await checkStored(chunks, in: id.drive) } catch {
                 if let error = error as? StorageError, error.kind != .refused(.missing) {
                     throw DriveError(code: .storageUnavailable)
                 }

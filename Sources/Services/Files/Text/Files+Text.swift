@@ -93,19 +93,19 @@ extension Files {
             set.data = bytes
             return (.setText(set), nil)
         }
-        let stored = try await storeChunk(of: bytes)
+        let stored = try await storeChunk(of: bytes, in: content.id.drive)
         set.chunks = stored.chunks
         return (.setText(set), stored.checked)
     }
 
     /// Stores bytes as one chunk. Returns its list, and the time that the transaction needs.
-    func storeChunk(of bytes: [UInt8]) async throws -> (chunks: [UInt8], checked: UInt64) {
+    func storeChunk(of bytes: [UInt8], in drive: DriveID) async throws -> (chunks: [UInt8], checked: UInt64) {
         let checked = await groups.timeAgreed()
         let hash = unsafe SHA256.digest(of: bytes.span.bytes)
         let capacity = ChunkBuffer.capacity(for: bytes.count)
         let chunk = ChunkBuffer(hash, in: AlignedBuffer(capacity: capacity))
         _ = unsafe chunk.append(bytes.span.bytes)
-        try await storage.store(chunk, until: clock.now() + settings.chunkTime)
+        try await storage(of: drive).store(chunk, until: clock.now() + settings.chunkTime)
         return (ChunkList.encoded([(hash, bytes.count)]), checked)
     }
 

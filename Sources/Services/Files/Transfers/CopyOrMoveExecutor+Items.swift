@@ -1,4 +1,5 @@
 internal import Cluster
+internal import Crypto
 internal import Drive
 internal import Identity
 internal import Schema
@@ -12,6 +13,7 @@ internal import Storage
 //    storage nodes confirm them, so garbage collection spares them even if the source is deleted.
 // 3. The owner of the source may have stated a false checksum for several chunks. So such a checksum
 //    is only copied into the caller's own drive.
+// 4. For another region, the chunks are always declared in an upload, and then their bytes are sent.
 extension CopyOrMoveExecutor {
     /// An item that is ready to be created in the target.
     struct PreparedItem {
@@ -167,9 +169,9 @@ extension CopyOrMoveExecutor {
         if chunks.isEmpty {
             let small = SmallContent(data: first.data ?? [])
             draft.content = Content(checksum: checksum, source: .small(small))
-        } else if first.pageCount == 1, chunks.count <= files.settings.uploads.listedChunkCountMax {
+        } else if first.pageCount == 1, chunks.count <= files.settings.uploads.listedChunkCountMax, files.areInSameRegion(sourceDrive, targetDrive) {
             draft.checked = await files.groups.timeAgreed()
-            try await files.checkStored(chunks)
+            try await files.checkStored(chunks, in: targetDrive)
             draft.content = Content(
                 checksum: checksum, source: .inlineChunks(ShortContent(chunks: first.chunks)))
         } else {
@@ -234,13 +236,36 @@ extension CopyOrMoveExecutor {
                     _ = try await files.change(.addChunks(add), in: targetDrive, caller)
                     work += limits.pageWork
                 }
-                try await files.checkStored(ChunkList.decoded(chunks))
+                let list = ChunkList.decoded(chunks)
+ guard try await send(list, for: upload) else { return nil }
+ try await files.checkStored(list, in: targetDrive)
             }
         } catch let error as SourceItemDeleted {
             await files.cancel(upload, in: targetDrive, caller)
             throw error
         }
         return upload
+    }
+
+    /// Sends the chunks that the target's region lacks (invariant 4). Returns false if some remain
+    /// for a later request.
+    private mutating func send(
+        _ chunks: [(id: Digest, byteCount: Int)], for upload: UInt64
+    ) async throws -> Bool {
+        guard !files.areInSameRegion(sourceDrive, targetDrive) else { return true }
+        let found = try await files.storage(of: targetDrive).storedByteCounts(
+            of: chunks.map(\.id), until: files.deadline)
+        var sent: Set<Digest> = []
+        for (chunk, stored) in zip(chunks, found) where stored == nil && !sent.contains(chunk.id) {
+            if isSpent, !sent.isEmpty { return false }
+            let space = ReserveSpace(upload: upload, byteCount: UInt64(chunk.byteCount))
+            _ = try await files.change(.reserveSpace(space), in: targetDrive, caller)
+            let id = try await files.copy(0..<chunk.byteCount, of: chunk, from: sourceDrive, to: targetDrive, caller)
+            try files.check(id, chunk.id)
+            sent.insert(id)
+            work += 1
+        }
+        return true
     }
 
     /// Begins the upload for a version, or finds it again by its idempotency key. An upload that was

@@ -109,7 +109,7 @@ extension Files {
 
     /// Checks that a page of chunks has enough replicas, and repairs those that don't. The result
     /// stays valid if an upload refers to the chunks, which protects them from garbage collection.
-    func checkStored(_ chunks: [(id: Digest, byteCount: Int)]) async throws {
+    func checkStored(_ chunks: [(id: Digest, byteCount: Int)], in drive: DriveID) async throws {
         var lengths: [Digest: Int] = [:]
         var distinct: [(id: Digest, byteCount: Int)] = []
         for chunk in chunks {
@@ -119,14 +119,14 @@ extension Files {
             default: throw ServiceError.wrongChunkLength
             }
         }
-        let found = try await storage.storedByteCounts(
+        let found = try await storage(of: drive).storedByteCounts(
             of: distinct.map(\.id), until: clock.now() + settings.chunkTime)
         guard zip(distinct, found).allSatisfy({ $1 == nil || $1 == $0.byteCount }) else {
             throw ServiceError.wrongChunkLength
         }
         let weak = zip(distinct, found).filter { $1 == nil }.map(\.0)
         do throws(StorageError) {
-            try await storage.keepStored(weak, within: settings.chunkTime)
+            try await storage(of: drive).keepStored(weak, within: settings.chunkTime)
         } catch {
             guard error.kind == .refused(.malformed) else { throw error }
             throw ServiceError.wrongChunkLength

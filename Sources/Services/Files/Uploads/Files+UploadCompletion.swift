@@ -121,7 +121,7 @@ extension Files {
             let chunks = try await self.chunks(onPage: page, of: id, caller)
             guard order?.starts(with: chunks.map(\.id)) != false else { throw otherOrder }
             order = order?.dropFirst(chunks.count)
-            do { try await checkStored(chunks) } catch {
+            do { try await checkStored(chunks, in: id.drive) } catch {
                 // The client has to restart the upload, and either resend the lost chunk or declare
                 // the right chunk lengths.
                 if (error as? StorageError)?.kind == .refused(.missing)
@@ -181,7 +181,7 @@ extension Files {
             {
                 return chunks[0].id
             }
-            try await readBack(chunks, into: whole, caller)
+            try await readBack(chunks, in: id.drive, into: whole, caller)
         }
         let found = whole.finish()
         if let checksum, found != checksum { await cancel(id.number, in: id.drive, caller) }
@@ -191,12 +191,12 @@ extension Files {
 
     /// Reads chunks from storage, and adds their bytes to the hashes of their file.
     func readBack(
-        _ chunks: [(id: Digest, byteCount: Int)], into whole: FileHasher, _ caller: Caller
+        _ chunks: [(id: Digest, byteCount: Int)], in drive: DriveID, into whole: FileHasher, _ caller: Caller
     ) async throws {
         for (turn, chunk) in chunks.enumerated() {
             let lease = try await admission.memory.acquire(chunk.byteCount, for: caller.client)
             defer { lease.release() }
-            let reading = storage.reading(
+            let reading = storage(of: drive).reading(
                 chunk.id, 0..<chunk.byteCount, until: clock.now() + settings.chunkTime)
             await hashing.add(try await reading.bytes(), turn, to: whole)
         }

@@ -98,7 +98,7 @@ extension Files {
     /// Allocates an upload buffer. The buffer pool only serves to avoid page faults here, so half
     /// of it is left for reads.
     private func allocate(_ capacity: Int, _ lease: FairShare.Lease?) -> ChunkBuffer {
-        let pool = storage.pool
+        let pool = localStorage.pool
         let pooled = pool.buffer(capacity: capacity, sparing: pool.byteCountMax / 2)
         let chunk = ChunkBuffer(in: pooled ?? AlignedBuffer(capacity: capacity))
         chunk.lease = lease

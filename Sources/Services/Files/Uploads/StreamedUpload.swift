@@ -99,6 +99,7 @@ final class StreamedUpload {
                     content, as: file, caller,
                     request: file.completing(caller.request, with: checksum))
             } else {
+                try files.requireSameRegion(staging: drive, target: file.drive)
                 answer = try await saveChunks(as: file, checked: begun)
             }
             return try SavedFile(answer.results, in: file.drive, for: caller)
@@ -180,7 +181,7 @@ final class StreamedUpload {
             if loan == nil { try await reserve(isLast: isLast) }
             undeclared.append((chunk.id, chunk.byteCount))
             let deadline = files.clock.now() + files.settings.chunkTime
-            tasks.append(files.storage.storing(chunk, until: deadline))
+            tasks.append(files.storage(of: drive).storing(chunk, until: deadline))
             if tasks.count >= files.settings.chunkCountAtOnce {
                 try await tasks.removeFirst().value
             }
@@ -224,7 +225,7 @@ final class StreamedUpload {
         let add = AddChunks(upload: upload, page: pageCount, chunks: ChunkList.encoded(undeclared))
         _ = try await files.change(.addChunks(add), in: drive, caller)
         try await waitUntilStored()
-        try await files.checkStored(undeclared)
+        try await files.checkStored(undeclared, in: drive)
         pageCount += 1
         undeclared = []
         declaredAt = files.clock.now()
@@ -297,7 +298,7 @@ final class StreamedUpload {
                     UploadQuery(upload: upload, page: page), in: drive, caller)
                 let add = AddChunks(upload: copy, page: page, chunks: found.chunks ?? [])
                 _ = try await files.change(.addChunks(add), in: file.drive, caller)
-                try await files.checkStored(ChunkList.decoded(add.chunks))
+                try await files.checkStored(ChunkList.decoded(add.chunks), in: file.drive)
             }
             let answer = try await save(copy)
             if answer.results.first?.upload != copy {

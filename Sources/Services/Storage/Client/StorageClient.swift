@@ -138,7 +138,7 @@ package actor StorageClient {
     package func follow(_ view: PlacementView) {
         if let known = self.view, known.epoch > view.epoch { return }
         self.view = view
-        for (node, peer) in peers where peer.link?.remote != view.addresses[node] {
+        for (node, peer) in peers where peer.link?.remote != view.address(of: node) {
             peer.link?.close()
         }
         let waiters = viewWaiters
@@ -208,7 +208,7 @@ package actor StorageClient {
         if let failedAt = peer.failedAt, now - failedAt < Self.pause {
             return connectionEnded(node, "a recent connection attempt failed")
         }
-        guard let address = view?.addresses[node] else {
+        guard let address = view?.address(of: node) else {
             return connectionEnded(node, "its address is unknown")
         }
         let entrance = OutboundConnectionHandler(self, node)

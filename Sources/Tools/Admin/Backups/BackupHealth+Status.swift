@@ -30,11 +30,11 @@ extension BackupHealth {
 }
 
 extension ClusterConnection {
-    func backupSchedule() async throws -> BackupScheduleAnswer {
+    func backupSchedule(of region: UInt32? = nil) async throws -> BackupScheduleAnswer {
         // A cluster at an older format version refuses the query, and an older node can't decode it.
         do {
             if case .backupSchedule(let schedule) = try await control(
-                .backupSchedule(BackupScheduleQuery()))
+                .backupSchedule(BackupScheduleQuery(region: region)))
             {
                 return schedule
             }

@@ -2,6 +2,7 @@ internal import Archives
 internal import Backup
 internal import Cluster
 internal import CommandLine
+internal import Control
 internal import Encryption
 internal import Glibc
 internal import JSON
@@ -17,6 +18,8 @@ struct BackupScheduleCommands {
         help: "The ID or name of the only node that makes backups. A folder needs this if the "
             + "cluster has several nodes.", reach: .flag)
     private static let verify = Key(flag: "verify", help: "Also verify the new backup.")
+
+    private static let scope = HelpSection("Region", [RegionFlag.dataKey])
 
     static let command = AdminCLICommand(
         group: "schedule", summary: "Let the cluster make, verify and prune its backups.",
@@ -48,42 +51,48 @@ struct BackupScheduleCommands {
                     HelpSection(
                         "Backup",
                         [BackupCommands.new, BackupCommands.plain, node, AdminCommands.dryRun]),
-                    ClusterConnectionFlags.section,
+                    scope, ClusterConnectionFlags.section,
                 ], action: .backupScheduleSet),
             Command(
                 "show", summary: "Show the schedule, the last backup and the last error.",
-                sections: [ClusterConnectionFlags.section], action: .backupScheduleShow),
+                sections: [scope, ClusterConnectionFlags.section], action: .backupScheduleShow),
             Command(
                 "run", summary: "Make a full backup now, and wait for it; exit code 1 if it fails.",
                 sections: [
                     HelpSection("Options", [verify, AdminCommands.dryRun]),
-                    ClusterConnectionFlags.section,
+                    scope, ClusterConnectionFlags.section,
                 ], action: .backupScheduleRun),
             Command(
                 "off", summary: "Stop making backups, and forget the credentials and the key.",
                 discussion: "The archive stays as it is.",
-                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                sections: [AdminCommands.how, scope, ClusterConnectionFlags.section],
                 action: .backupScheduleOff),
         ])
 
     let admin: AdminCommands
+    private let region: UInt32?
     private var settings: Settings { admin.settings }
 
+    init(admin: AdminCommands) async throws {
+        self.admin = admin
+        region = try await RegionFlag.region(admin.settings, admin.cluster, key: RegionFlag.dataKey)
+    }
+
     func run(_ job: AdminSubcommand) async throws {
-        let schedule = try await admin.cluster.backupSchedule()
+        let schedule = try await admin.cluster.backupSchedule(of: region)
         switch job {
         case .backupScheduleSet: try await set()
         case .backupScheduleRun: try await runNow(schedule)
         case .backupScheduleOff:
-            let off = Self.command(.set(SetBackupDestination()))
+            let off = command(.set(SetBackupDestination()))
             guard try await admin.change(off, "stop making backups") != nil else { return }
             try await show()
         default: try await show()
         }
     }
 
-    private static func command(_ step: ChangeBackupScheduleStep) -> ControlCommandBody {
-        .changeBackupSchedule(ChangeBackupSchedule(step: step))
+    private func command(_ step: ChangeBackupScheduleStep) -> ControlCommandBody {
+        .changeBackupSchedule(ChangeBackupSchedule(region: region, step: step))
     }
 
     // MARK: Setting up
@@ -103,7 +112,8 @@ struct BackupScheduleCommands {
                 description: "--backups must be an absolute path on the node's machine")
         }
         try await BackupCommands.requireConsent(for: key, settings, admin.cluster)
-        let nodes = try await candidates(isFolder: destination.endpoint == nil)
+        try await RegionFlag.noteOtherRegions(settings, admin.cluster)
+ let nodes = try await candidates(isFolder: destination.endpoint == nil)
         if settings[Self.node] != nil || destination.endpoint == nil {
             destination.node = nodes.first?.node
         }
@@ -115,9 +125,9 @@ struct BackupScheduleCommands {
         }
         let tested = try await run(test, onOneOf: nodes)
         try await admin.cluster.control(
-            Self.command(.set(SetBackupDestination(destination: tested))))
+            command(.set(SetBackupDestination(destination: tested))))
         try await show()
-        if try await admin.cluster.backupSchedule().row.history.backupError != nil {
+        if try await admin.cluster.backupSchedule(of: region).row.history.backupError != nil {
             Terminal.say(
                 "The archive has passed its test, so that failure may be over. `cairn admin backup "
                     + "schedule run` tries a backup now.\n")
@@ -140,8 +150,13 @@ struct BackupScheduleCommands {
 
     /// The nodes that could make the backups.
     private func candidates(isFolder: Bool) async throws -> [ClusterNodeInfo] {
-        if let name = settings[Self.node] { return [try await admin.cluster.node(name)] }
-        let nodes = try await admin.cluster.nodes().filter { $0.row.state != .removed }
+        if let name = settings[Self.node] {
+ let node = try await admin.cluster.node(name)
+ guard node.row.region == region else {
+ throw ControlError(code: .otherRegion, name: try await admin.cluster.regions().name(of: region))
+ }
+ return [node] }
+        let nodes = try await admin.cluster.nodes().inRegion(region).filter { $0.row.state != .removed }
         guard !isFolder || nodes.count == 1 else {
             throw UsageError(
                 description: "a folder is on one machine; name its node with --node, as in `cairn "
@@ -182,7 +197,7 @@ struct BackupScheduleCommands {
     // MARK: Showing
 
     private func show() async throws {
-        let schedule = try await admin.cluster.backupSchedule()
+        let schedule = try await admin.cluster.backupSchedule(of: region)
         let (health, policy) = (BackupHealth(schedule), schedule.policy)
         guard let destination = schedule.row.destination else {
             return admin.say(health.summary, health.json)
@@ -233,11 +248,11 @@ struct BackupScheduleCommands {
     private func request(
         isVerification: Bool, _ schedule: BackupScheduleAnswer
     ) async throws -> BackupHistory {
-        let request = Self.command(.request(RequestBackup(isVerification: isVerification)))
+        let request = command(.request(RequestBackup(isVerification: isVerification)))
         let number = try await admin.cluster.control(request).number ?? 0
         var (sequence, changed) = (schedule.row.sequence, ContinuousClock.now)
         while true {
-            let row = try await admin.cluster.backupSchedule().row
+            let row = try await admin.cluster.backupSchedule(of: region).row
             guard row.revision == schedule.row.revision else {
                 throw AdminCommands.Refused(description: "the schedule was changed meanwhile")
             }

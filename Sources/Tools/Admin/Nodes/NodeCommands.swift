@@ -50,7 +50,7 @@ struct NodeCommands {
                 "add", summary: "Create a join token, and show how to start the new node.",
                 discussion: "The node joins each group as a learner, and becomes a voter once it "
                     + "has caught up. `cairn token create` does the same with more options.",
-                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .nodeAdd),
+                sections: [HelpSection("Options", [RegionFlag.key, dryRun]), ClusterConnectionFlags.section], action: .nodeAdd),
             Command(
                 "set", summary: "Change a node's name, zone or weight.",
                 discussion: "A node's roles are set when it joins, with `cairn server --roles`.",
@@ -117,7 +117,7 @@ struct NodeCommands {
             let look = try await ClusterStatus.take(cluster)
             admin.say(look.nodeTable, JSONValue(array(look.nodes.map(\.json))))
         case .nodeDescribe: try await describe()
-        case .nodeAdd: try await add()
+        case .nodeAdd: try await add(to: RegionFlag.region(settings, cluster))
         case .nodeSet: try await set()
         case .nodeRemove:
             let all = try await withAllAddresses()
@@ -183,9 +183,9 @@ struct NodeCommands {
 
     // MARK: Adding
 
-    private func add() async throws {
+    private func add(to region: UInt32?) async throws {
         try await TokenCommands(admin: admin).create(
-            useCount: 1, lifetime: .seconds(86_400), notes: "for a new node")
+            useCount: 1, lifetime: .seconds(86_400), notes: "for a new node", region: region)
     }
 
     // MARK: Changing
@@ -206,7 +206,7 @@ struct NodeCommands {
         let isShared = zone != nil && zone != Self.noZone
         if let zone, isShared { try await make(zone: zone) }
         if admin.isDryRun {
-            let moves = try await RebalanceForecast.forecast(cluster) { members in
+            let moves = try await RebalanceForecast.forecast(cluster, in: node.row.region) { members in
                 guard let place = members.firstIndex(where: { $0.node == node.node }) else {
                     return
                 }
@@ -265,7 +265,7 @@ struct NodeCommands {
                 ])
             }
             let isDead = await ClusterStatus.look(at: old, cluster).report == nil
-            try await add()
+            try await add(to: old.row.region)
             if !settings[Terminal.json] {
                 Terminal.put(
                     "\nOnce it has joined:\n\n    cairn admin node replace \(old.node) --by NODE"
@@ -277,7 +277,10 @@ struct NodeCommands {
         guard new.node != old.node else {
             throw AdminCommands.Refused(description: "node \(old.node) can't replace itself")
         }
-        guard new.row.state == .active else {
+        guard new.row.region == old.row.region else {
+ throw ControlError(code: .otherRegion, name: try await cluster.regions().name(of: old.row.region))
+}
+ guard new.row.state == .active else {
             throw AdminCommands.Refused(
                 description: "node \(new.node) is \(new.row.state); wait until `cairn admin node "
                     + "list` shows it as active")
@@ -317,7 +320,7 @@ struct NodeCommands {
 
     /// Describes the chunk moves for a dry run.
     private func moves(without node: ClusterNodeInfo) async throws -> [String] {
-        let forecast = try await RebalanceForecast.forecast(cluster) { members in
+        let forecast = try await RebalanceForecast.forecast(cluster, in: node.row.region) { members in
             members.removeAll { $0.node == node.node }
         }
         return forecast.map { [$0] } ?? []
@@ -386,7 +389,8 @@ struct NodeCommands {
                 description: "node \(node.node) is the last active node; add another first (`cairn "
                     + "admin node add`), or just stop it to shut the cluster down")
         }
-        let own = look.nodes.first { $0.number == node.node }
+        try look.requireSuccessor(of: node)
+ let own = look.nodes.first { $0.number == node.node }
         if own?.report == nil, !isDead, node.row.state != .joining {
             throw AdminCommands.Refused(
                 description: "node \(node.node) is unreachable; start it, or, if it is permanently "

@@ -36,7 +36,7 @@ struct TokenCommands {
                     Example("cairn token create --ttl 1h", "Let one node join within an hour.")
                 ],
                 sections: [
-                    HelpSection("Token", [uses, lifetime, roles, notes, AdminCommands.dryRun]),
+                    HelpSection("Token", [uses, lifetime, roles, notes, RegionFlag.key, AdminCommands.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
                 action: .tokenCreate),
@@ -59,7 +59,8 @@ struct TokenCommands {
         case .tokenCreate:
             try await create(
                 useCount: settings[Self.uses], lifetime: settings[Self.lifetime],
-                roles: settings[Self.roles], notes: settings[Self.notes])
+                roles: settings[Self.roles], notes: settings[Self.notes],
+ region: RegionFlag.region(settings, cluster))
         case .tokenList: try await list()
         default:
             let number = UInt64(settings[Self.tokenNumber])
@@ -71,7 +72,7 @@ struct TokenCommands {
     }
 
     func create(
-        useCount: Int, lifetime: Duration, roles: [Role] = Role.allCases, notes: String
+        useCount: Int, lifetime: Duration, roles: [Role] = Role.allCases, notes: String, region: UInt32?
     ) async throws {
         let secret = try Secrets.draw(byteCount: AccessToken.secretByteCount)
         let hash = Secrets.hash(secret)
@@ -79,7 +80,7 @@ struct TokenCommands {
         let given = NodeRoles(roles)
         let create = CreateToken(
             hash: FixedBytes(array: hash), roles: given, useCount: UInt32(useCount),
-            expires: now + UInt64(lifetime.nanoseconds), notes: notes)
+            expires: now + UInt64(lifetime.nanoseconds), notes: notes, region: region)
         // Look up the address first: a failure after creating the token would leave a token that
         // nobody has seen.
         let seedAddress = try await seedAddress()

@@ -17,4 +17,14 @@ enum RegionFlag {
         guard let name = settings[key] else { return nil }
         return try await cluster.regions().region(named: name)
     }
+
+    /// Warns that a backup leaves out other regions, unless the operator has named a region.
+    static func noteOtherRegions(_ settings: Settings, _ cluster: ClusterConnection) async throws {
+        guard settings[dataKey] == nil else { return }
+        for region in try await cluster.regions().regions {
+            Terminal.say(
+                "\(settings.command): warning: this leaves out region \(region.name); back it up "
+                    + "with --data-region \(region.name)\n")
+        }
+    }
 }

@@ -12,6 +12,8 @@ extension ClusterStatus {
         /// Whether the shards and their slots are as the automation wants them.
         let isEven: Bool
         let isMoving: Bool
+ /// Empty if the cluster has only the default region.
+ let regions: [RegionStatus]
         /// The storage nodes of the current placement, and of the next one, if any.
         let placements: [[UInt64]]
         /// Why users can't change files; empty while they can.
@@ -29,8 +31,11 @@ extension ClusterStatus {
             policy = ShardPolicy(settings)
             readOnlyReason = settings[.readOnlyReason].text ?? ""
             shardCount = shards.count { $0.shard != StateMachineFactory.control }
-            shardCountWanted = policy.shardCount(for: nodes)
-            isEven = ShardPlanner(policy, nodes: nodes, shards: shards, slots: slots.runs).isSettled
+            let planners = ShardPlanner.all(policy, nodes: nodes, shards: shards, slots: slots)
+ shardCountWanted = planners.reduce(0) { $0 + $1.target }
+ isEven = planners.allSatisfy(\.isSettled)
+ let table = slots.regions ?? .empty
+ regions = table.regions.isEmpty ? [] : await RegionStatus.all(of: table, nodes, shards, cluster)
             isMoving = !moves.moves.isEmpty
             placements = [chunks.current, chunks.next].compactMap { $0?.members.map(\.node) }
         }
@@ -79,12 +84,15 @@ extension ClusterStatus {
     private var workingGroups: [Group] { groups.filter { $0.number != StateMachineFactory.map } }
 
     private var areShardsSettled: Bool {
-        let voterCount = min(layout.policy.replicaCount, nodes.count(where: \.node.row.takesShards))
+        func voterCount(of shard: UInt64) -> Int {
+ let hosts = layout.regions.first { $0.shards.contains(shard) }?.nodes ?? nodes.map(\.node)
+ return min(layout.policy.replicaCount, hosts.count(where: \.row.takesShards))
+ }
         return (layout.isEven || !layout.policy.isAutomatic) && !layout.isMoving
             && workingGroups.allSatisfy { group in
                 group.leader != nil && group.isSettled && !group.isStarting
                     && (group.number == StateMachineFactory.control
-                        || group.voters.count == voterCount)
+                        || group.voters.count == voterCount(of: group.number))
             }
     }
 

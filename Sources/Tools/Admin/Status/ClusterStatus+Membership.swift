@@ -27,10 +27,11 @@ extension ClusterStatus {
                 let stays = node.number != leaver && (row.state == .joining || row.state == .active)
                 return ClusterView.Node(
                     NodeID(node.number), stays ? .active : .draining,
-                    hostsGroups: row.roles.metadata, zone: row.zone, isLost: node.report == nil)
+                    hostsGroups: row.roles.metadata, zone: row.zone, region: row.region, isLost: node.report == nil)
             },
             members: [:], unlisted: nil, led: [])
         for item in shards {
+            view.regions[item.shard] = item.row.region
             view.members[item.shard] = NodeSet(item.row.members.map { NodeID($0.node) })
             view.homes[item.shard] = NodeSet(item.row.homes.map { NodeID($0.node) })
         }

@@ -239,7 +239,7 @@ struct ClusterStatus: Sendable {
     var isWell: Bool { isServing && storage.state == .healthy && readOnlyReason.isEmpty }
 
     /// Overdue backups need an operator, but are no reason to refuse or delay other work.
-    var isHealthy: Bool { isWell && backups?.needsOperator != true }
+    var isHealthy: Bool { isWell && backups?.needsOperator != true && regionAlarm == nil }
 
     private var isAwaitingReplicaCheck: Bool { isServing && storage.state == .unknown }
 
@@ -300,7 +300,8 @@ struct ClusterStatus: Sendable {
             advice.append("\(forecastWarning): add disk space; see `cairn admin forecast`")
         }
         advice += (backups?.problems ?? []).map { Terminal.escaped($0) }
-        advice += jobs.flatMap(\.advice)
+        advice += layout.regions.flatMap(\.advice)
+ advice += jobs.flatMap(\.advice)
         if infectedCount > 0 {
             advice.append(
                 "\(infectedCount) \(infectedCount == 1 ? "version contains" : "versions contain") "
@@ -372,7 +373,7 @@ struct ClusterStatus: Sendable {
             return "node \(node.number) is \(node.health)"
         }
         if storage.fullCount > 0 { return "disk space is low" }
-        if isWell, let alarm = backups?.alarm { return alarm }
+        if isWell, let alarm = backups?.alarm ?? regionAlarm { return alarm }
         return isServing ? "some chunks are not fully replicated" : "a voter is far behind"
     }
 
@@ -385,7 +386,7 @@ struct ClusterStatus: Sendable {
         // Show the Raft groups only while something is wrong.
         let groupLines =
             isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
-        let backupLines = backups.map { [$0.summary] } ?? []
+        let backupLines = (backups.map { [$0.summary] } ?? []) + layout.regions.map(\.summary)
         let lines =
             [isHealthy ? "Healthy" : caveat ?? halt ?? fence ?? trouble, "", nodeTable, ""]
             + toleranceLines + shardLines + encryptionLines + backupLines + groupLines

@@ -7,10 +7,10 @@ internal import Schema
 struct RebalanceForecast {
     /// Returns nil if the change moves no data.
     static func forecast(
-        _ cluster: ClusterConnection, _ change: (inout [Placement.PlacementMember]) -> Void
+        _ cluster: ClusterConnection, in region: UInt32?, _ change: (inout [Placement.PlacementMember]) -> Void
     ) async throws -> String? {
         guard
-            case .placement(let placement) = try await cluster.control(.placement(PlacementQuery())),
+            case .placement(let placement) = try await cluster.control(.placement(PlacementQuery(region: region))),
             let row = placement.next ?? placement.current,
             let before = PlacementTable(
                 members: row.members.map {
@@ -32,7 +32,8 @@ struct RebalanceForecast {
             return nil
         }
         let look = try await ClusterStatus.take(cluster)
-        let held = look.nodes.reduce(0) { $0 + ($1.report?.storage?.byteCount ?? 0) }
+        let held = look.nodes.filter { $0.node.row.region == region }
+.reduce(0) { $0 + ($1.report?.storage?.byteCount ?? 0) }
         let copyCount = PlacementTable.partitionCount * before.copyCount
         let byteCountEach = Double(held) / Double(copyCount)
         let count = gains.values.reduce(0, +)

@@ -1,4 +1,5 @@
 internal import Identity
+package import Schema
 internal import Synchronization
 internal import World
 
@@ -15,6 +16,10 @@ package struct IndexLayout: Sendable, Equatable {
     /// The node that has this view.
     package var own: UInt64
     package var language: String
+    /// Only the gateways of a drive's region have its index. If nil, regions are ignored.
+    package var regions: RegionTable?
+    /// The region of each gateway outside the default region.
+    package var gatewayRegions: [UInt64: UInt32] = [:]
 
     private static let copyCount = 2
 
@@ -40,7 +45,9 @@ package struct IndexLayout: Sendable, Equatable {
     }
 
     private func ranking(for drive: DriveID) -> [UInt64] {
-        gateways.map { (scrambled(scrambled($0) ^ drive.rawValue), $0) }.sorted(by: >).map(\.1)
+        let region = regions?.region(ofAccount: drive.owner.rawValue)
+ return gateways.filter { gatewayRegions[$0] == region }
+.map { (scrambled(scrambled($0) ^ drive.rawValue), $0) }.sorted(by: >).map(\.1)
     }
 }
 

@@ -1,0 +1,50 @@
+internal import Cluster
+internal import CommandLine
+internal import JSON
+internal import Schema
+
+/// Commands that add and list regions.
+struct RegionCommands {
+    private static let name = Key(
+        required: "name", .string, help: "The region's name: lowercase letters, digits and hyphens.")
+
+    static let command = AdminCLICommand(
+        group: "region", summary: "Keep drives on the nodes of one region.",
+        commands: [
+            Command(
+                "add", summary: "Create a region.",
+                discussion: "Then add nodes, users and teams to it with --region. Existing ones stay "
+                    + "in the default region. A region can't be renamed or removed.",
+                arguments: [name], sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: .regionAdd),
+            Command(
+                "list", summary: "List the regions, and what each still needs.",
+                sections: [ClusterConnectionFlags.section], action: .regionList),
+        ])
+
+    let admin: AdminCommands
+
+    func add() async throws {
+        guard try await admin.cluster.cluster().formatVersion >= FormatVersion.tiers else {
+            throw AdminCommands.Refused(
+                description: "regions need a finished upgrade; see `cairn admin upgrade status`")
+        }
+        let name = admin.settings[Self.name]
+        let add = ControlCommandBody.addRegion(AddRegion(name: name))
+        guard try await admin.change(add, "create region \(name)") != nil else { return }
+        admin.say(
+            "Created region \(name). Add its nodes with `cairn admin node add --region \(name)`.",
+            object([("region", .string(name)), ("done", .boolean(true))]))
+    }
+
+    func list() async throws {
+        let cluster = admin.cluster
+        let regions = try await RegionStatus.all(
+            of: cluster.regions(), cluster.nodes(), cluster.shards(), cluster)
+        var table = Table(["region", "state", "nodes", "shards", "backups"])
+        for region in regions { table.add(region.columns) }
+        admin.say(
+            ([table.text] + regions.flatMap(\.advice)).joined(separator: "\n"),
+            JSONValue(array(regions.map(\.json))))
+    }
+}
