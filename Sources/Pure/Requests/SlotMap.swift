@@ -23,7 +23,9 @@ package struct SlotMap: Sendable {
     /// Whether the drive's shard is known to be in the drive's region. Until then it must not get a
     /// command, because a shard writes even a refused command to its log.
     package func staysInRegion(_ drive: UInt64) -> Bool {
-        guard let region = findRegion?(regional?.table.regions ?? .empty, drive) else { return true }
+        guard let region = findRegion?(regional?.table.regions ?? .empty, drive) else {
+            return true
+        }
         return regional?.table.region(ofShard: shard(of: drive)) == region
     }
 
@@ -32,7 +34,8 @@ package struct SlotMap: Sendable {
     /// not only for changes.
     package mutating func learn(_ drive: UInt64, isIn shard: UInt64) {
         // A slot never leaves its region, so a shard outside it can only be a former one.
-        if let (table, shardMax) = regional, let region = table.region(ofShard: self.shard(of: drive)),
+        if let (table, shardMax) = regional,
+            let region = table.region(ofShard: self.shard(of: drive)),
             shard <= shardMax, table.region(ofShard: shard) != region
         {
             return

@@ -60,18 +60,19 @@ final class SearchIndexing: Sendable {
                 queries.follow(latest)
             }
             let gateways = await node.indexingGateways()
-            guard let settings, let regions = node.regions, !gateways.all.isEmpty, !Task.isCancelled else { continue }
+            guard let settings, let regions = node.regions, !gateways.all.isEmpty, !Task.isCancelled
+            else { continue }
             // The cluster lists the setting once all nodes can answer requests to indexes.
             let isOn = settings.settings.contains {
                 $0.name == Setting.searchEnabled.name && $0.value.flag == true
             }
             var layout = IndexLayout(
-                    gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,
-                    own: node.node, language: settings[.searchLanguage].text ?? "")
- // The regions' rows change often, and the layout doesn't depend on them.
- layout.regions = RegionTable(first: regions.first)
- layout.gatewayRegions = gateways.regions
- await indexer.follow(layout)
+                gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,
+                own: node.node, language: settings[.searchLanguage].text ?? "")
+            // The regions' rows change often, and the layout doesn't depend on them.
+            layout.regions = RegionTable(first: regions.first)
+            layout.gatewayRegions = gateways.regions
+            await indexer.follow(layout)
             hasLayout = true
         } while await node.replicas.pause(
             .milliseconds(hasLayout ? 2_000 : 100), hasWork: !hasLayout)

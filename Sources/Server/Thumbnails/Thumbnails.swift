@@ -76,7 +76,9 @@ package actor Thumbnails {
         makeLane: (String) throws -> any Lane
     ) rethrows {
         let lane = try makeLane("thumbnails")
-        let lanes = try (0..<admission.thumbnails.limits.total).map { try makeLane("renderer-\($0)") }
+        let lanes = try (0..<admission.thumbnails.limits.total).map {
+            try makeLane("renderer-\($0)")
+        }
         let foreign = Thumbnails(
             MemoryThumbnailCache(), workFolder.companion ?? workFolder, files, admission, on: lane,
             renderingOn: lanes, foreign: nil)
@@ -86,7 +88,8 @@ package actor Thumbnails {
     }
 
     private init(
-        _ cache: any ThumbnailStore, _ workFolder: WorkFolder, _ files: Files, _ admission: Admission,
+        _ cache: any ThumbnailStore, _ workFolder: WorkFolder, _ files: Files,
+        _ admission: Admission,
         on lane: any Lane, renderingOn lanes: [any Lane], foreign: Thumbnails?
     ) {
         self.files = files
@@ -116,9 +119,9 @@ package actor Thumbnails {
         -> Thumbnail
     {
         if let foreign, !files.isInOwnRegion(content.id.drive) {
- return try await foreign.thumbnail(of: content, size, for: caller)
-}
- let source = try self.source(of: content)
+            return try await foreign.thumbnail(of: content, size, for: caller)
+        }
+        let source = try self.source(of: content)
         let name = Self.name(of: content, size)
         let reserveByteCount = files.reserveByteCount(for: content)
         while true {

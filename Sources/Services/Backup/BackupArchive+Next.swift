@@ -9,7 +9,7 @@ extension BackupArchive {
     package func next(
         of cluster: FixedBytes<16>, _ groups: [UInt64], groupNext: UInt64, isLogOnly: Bool,
         made: UInt64, region: UInt32? = nil
-) throws -> BackupRun {
+    ) throws -> BackupRun {
         var run = try next(of: cluster, groups, isLogOnly: isLogOnly, made: made, region)
         run.groupNext = groupNext
         run.region = region
@@ -17,8 +17,9 @@ extension BackupArchive {
     }
 
     private func next(
-        of cluster: FixedBytes<16>, _ groups: [UInt64], isLogOnly: Bool, made: UInt64, _ region: UInt32?
-) throws -> BackupRun {
+        of cluster: FixedBytes<16>, _ groups: [UInt64], isLogOnly: Bool, made: UInt64,
+        _ region: UInt32?
+    ) throws -> BackupRun {
         let last = try lastReadable()
         if let last, last.cluster != cluster {
             throw BackupError.otherCluster("\(last.cluster)")

@@ -395,8 +395,8 @@ package enum BackupError: Error, CustomStringConvertible {
             "backup \(name) has format version \(version), which this release does not support; "
                 + "use the release that created it"
         case .otherRegion:
- "the archive belongs to another region; use one archive for each `--data-region`"
- case .otherCluster(let cluster):
+            "the archive belongs to another region; use one archive for each `--data-region`"
+        case .otherCluster(let cluster):
             "this archive holds backups of cluster \(cluster); each cluster needs a folder of its own"
         case .notCovered(let time, let ranges):
             // These times sort as text.

@@ -145,7 +145,9 @@ extension JobWorker {
             discovery.uncheckedDrives.remove(drive)
             do {
                 let shard = discovery.slots.shard(of: drive)
- if discovery.shards.contains(shard) { _ = try await check(from: drive, count: 1, in: shard) }
+                if discovery.shards.contains(shard) {
+                    _ = try await check(from: drive, count: 1, in: shard)
+                }
             } catch {
                 discovery.isSweepWanted = true
                 throw error

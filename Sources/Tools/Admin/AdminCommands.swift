@@ -17,7 +17,8 @@ struct AdminCommands {
             + "and refuse a change that would lose a quorum. Exit codes: 0 success, 1 failed or "
             + "refused, 64 usage error.",
         commands: StatusCommands.commands + [
-            NodeCommands.command, GroupCommands.command, ShardCommands.command, RegionCommands.command,
+            NodeCommands.command, GroupCommands.command, ShardCommands.command,
+            RegionCommands.command,
             UserCommands.command, SettingsCommands.command, AuditCommand.command,
             UpgradeCommands.command, DoctorCommand.command, BackupCommands.command,
             BackupCommands.export, RecoverCommand.command, JobCommands.command,

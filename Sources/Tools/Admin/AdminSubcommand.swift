@@ -57,8 +57,8 @@ package enum AdminSubcommand: Sendable {
         case .groupList, .groupDescribe, .groupTransfer, .groupBalance:
             try await GroupCommands(admin: AdminCommands(settings)).run(self)
         case .regionAdd: try await RegionCommands(admin: AdminCommands(settings)).add()
- case .regionList: try await RegionCommands(admin: AdminCommands(settings)).list()
- case .groupSkipEntry: try await SkipEntryCommand(admin: AdminCommands(settings)).run()
+        case .regionList: try await RegionCommands(admin: AdminCommands(settings)).list()
+        case .groupSkipEntry: try await SkipEntryCommand(admin: AdminCommands(settings)).run()
         case .shardList, .shardAdd, .shardRemove, .shardSplit, .shardMove, .shardKeep, .shardPlace:
             try await ShardCommands(admin: AdminCommands(settings)).run(self)
         case .userList, .userDescribe, .userAdd, .userSet, .userDisable, .userEnable, .userRemove,

@@ -71,7 +71,7 @@ struct ErasureCommands {
     }
 
     private func expiry(of account: UInt64) async throws -> (chunks: UInt64, backups: UInt64?) {
- let region = try await admin.cluster.regions().region(ofAccount: account)
+        let region = try await admin.cluster.regions().region(ofAccount: account)
         guard
             case .settings(let settings) = try await admin.cluster.control(
                 .settings(SettingsQuery())),

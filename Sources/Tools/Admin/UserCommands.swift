@@ -70,7 +70,8 @@ struct UserCommands {
                     "add", summary: "Create an account, and print a link for its first login.",
                     arguments: [name],
                     sections: [
-                        about, HelpSection("Login", [page]), HelpSection("Drive", [RegionFlag.key]), ClusterConnectionFlags.section,
+                        about, HelpSection("Login", [page]), HelpSection("Drive", [RegionFlag.key]),
+                        ClusterConnectionFlags.section,
                     ],
                     action: .userAdd),
                 Command(
@@ -214,11 +215,11 @@ struct UserCommands {
                 "locked_until",
                 JSONValue(found.lockedUntil.map { .string(date($0)) } ?? .null)))
         let regions = try await admin.cluster.regions()
- if !regions.regions.isEmpty {
- let name = regions.name(of: regions.region(ofAccount: found.account.account))
- members.append(JSONMember("region", JSONValue(.string(name))))
- }
- let value = JSONValue(.object(members))
+        if !regions.regions.isEmpty {
+            let name = regions.name(of: regions.region(ofAccount: found.account.account))
+            members.append(JSONMember("region", JSONValue(.string(name))))
+        }
+        let value = JSONValue(.object(members))
         admin.say(value.indentedText, value)
     }
 
@@ -231,7 +232,7 @@ struct UserCommands {
             email: settings[Self.email], isAdministrator: settings[Self.administrator] ?? false,
             password: try PasswordHash.make(password, isTemporary: true),
             byteCountMax: settings[Self.quota].map { UInt64($0) },
- region: try await RegionFlag.region(settings, admin.cluster))
+            region: try await RegionFlag.region(settings, admin.cluster))
         guard let answer = try await admin.change(.createAccount(create), "create account \(name)")
         else { return }
         await say(password, of: answer.number ?? 0, at: page, "Created the account \(name).")

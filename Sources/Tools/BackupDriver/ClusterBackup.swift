@@ -26,7 +26,8 @@ package struct ClusterBackup: Sendable {
     private static let askCountMax = 8
 
     package init(
-        _ cluster: BackupConnection, _ archive: BackupArchive, region: UInt32? = nil, isVerified: Bool,
+        _ cluster: BackupConnection, _ archive: BackupArchive, region: UInt32? = nil,
+        isVerified: Bool,
         say: @escaping @Sendable (String) -> Void
     ) {
         self.say = say
@@ -92,7 +93,8 @@ package struct ClusterBackup: Sendable {
         let groupNext = try await cluster.cluster().shardNext
         let run = try archive.next(
             of: id, try await groups(), groupNext: groupNext, isLogOnly: isLogOnly,
-            made: UInt64(max(0, SystemClock.shared.wallTime().nanosecondsSince1970)), region: region)
+            made: UInt64(max(0, SystemClock.shared.wallTime().nanosecondsSince1970)), region: region
+        )
         return try await carryOut(run, members, isFallback: isFallback)
     }
 

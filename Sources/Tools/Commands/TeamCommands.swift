@@ -16,8 +16,9 @@ struct TeamCommands {
         optional: "quota", .byteCount(0...1 << 60),
         help: "The storage quota. Defaults to the setting `account.quota`.", reach: .flag)
     private static let region = Key(
-optional: "region", .string, help: "The region that stores the drive, instead of the default one.", reach: .flag)
- private static let newQuota = Key(
+        optional: "region", .string,
+        help: "The region that stores the drive, instead of the default one.", reach: .flag)
+    private static let newQuota = Key(
         required: "quota", .byteCount(0...1 << 60), help: "The storage quota.", reach: .flag)
     private static let all = Key(
         flag: "all", help: "List all team drives, including deleted ones. For administrators.")
@@ -43,7 +44,9 @@ optional: "region", .string, help: "The region that stores the drive, instead of
                             "cairn team create design --manager anna --quota 1TB",
                             "Creates team:design.")
                     ], arguments: [name],
-                    sections: [HelpSection("Options", [manager, quota, region, dryRun]), connection],
+                    sections: [
+                        HelpSection("Options", [manager, quota, region, dryRun]), connection,
+                    ],
                     action: CommandAction { try TeamCommands($0).create() }),
                 Command(
                     "set", summary: "Change a team drive's quota. For administrators.",
@@ -110,7 +113,7 @@ optional: "region", .string, help: "The region that stores the drive, instead of
         }
         let team = try client.call(
             API.CreateTeam {
- $0.region = settings[Self.region]
+                $0.region = settings[Self.region]
                 ($0.name, $0.manager, $0.quota) = (
                     name, settings[Self.manager], settings[Self.quota]
                 )

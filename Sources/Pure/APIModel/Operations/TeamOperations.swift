@@ -66,7 +66,7 @@ extension API {
             .required("name", \.name),
             .optional("manager", \.manager, "A user's name. Defaults to you."),
             .optional("quota", \.quota),
- .optional("region", \.region, "The region that stores the drive. It can't be changed."),
+            .optional("region", \.region, "The region that stores the drive. It can't be changed."),
         ]
     }
 

@@ -43,7 +43,8 @@ extension DAVService {
     private func beginUpload(_ path: [String], _ call: DAVCall) async throws -> Response {
         // Newer apps name the destination now, so they can be refused before they send a byte.
         if files.hasRegions, let destination = try? call.destination(), !destination.isEmpty {
-            let file = UploadRequest(try await files.uploadTarget(at: destination, for: call.caller))
+            let file = UploadRequest(
+                try await files.uploadTarget(at: destination, for: call.caller))
             try files.requireSameRegion(staging: call.caller.drive, target: file.drive)
         }
         do {

@@ -67,7 +67,8 @@ struct BackupMonitor: Sendable {
         else { return }
         do {
             // The time is stored first, so that a drive that fails can't cause a flood in others.
-            let note = ChangeBackupSchedule(region: region, step: .alert(NoteBackupAlert(time: now)))
+            let note = ChangeBackupSchedule(
+                region: region, step: .alert(NoteBackupAlert(time: now)))
             try await LocalControlClient(node.replicas).command(.changeBackupSchedule(note))
             try await authenticator.reportOverdueBackups()
         } catch {

@@ -42,7 +42,7 @@ struct BackupWorker: Sendable {
         _ kind: BackupTimetable.Kind, to archive: BackupArchive
     ) async throws -> ClusterBackup.CreatedBackup {
         let region = try node.region
- let cluster = try BackupConnection(
+        let cluster = try BackupConnection(
             await node.adminAddresses(), token: token, timeout: .seconds(30), on: network)
         let backup = ClusterBackup(cluster, archive, region: region, isVerified: true) { [logger] in
             logger.info("backup in progress", ["note": .text($0)])
@@ -79,8 +79,9 @@ struct BackupWorker: Sendable {
                     + "`cairn admin backup schedule set`")
         }
         return try ScheduledArchive(
-            destination, BackupSecrets(decoding: bytes), cluster: node.cluster.bytes16, region: node.region,
- timeout: leaseTime / 2)
+            destination, BackupSecrets(decoding: bytes), cluster: node.cluster.bytes16,
+            region: node.region,
+            timeout: leaseTime / 2)
     }
 
     /// Answers `cairn admin backup schedule set` with the destination and its sealed secrets.
@@ -92,7 +93,8 @@ struct BackupWorker: Sendable {
         defer { lane.stop() }
         try await Task.detached(executorPreference: lane) {
             try await ScheduledArchive(
-                request.destination, request.secrets, cluster: cluster, region: region, timeout: .seconds(10)
+                request.destination, request.secrets, cluster: cluster, region: region,
+                timeout: .seconds(10)
             ).prepare(isNew: request.isNew)
         }.value
         var destination = request.destination

@@ -104,7 +104,7 @@ struct ScheduledArchive {
         ]
         if let other = owners.compactMap(\.self).first(where: { $0 != cluster }) {
             let isOwnCluster = other.prefix { $0 != "," } == cluster.prefix { $0 != "," }
- throw isOwnCluster ? BackupError.otherRegion : .otherCluster(other)
+            throw isOwnCluster ? BackupError.otherRegion : .otherCluster(other)
         }
         try archive.store.write(Self.marker, Array(cluster.utf8))
         try archive.store.sync()

@@ -161,10 +161,13 @@ package final class NativeService: Sendable {
             if secret.account == 0 {
                 for region in storage?.regions.table?.numbers ?? [nil] where !byItself {
                     if case .backupSchedule(let schedule) = try await control.ask(
-                        .backupSchedule(BackupScheduleQuery(region: region)), within: .milliseconds(750)),
-                    let lease = schedule.row.lease,
-                    Secrets.matches(shown, hash: lease.secretHash.array)
-                    { return nil }
+                        .backupSchedule(BackupScheduleQuery(region: region)),
+                        within: .milliseconds(750)),
+                        let lease = schedule.row.lease,
+                        Secrets.matches(shown, hash: lease.secretHash.array)
+                    {
+                        return nil
+                    }
                 }
                 return refusal
             }

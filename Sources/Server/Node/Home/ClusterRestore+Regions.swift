@@ -13,7 +13,9 @@ extension ClusterRestore {
         guard var state = manifest.groups.first?.state, !missing.isEmpty else { return [] }
         state.digest = FixedBytes { _ in 0 }
         for shard in missing { try applier.finish(PartialRestore(shard, state)) }
-        let table = try slots(applier).runs.flatMap { repeatElement($0.shard, count: Int($0.slotCount)) }
+        let table = try slots(applier).runs.flatMap {
+            repeatElement($0.shard, count: Int($0.slotCount))
+        }
         for (slot, shard) in zip(0..<HashSlots.count, table) where missing.contains(shard) {
             try open(slot, in: shard, applier)
         }
@@ -23,7 +25,8 @@ extension ClusterRestore {
     /// Lets a shard import a slot without rows. No real move has the number 0.
     private static func open(_ slot: UInt32, in shard: UInt64, _ applier: isolated Applier) throws {
         func perform(_ body: DriveCommandBody) throws -> SlotRow? {
-            try DriveAnswer(decoding: applier.perform(shard, encoded(DriveCommand(body: body)))).slot
+            try DriveAnswer(decoding: applier.perform(shard, encoded(DriveCommand(body: body))))
+                .slot
         }
         func step(_ step: SlotStep) throws -> SlotRow? {
             try perform(.stepSlot(StepSlot(slot: slot, move: 0, step: step, other: shard)))

@@ -74,9 +74,11 @@ package struct ClusterRestore {
                     try archive.restore(group, at: time, into: applier)
                 }
                 try Self.requireShards(of: manifest, applier)
- let groups = try manifest.groups.map(\.group) + Self.addEmptyShards(to: manifest, applier)
+                let groups =
+                    try manifest.groups.map(\.group) + Self.addEmptyShards(to: manifest, applier)
                 let founder = try settle(
-                    applier, cluster, identity, manifest.region, secret: secret, authority: authority, request)
+                    applier, cluster, identity, manifest.region, secret: secret,
+                    authority: authority, request)
                 let membership = try Membership(
                     voters: [Member(NodeID(founder.number), incarnation: incarnation)])
                 var chunks = try RestoredChunkWriter(archive, to: disk)
@@ -86,7 +88,9 @@ package struct ClusterRestore {
                     try chunks.missing.isEmpty
                     ? [] : RestoredUserDriveReader.all(at: time, in: applier)
                 for group in groups { try applier.found(group, membership) }
-                return (founder, try LostFiles(lacking: chunks.missing, in: drives, applier), groups)
+                return (
+                    founder, try LostFiles(lacking: chunks.missing, in: drives, applier), groups
+                )
             }
         }
         lane.stop()
@@ -181,11 +185,13 @@ package struct ClusterRestore {
     /// Adapts the restored control group to the new cluster: registers its node and gives an
     /// administrator access.
     private func settle(
-        _ applier: isolated Applier, _ cluster: ClusterID, _ identity: Schema.NodeIdentity, _ region: UInt32?,
+        _ applier: isolated Applier, _ cluster: ClusterID, _ identity: Schema.NodeIdentity,
+        _ region: UInt32?,
         secret: [UInt8], authority: ClusterCertificateAuthority, _ request: SigningRequest
     ) throws -> FoundingNode {
         let joined = try perform(
-            .restoreCluster(RestoreCluster(cluster: cluster.bytes16, node: identity, region: region)), applier)
+            .restoreCluster(
+                RestoreCluster(cluster: cluster.bytes16, node: identity, region: region)), applier)
         guard let number = joined.number else { throw ControlError(code: .malformed) }
         let issued = try authority.issue(for: request, to: NodeID(number), at: now)
         try perform(

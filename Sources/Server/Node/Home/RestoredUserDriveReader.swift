@@ -35,8 +35,9 @@ struct RestoredUserDriveReader {
                         ownerName: info.row.name, owner: info.account, shard: shard, time: time))
             }
             guard answer.hasMore else {
- // A backup lacks the shards of other regions.
- return drives.filter { applier.time(of: $0.shard) != nil } }
+                // A backup lacks the shards of other regions.
+                return drives.filter { applier.time(of: $0.shard) != nil }
+            }
         }
     }
 
@@ -49,7 +50,9 @@ struct RestoredUserDriveReader {
             guard case .moves(let answer) = try control(.moves(query), applier) else {
                 throw RestoreError.refused("its slot moves can't be read")
             }
-            for item in answer.moves where applier.time(of: item.row.to) != nil { try thaw(item, applier) }
+            for item in answer.moves where applier.time(of: item.row.to) != nil {
+                try thaw(item, applier)
+            }
             guard answer.hasMore, let last = answer.moves.last else { return }
             after = last.move
         }

@@ -16,7 +16,9 @@ package import World
 /// A node's chunk storage: its own disk, and a client for the other nodes. Without the storage role
 /// the disk stays empty.
 package final class NodeStorage: Sendable {
+    /// The client for this node's own region.
     package let client: StorageClient
+    package let regions: RegionalClients
     package let endpoint: Endpoint
     let disk: StorageNode
     let maintenance: StorageMaintenance
@@ -80,32 +82,41 @@ package final class NodeStorage: Sendable {
             node, local: disk, on: try EventLoop(name: "maintenance", isBackground: true),
             over: network,
             byteCountMax: byteCountMaxForMaintenance, isForMaintenance: true, peerName: peerName)
+        let regions = RegionalClients(local: client) {
+            StorageClient(
+                node, local: nil, on: lane, over: network, byteCountMax: byteCountMax,
+                peerName: peerName)
+        }
         let control = LocalControlClient(replicas)
         let (shards, clock) = (replicas.client, SystemClock.shared)
         @Sendable func areReferenced(_ chunks: [Digest], isOfFiles: Bool) async -> [Bool]? {
             let ids = chunks.map(\.array)
-            return await shards.areReferenced(
-                ids, isOfFiles: isOfFiles, until: clock.now() + .seconds(30))
+            return try? await shards.areReferenced(
+                ids, isOfFiles: isOfFiles, in: regions.own, until: clock.now() + .seconds(30))
         }
         let asked = StorageMaintenance.Groups(
             confirm: { epoch, partitions in
-                let confirm = ConfirmPartitions(epoch: epoch, node: node, partitions: partitions)
+                let confirm = try? ConfirmPartitions(
+                    epoch: epoch, node: node, partitions: partitions, region: regions.own)
+                guard let confirm else { return false }
                 return (try? await control.command(.confirmPartitions(confirm))) != nil
             },
             areReferenced: { await areReferenced($0, isOfFiles: false) },
-            times: { await shards.shardTimes(until: clock.now() + .seconds(10)) },
+            times: {
+                try? await shards.shardTimes(in: regions.own, until: clock.now() + .seconds(10))
+            },
             referencedChunks: { last in
-                await shards.referencedChunks(
-                    after: last?.fixed, until: clock.now() + .seconds(30)
+                try? await shards.referencedChunks(
+                    after: last?.fixed, in: regions.own, until: clock.now() + .seconds(30)
                 )?.map { Digest(array: $0) }
             },
             areInFiles: { await areReferenced($0, isOfFiles: true) })
         let maintenance = StorageMaintenance(of: disk, maintenanceClient, asked)
         let storage = NodeStorage(
-            client, listening, disk, maintenance, control, asked, node, members, cluster)
+            client, regions, listening, disk, maintenance, control, asked, node, members, cluster)
         await disk.serve(until: clock.now())
         Task { await maintenance.run() }
-        let pools = [disk.pool, client.pool, client.downloadPool, maintenanceClient.pool]
+        let pools = [disk.pool, maintenanceClient.pool]
         Task { [weak storage] in
             var renewal: (index: UInt64?, due: Instant)?
             while let storage, !Task.isCancelled {
@@ -115,8 +126,10 @@ package final class NodeStorage: Sendable {
                 {
                     renewal = await storage.renewStorageLease().map { (index, $0) }
                 }
-                await storage.findFailedDisks()
-                for pool in pools { pool.releaseUnused() }
+                for client in regions.all { await storage.findFailedDisks(client) }
+                for pool in pools + regions.all.flatMap({ [$0.pool, $0.downloadPool] }) {
+                    pool.releaseUnused()
+                }
                 try? await Task.sleep(for: .seconds(5))
             }
         }
@@ -151,7 +164,7 @@ package final class NodeStorage: Sendable {
     /// Nodes whose disks were out of service when they last answered.
     var failedDisks: Set<UInt64> { knownFailedDisks.withLock { $0 } }
 
-    private func findFailedDisks() async {
+    private func findFailedDisks(_ client: StorageClient) async {
         let answers = await client.diskFailures()
         knownFailedDisks.withLock { known in
             known.subtract(answers.keys)
@@ -176,13 +189,15 @@ package final class NodeStorage: Sendable {
     private let cluster: ClusterID
 
     private init(
-        _ client: StorageClient, _ endpoint: Endpoint, _ disk: StorageNode,
+        _ client: StorageClient, _ regions: RegionalClients, _ endpoint: Endpoint,
+        _ disk: StorageNode,
         _ maintenance: StorageMaintenance, _ control: LocalControlClient,
         _ groups: StorageMaintenance.Groups,
         _ node: UInt64, _ members: MemberPublicKeys, _ cluster: ClusterID
     ) {
         self.groups = groups
         self.client = client
+        self.regions = regions
         self.endpoint = endpoint
         self.disk = disk
         self.maintenance = maintenance
@@ -222,18 +237,38 @@ package final class NodeStorage: Sendable {
                     )
                 })
         }
-        guard case .placement(let placement) = try await control.ask(.placement(PlacementQuery())),
-            let current = placement.current.flatMap({ PlacementTable($0) })
+        guard let own = nodes.first(where: { $0.node == node })?.row,
+            case .cluster(let answer) = try await control.queryLocal(.cluster(ClusterQuery()))
         else { return }
+        let table = answer.regions ?? .empty
+        regions.follow(table, own: own.region)
+        for region in table.numbers {
+            guard var view = try await view(of: region, present.inRegion(region)) else { continue }
+            for item in present where item.row.region != region {
+                view.foreignAddresses[item.node] = item.row.addressForChunks
+            }
+            await regions.client(of: region).follow(view)
+            guard region == own.region else { continue }
+            await maintenance.follow(view)
+            await disk.follow(view.epoch)
+        }
+        await disk.closeRemovedPeers(members.has)
+    }
+
+    /// Returns nil if the region has no placement yet.
+    private func view(of region: UInt32?, _ present: [ClusterNodeInfo]) async throws
+        -> PlacementView?
+    {
+        guard
+            case .placement(let placement) = try await control.ask(
+                .placement(PlacementQuery(region: region))),
+            let current = placement.current.flatMap({ PlacementTable($0) })
+        else { return nil }
         var addresses: [UInt64: Endpoint] = [:]
         for item in present { addresses[item.node] = item.row.addressForChunks }
-        let view = PlacementView(
+        return PlacementView(
             epoch: placement.epochNext ?? placement.epoch, current: current,
             next: placement.next.flatMap { PlacementTable($0) }, addresses: addresses)
-        await client.follow(view)
-        await maintenance.follow(view)
-        await disk.follow(view.epoch)
-        await disk.closeRemovedPeers(members.has)
     }
 
     /// Plans a new placement whenever storage nodes join, leave or change. Runs on the leader of
@@ -241,12 +276,25 @@ package final class NodeStorage: Sendable {
     /// elsewhere. So do the chunks of a failed disk, if enough other nodes are left for all
     /// replicas.
     func plan(_ nodes: [ClusterNodeInfo], without lost: Set<UInt64>) async throws {
+        var failure: (any Error)?
+        for region in regions.table?.numbers ?? [] {
+            do { try await plan(region, nodes.inRegion(region), without: lost) } catch {
+                failure = error
+            }
+        }
+        if let failure { throw failure }
+    }
+
+    private func plan(_ region: UInt32?, _ nodes: [ClusterNodeInfo], without lost: Set<UInt64>)
+        async throws
+    {
         let present = nodes.placementMembers.filter { !lost.contains($0.node) }
         let failed = failedDisks
         let working = present.filter { !failed.contains($0.node) }
         let members = working.count >= PlacementTable.copyCountMax ? working : present
         guard !members.isEmpty,
-            case .placement(let placement) = try await control.ask(.placement(PlacementQuery()))
+            case .placement(let placement) = try await control.ask(
+                .placement(PlacementQuery(region: region)))
         else { return }
         let latest = placement.next ?? placement.current
         if latest?.members != members {
@@ -258,14 +306,16 @@ package final class NodeStorage: Sendable {
                 .beginPlacement(
                     BeginPlacement(
                         epoch: placement.epochNext ?? placement.epoch, members: members,
-                        table: table.encoded)))
+                        table: table.encoded, region: region)))
         } else if let next = placement.epochNext, let change = placement.change,
             let table = placement.next.flatMap({ PlacementTable($0) }),
             Int(change.placeCount) == table.copyCount * PlacementTable.partitionCount
         {
-            try await control.command(.finishPlacement(FinishPlacement(epoch: next)))
+            try await control.command(
+                .finishPlacement(FinishPlacement(epoch: next, region: region)))
         } else if let next = placement.epochNext, let current = placement.current {
-            try await waiveConfirmations(from: current.members, to: members, next, lost: lost)
+            try await waiveConfirmations(
+                from: current.members, to: members, next, in: region, lost: lost)
         }
     }
 
@@ -273,7 +323,7 @@ package final class NodeStorage: Sendable {
     /// nobody replaces them. The nodes that stay might wait for them forever.
     private func waiveConfirmations(
         from before: [Schema.PlacementMember], to after: [Schema.PlacementMember],
-        _ epoch: UInt64, lost: Set<UInt64>
+        _ epoch: UInt64, in region: UInt32?, lost: Set<UInt64>
     ) async throws {
         let (before, after) = (Set(before.map(\.node)), Set(after.map(\.node)))
         guard before.count <= PlacementTable.copyCountMax, after.isStrictSubset(of: before),
@@ -282,7 +332,8 @@ package final class NodeStorage: Sendable {
         let all = [UInt8](repeating: .max, count: PlacementTable.partitionCount / 8)
         for node in after.sorted() {
             try await control.command(
-                .confirmPartitions(ConfirmPartitions(epoch: epoch, node: node, partitions: all)))
+                .confirmPartitions(
+                    ConfirmPartitions(epoch: epoch, node: node, partitions: all, region: region)))
         }
     }
 

@@ -33,15 +33,17 @@ extension NodeServer {
     }
 
     /// The active gateways that aren't lost, and those of them without a connection to this node.
-    package func indexingGateways() async -> (all: [UInt64], unreachable: Set<UInt64>, regions: [UInt64: UInt32]) {
+    package func indexingGateways() async -> (
+        all: [UInt64], unreachable: Set<UInt64>, regions: [UInt64: UInt32]
+    ) {
         guard let reconciler = await replicas.tasks.reconciler else { return ([], [], [:]) }
         let lost = reconciler.lostNodes(at: SystemClock.shared.now())
         let all = (reconciler.map?.nodes ?? []).filter {
             $0.row.state == .active && $0.row.roles.gateway && !lost.contains($0.node)
         }.map(\.node)
         var regions: [UInt64: UInt32] = [:]
- for item in reconciler.map?.nodes ?? [] { regions[item.node] = item.row.region }
- let connected = await replicas.look { $0.connectedPeers }
+        for item in reconciler.map?.nodes ?? [] { regions[item.node] = item.row.region }
+        let connected = await replicas.look { $0.connectedPeers }
         return (all, Set(all.filter { $0 != node && !connected.contains(NodeID($0)) }), regions)
     }
 }

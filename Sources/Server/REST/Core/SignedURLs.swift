@@ -52,7 +52,8 @@ extension RESTService {
     /// Signs one operation for each chunk. Its URL is on one of `nodes` that owns the chunk, or else
     /// on this gateway. `isDirect` tells whether any URL is on such a node.
     func signedURLs(
-        for chunks: [(hash: Digest, operation: some APIOperation)], in drive: DriveID, on nodes: [UInt64: String],
+        for chunks: [(hash: Digest, operation: some APIOperation)], in drive: DriveID,
+        on nodes: [UInt64: String],
         _ call: APICall
     ) async throws -> (urls: [String], isDirect: Bool) {
         guard !chunks.isEmpty else { return ([], false) }

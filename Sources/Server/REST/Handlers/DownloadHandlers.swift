@@ -153,6 +153,7 @@ extension RESTService {
                     API.DownloadChunk { ($0.id, $0.offset, $0.version) = (id, offset, version) }
                 )
             },
+            in: content.id.drive,
             on: files.suitsDirectDownload(content, for: call.caller) ? publicURLs(for: call) : [:],
             call)
         var chunks = await API.ResultPage(page) { chunk in

@@ -28,7 +28,8 @@ extension RESTService {
 
     private func createTeam(_ input: API.CreateTeam, _ call: APICall) async throws -> API.Team {
         let created = try await authenticator.createTeam(
-            input.name, manager: input.manager, quota: input.quota.map { UInt64($0) }, region: input.region,
+            input.name, manager: input.manager, quota: input.quota.map { UInt64($0) },
+            region: input.region,
             for: call.caller)
         return try await team(named: created.name, call)
     }

@@ -88,7 +88,7 @@ extension RESTService {
         (described.urls, described.isDirect) = try await signedURLs(
             for: upload.missing.map { hash in
                 (hash, API.UploadChunk { ($0.upload, $0.hash) = (id, hash) })
-            }, on: publicURLs(for: call), call)
+            }, in: upload.id.drive, on: publicURLs(for: call), call)
         return described
     }
 

@@ -87,9 +87,9 @@ extension Thumbnails {
         _ rendering: @escaping Rendering
     ) async throws -> Thumbnail {
         if let foreign, !files.isInOwnRegion(content.id.drive) {
- return try await foreign.preview(name, of: content, for: caller, rendering)
-}
- try Self.checkPreviewable(content, byteCountMax: sourceByteCountMax)
+            return try await foreign.preview(name, of: content, for: caller, rendering)
+        }
+        try Self.checkPreviewable(content, byteCountMax: sourceByteCountMax)
         if let cached = try await cached(name, for: caller) { return cached }
         try previewFailures.check(name, at: files.clock.now())
         let (share, reserve) = try await acquireRenderer(

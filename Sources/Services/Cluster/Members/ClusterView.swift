@@ -20,7 +20,8 @@ package struct ClusterView: Equatable, Sendable {
         package var isLost = false
 
         package init(
-            _ id: NodeID, _ state: NodeState, hostsGroups: Bool = true, zone: String? = nil, region: UInt32? = nil,
+            _ id: NodeID, _ state: NodeState, hostsGroups: Bool = true, zone: String? = nil,
+            region: UInt32? = nil,
             isAway: Bool = false, isLost: Bool = false
         ) {
             self.id = id

@@ -432,7 +432,8 @@ extension ClusterView.Node {
             case .removed: .removed
             }
         self.init(
-            NodeID(item.node), state, hostsGroups: item.row.roles.metadata, zone: item.row.zone, region: item.row.region)
+            NodeID(item.node), state, hostsGroups: item.row.roles.metadata, zone: item.row.zone,
+            region: item.row.region)
     }
 }
 

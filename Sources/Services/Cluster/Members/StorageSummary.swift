@@ -33,15 +33,19 @@ package struct StorageSummary {
         failedDisks = nodes.filter { $0.storage?.diskFailure != nil }.map(\.node.node)
         writableNodes = nodes.filter { $0.storage?.takesChunks == true }.map(\.node.node)
         let regions = Set(nodes.map { $0.node.row.region ?? 0 } + [0]).sorted()
- regionCounts = regions.map { region in Self.counts(of: nodes.filter { $0.node.row.region ?? 0 == region }) }
+        regionCounts = regions.map { region in
+            Self.counts(of: nodes.filter { $0.node.row.region ?? 0 == region })
+        }
         lost = Set(all.flatMap { $0.storage?.lost ?? [] }).sorted()
     }
 
     /// The nodes' reports whose replica counts are based on the latest placement table. Counts
     /// based on different tables may overlap, and so can't be added up.
     private static func counts(of nodes: [Node]) -> [StorageReport] {
- let (reports, answering) = (nodes.compactMap(\.storage), nodes.filter(\.isReached).map(\.node))
- let replicaCount = min(answering.placementMembers.count, PlacementTable.copyCountMax)
+        let (reports, answering) = (
+            nodes.compactMap(\.storage), nodes.filter(\.isReached).map(\.node)
+        )
+        let replicaCount = min(answering.placementMembers.count, PlacementTable.copyCountMax)
         func stage(_ report: StorageReport) -> (UInt64, Int) {
             (report.epoch ?? 0, report.isPlacementChanging == false ? 1 : 0)
         }
@@ -52,7 +56,9 @@ package struct StorageSummary {
     }
 
     private var counts: [StorageReport] { regionCounts.flatMap(\.self) }
- private var countedCount: Int { regionCounts.map { $0.reduce(0) { $0 + Int($1.partitionCount) } }.min() ?? 0 }
+    private var countedCount: Int {
+        regionCounts.map { $0.reduce(0) { $0 + Int($1.partitionCount) } }.min() ?? 0
+    }
     /// The number of chunk partitions whose replicas no node has counted. Their health is unknown.
     package var uncountedCount: Int { max(0, PlacementTable.partitionCount - countedCount) }
     /// Whether the replicas of all chunk partitions have been counted. The nodes' totals alone

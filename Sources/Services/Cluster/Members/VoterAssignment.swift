@@ -43,7 +43,8 @@ package struct VoterAssignment {
         }
         for shard in shards {
             voters[shard] = voters(
-                from: view.members[shard] ?? [], homes: view.homes[shard] ?? [], region: view.regions[shard],
+                from: view.members[shard] ?? [], homes: view.homes[shard] ?? [],
+                region: view.regions[shard],
                 countMax: view.shardVoterCountMax, isLoad: true)
         }
     }
@@ -51,9 +52,12 @@ package struct VoterAssignment {
     package func voters(of group: UInt64) -> NodeSet { voters[group] ?? control }
 
     private mutating func voters(
-        from present: NodeSet, homes: NodeSet = [], region: UInt32? = nil, countMax: Int, isLoad: Bool
+        from present: NodeSet, homes: NodeSet = [], region: UInt32? = nil, countMax: Int,
+        isLoad: Bool
     ) -> NodeSet {
-        let fit = nodes.values.filter { $0.hostsGroups && $0.isFit && (!isLoad || $0.region == region) }
+        let fit = nodes.values.filter {
+            $0.hostsGroups && $0.isFit && (!isLoad || $0.region == region)
+        }
         let well = NodeSet(fit.filter { !$0.isLost }.map(\.id))
         // Invariant 5: the nodes that an operator has chosen for the group come first.
         let chosen = NodeSet(homes.intersection(well).prefix(countMax))

@@ -122,7 +122,9 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
         host.enter { [self] _ in step(.cancel(caller)) }
     }
 
-    func withSlots<Value: Sendable>(_ body: @escaping @Sendable (inout SlotMap) -> Value) async -> Value {
+    func withSlots<Value: Sendable>(_ body: @escaping @Sendable (inout SlotMap) -> Value) async
+        -> Value
+    {
         await withCheckedContinuation { continuation in
             host.enter { [self] _ in continuation.resume(returning: body(&requests.slots)) }
         }

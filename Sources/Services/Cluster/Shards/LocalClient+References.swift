@@ -7,7 +7,8 @@ extension LocalClient {
     /// Whether drives refer to each chunk (`ChunkReferenceCheck`), or nil if that is unknown. Chunk IDs
     /// have 32 bytes. Pass `table` if no control group knows the shards.
     package func areReferenced(
-        _ chunks: [[UInt8]], isOfFiles: Bool = false, by table: SlotsAnswer? = nil, in region: UInt32? = nil,
+        _ chunks: [[UInt8]], isOfFiles: Bool = false, by table: SlotsAnswer? = nil,
+        in region: UInt32? = nil,
         until deadline: Instant
     ) async -> [Bool]? {
         var survey = ChunkReferenceCheck(chunks: chunks, isOfFiles: isOfFiles, in: region)
@@ -59,7 +60,8 @@ extension LocalClient {
     /// `last`. Empty at the end; nil if a shard doesn't answer. May miss chunks of a drive that
     /// moves meanwhile.
     package func referencedChunks(
-        after last: FixedBytes<32>?, by table: SlotsAnswer? = nil, in region: UInt32? = nil, until deadline: Instant
+        after last: FixedBytes<32>?, by table: SlotsAnswer? = nil, in region: UInt32? = nil,
+        until deadline: Instant
     ) async -> [[UInt8]]? {
         guard let slots = await slots(table, until: deadline) else { return nil }
         var names: Set<[UInt8]> = []

@@ -29,7 +29,8 @@ package struct ShardPlanner {
         let regions = slots.regions ?? .empty
         return regions.numbers.map { region in
             ShardPlanner(
-                policy, nodes: nodes.inRegion(region), shards: shards.filter { $0.row.region == region },
+                policy, nodes: nodes.inRegion(region),
+                shards: shards.filter { $0.row.region == region },
                 slots: slots.runs, slotCount: slotCount
             ) { regions.region(ofSlot: $0) == region }
         }
@@ -42,8 +43,8 @@ package struct ShardPlanner {
     ) {
         self.nodes = nodes
         self.slots = slots.flatMap { repeatElement($0.shard, count: Int($0.slotCount)) }
-.prefix(slotCount).enumerated().filter { includes(UInt32($0.offset)) }
-.map { ($0.offset, $0.element) }
+            .prefix(slotCount).enumerated().filter { includes(UInt32($0.offset)) }
+            .map { ($0.offset, $0.element) }
         target = policy.shardCount(for: nodes)
         let shards = shards.filter { $0.shard != StateMachineFactory.control }
         let oldest = shards.map(\.shard).min()

@@ -9,8 +9,11 @@ internal import Storage
 // 2. A chunk is downloaded like a range of its file, with the same checks and the same counting.
 extension Files {
     /// Picks an owner of each chunk among `nodes`.
-    package func owners(of chunks: [Digest], in drive: DriveID, among nodes: Set<UInt64>) async -> [UInt64?] {
-        nodes.isEmpty ? chunks.map { _ in nil } : await storage(of: drive).owners(of: chunks, among: nodes)
+    package func owners(of chunks: [Digest], in drive: DriveID, among nodes: Set<UInt64>) async
+        -> [UInt64?]
+    {
+        nodes.isEmpty
+            ? chunks.map { _ in nil } : await storage(of: drive).owners(of: chunks, among: nodes)
     }
 
     /// Whether the caller can download a file chunk by chunk from storage nodes. A small file is

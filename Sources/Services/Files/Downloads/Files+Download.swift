@@ -233,7 +233,8 @@ package final class Download {
         let fillsCache =
             part.count == chunk.byteCount && content.byteCount <= cache.fileByteCountMax
         return .storage(
-            files.storage(of: content.id.drive).reading(chunk.hash, part, fillsCache: fillsCache, until: deadline))
+            files.storage(of: content.id.drive).reading(
+                chunk.hash, part, fillsCache: fillsCache, until: deadline))
     }
 
     /// A chunk read can't be interrupted. So after a failure, its buffer counts against the

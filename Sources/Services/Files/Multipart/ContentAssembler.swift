@@ -81,8 +81,8 @@ final class ContentAssembler {
             let end = min(chunk.end, range.upperBound)
             let piece = Int(position - chunk.offset)..<Int(end - chunk.offset)
             let source = content.id.drive
- let isShared = piece.count == chunk.byteCount && files.areInSameRegion(source, drive)
- let id = isShared ? chunk.hash : try await store(piece, of: chunk, in: source)
+            let isShared = piece.count == chunk.byteCount && files.areInSameRegion(source, drive)
+            let id = isShared ? chunk.hash : try await store(piece, of: chunk, in: source)
             try await append([(id, piece.count)])
             position = end
         }
@@ -125,9 +125,12 @@ final class ContentAssembler {
     }
 
     /// Stores a piece of a chunk as a new chunk, and returns its hash.
-    private func store(_ piece: Range<Int>, of chunk: FileChunk, in source: DriveID) async throws -> Digest {
+    private func store(_ piece: Range<Int>, of chunk: FileChunk, in source: DriveID) async throws
+        -> Digest
+    {
         let space = ReserveSpace(upload: try await begun(), byteCount: UInt64(piece.count))
         _ = try await files.change(.reserveSpace(space), in: drive, caller)
-        return try await files.copy(piece, of: (chunk.hash, chunk.byteCount), from: source, to: drive, caller)
+        return try await files.copy(
+            piece, of: (chunk.hash, chunk.byteCount), from: source, to: drive, caller)
     }
 }

@@ -85,7 +85,9 @@ extension Files {
             return try await ContentAssembler.run(self, begin, in: file.drive, caller) { joined in
                 try await forEachPage(of: parts, in: upload, caller) { chunks in
                     try await joined.append(chunks)
-                    if let verifier { try await readBack(chunks, in: id.drive, into: verifier, caller) }
+                    if let verifier {
+                        try await readBack(chunks, in: id.drive, into: verifier, caller)
+                    }
                 }
                 let stored = try await joined.finish()
                 let content = try content(stored, of: file, selection, verifier)

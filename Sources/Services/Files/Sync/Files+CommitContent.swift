@@ -45,7 +45,7 @@ extension Files {
         else { return nil }
         let checked = await groups.timeAgreed()
         let failures = try await concurrently(chunks) { await store($0, in: folder.drive) }
- for (chunk, failure) in zip(chunks, failures) {
+        for (chunk, failure) in zip(chunks, failures) {
             if let failure { commands[chunk.index].refuse(DriveError(code: failure)) }
         }
         return (reservation, checked)

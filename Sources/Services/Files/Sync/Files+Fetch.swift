@@ -153,7 +153,8 @@ extension Files {
                     if memory == nil { break }
                 }
                 waiting.removeFirst()
-                let pending = storage(of: ranges[part.index].file.drive).reading(part.chunk.hash, part.range, until: deadline)
+                let pending = storage(of: ranges[part.index].file.drive).reading(
+                    part.chunk.hash, part.range, until: deadline)
                 running.append((part.index, pending, memory))
             }
             let (index, pending, memory) = running.removeFirst()

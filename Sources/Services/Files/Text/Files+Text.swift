@@ -99,7 +99,9 @@ extension Files {
     }
 
     /// Stores bytes as one chunk. Returns its list, and the time that the transaction needs.
-    func storeChunk(of bytes: [UInt8], in drive: DriveID) async throws -> (chunks: [UInt8], checked: UInt64) {
+    func storeChunk(of bytes: [UInt8], in drive: DriveID) async throws -> (
+        chunks: [UInt8], checked: UInt64
+    ) {
         let checked = await groups.timeAgreed()
         let hash = unsafe SHA256.digest(of: bytes.span.bytes)
         let capacity = ChunkBuffer.capacity(for: bytes.count)

@@ -169,7 +169,9 @@ extension CopyOrMoveExecutor {
         if chunks.isEmpty {
             let small = SmallContent(data: first.data ?? [])
             draft.content = Content(checksum: checksum, source: .small(small))
-        } else if first.pageCount == 1, chunks.count <= files.settings.uploads.listedChunkCountMax, files.areInSameRegion(sourceDrive, targetDrive) {
+        } else if first.pageCount == 1, chunks.count <= files.settings.uploads.listedChunkCountMax,
+            files.areInSameRegion(sourceDrive, targetDrive)
+        {
             draft.checked = await files.groups.timeAgreed()
             try await files.checkStored(chunks, in: targetDrive)
             draft.content = Content(
@@ -237,8 +239,8 @@ extension CopyOrMoveExecutor {
                     work += limits.pageWork
                 }
                 let list = ChunkList.decoded(chunks)
- guard try await send(list, for: upload) else { return nil }
- try await files.checkStored(list, in: targetDrive)
+                guard try await send(list, for: upload) else { return nil }
+                try await files.checkStored(list, in: targetDrive)
             }
         } catch let error as SourceItemDeleted {
             await files.cancel(upload, in: targetDrive, caller)
@@ -260,7 +262,8 @@ extension CopyOrMoveExecutor {
             if isSpent, !sent.isEmpty { return false }
             let space = ReserveSpace(upload: upload, byteCount: UInt64(chunk.byteCount))
             _ = try await files.change(.reserveSpace(space), in: targetDrive, caller)
-            let id = try await files.copy(0..<chunk.byteCount, of: chunk, from: sourceDrive, to: targetDrive, caller)
+            let id = try await files.copy(
+                0..<chunk.byteCount, of: chunk, from: sourceDrive, to: targetDrive, caller)
             try files.check(id, chunk.id)
             sent.insert(id)
             work += 1

@@ -104,7 +104,9 @@ extension Files {
         _ = try await change(.reserveSpace(space), in: id.drive, caller)
         let deadline = clock.now() + settings.chunkTime
         var writes: [Task<Void, any Error>] = []
-        for (chunk, _) in chunks { writes.append(storage(of: id.drive).storing(chunk, until: deadline)) }
+        for (chunk, _) in chunks {
+            writes.append(storage(of: id.drive).storing(chunk, until: deadline))
+        }
         for write in writes { try await write.value }
         let missing = chunks.map(\.place).filter(\.isMissing)
         guard !missing.isEmpty else { return }

@@ -203,7 +203,8 @@ extension Files {
             known.areKnown.count == chunks.count
         else { throw ServiceError.unexpectedAnswer }
         let saved = zip(chunks, known.areKnown).filter { $1 == 1 }.map(\.0)
-        let byteCounts = (try? await storage(of: drive).storedByteCounts(of: saved, until: deadline)) ?? []
+        let byteCounts =
+            (try? await storage(of: drive).storedByteCounts(of: saved, until: deadline)) ?? []
         return Set(zip(chunks, known.areKnown).filter { $1 == 0 }.map(\.0))
             .union(zip(saved, byteCounts).filter { $1 == nil }.map(\.0))
     }

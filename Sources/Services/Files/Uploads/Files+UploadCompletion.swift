@@ -191,7 +191,8 @@ extension Files {
 
     /// Reads chunks from storage, and adds their bytes to the hashes of their file.
     func readBack(
-        _ chunks: [(id: Digest, byteCount: Int)], in drive: DriveID, into whole: FileHasher, _ caller: Caller
+        _ chunks: [(id: Digest, byteCount: Int)], in drive: DriveID, into whole: FileHasher,
+        _ caller: Caller
     ) async throws {
         for (turn, chunk) in chunks.enumerated() {
             let lease = try await admission.memory.acquire(chunk.byteCount, for: caller.client)

@@ -64,7 +64,8 @@ extension Authenticator {
 
     /// Creates a team, which the caller manages unless `manager` names another user.
     package func createTeam(
-        _ name: String, manager: String? = nil, quota: UInt64? = nil, region: String? = nil, for caller: Caller
+        _ name: String, manager: String? = nil, quota: UInt64? = nil, region: String? = nil,
+        for caller: Caller
     ) async throws -> Team {
         try await changeTeam(for: caller) {
             if let old = try? await team(named: name), old.isDeleted {
@@ -76,11 +77,12 @@ extension Authenticator {
             var number = caller.account.rawValue
             if let manager { number = try await self.manager(named: manager).rawValue }
             var create = CreateTeam(name: name, manager: number, byteCountMax: quota)
- if let region {
- guard case .cluster(let answer) = try await directory.ask(.cluster(ClusterQuery())) else { throw ControlError(code: .noCluster) }
- create.region = try (answer.regions ?? .empty).region(named: region)
- }
- return .createTeam(create)
+            if let region {
+                guard case .cluster(let answer) = try await directory.ask(.cluster(ClusterQuery()))
+                else { throw ControlError(code: .noCluster) }
+                create.region = try (answer.regions ?? .empty).region(named: region)
+            }
+            return .createTeam(create)
         }
     }
 

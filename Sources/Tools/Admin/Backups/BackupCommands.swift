@@ -74,7 +74,11 @@ struct BackupCommands {
                 sections: [
                     ArchiveFlags.section,
                     HelpSection(
-                        "Backup", [new, plain, logOnly, keep, unverified, RegionFlag.dataKey, AdminCommands.dryRun]),
+                        "Backup",
+                        [
+                            new, plain, logOnly, keep, unverified, RegionFlag.dataKey,
+                            AdminCommands.dryRun,
+                        ]),
                     ClusterConnectionFlags.section,
                 ],
                 action: .backupCreate),
@@ -200,14 +204,15 @@ struct BackupCommands {
         let key = try ArchiveFlags.key(settings)
         try await Self.requireConsent(for: key, settings, cluster)
         let region = try await RegionFlag.region(settings, cluster, key: RegionFlag.dataKey)
- try await RegionFlag.noteOtherRegions(settings, cluster)
- if settings.isDryRun { return try await plan(cluster, key: key) }
+        try await RegionFlag.noteOtherRegions(settings, cluster)
+        if settings.isDryRun { return try await plan(cluster, key: key) }
         let lock = try await storage.waitForLock()
         defer { lock.release() }
         let archive = try storage.open(key: key, mayCreate: settings[Self.new])
         try requireExpected(archive)
         let backup = ClusterBackup(
-            try cluster.forBackups(), archive, region: region, isVerified: !settings[Self.unverified]
+            try cluster.forBackups(), archive, region: region,
+            isVerified: !settings[Self.unverified]
         ) { Terminal.say($0 + "\n") }
         let made = try await cluster.fencingIfPromoted {
             try await backup.make(isLogOnly: settings[Self.logOnly])

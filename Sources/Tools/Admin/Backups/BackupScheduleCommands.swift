@@ -113,7 +113,7 @@ struct BackupScheduleCommands {
         }
         try await BackupCommands.requireConsent(for: key, settings, admin.cluster)
         try await RegionFlag.noteOtherRegions(settings, admin.cluster)
- let nodes = try await candidates(isFolder: destination.endpoint == nil)
+        let nodes = try await candidates(isFolder: destination.endpoint == nil)
         if settings[Self.node] != nil || destination.endpoint == nil {
             destination.node = nodes.first?.node
         }
@@ -151,12 +151,16 @@ struct BackupScheduleCommands {
     /// The nodes that could make the backups.
     private func candidates(isFolder: Bool) async throws -> [ClusterNodeInfo] {
         if let name = settings[Self.node] {
- let node = try await admin.cluster.node(name)
- guard node.row.region == region else {
- throw ControlError(code: .otherRegion, name: try await admin.cluster.regions().name(of: region))
- }
- return [node] }
-        let nodes = try await admin.cluster.nodes().inRegion(region).filter { $0.row.state != .removed }
+            let node = try await admin.cluster.node(name)
+            guard node.row.region == region else {
+                throw ControlError(
+                    code: .otherRegion, name: try await admin.cluster.regions().name(of: region))
+            }
+            return [node]
+        }
+        let nodes = try await admin.cluster.nodes().inRegion(region).filter {
+            $0.row.state != .removed
+        }
         guard !isFolder || nodes.count == 1 else {
             throw UsageError(
                 description: "a folder is on one machine; name its node with --node, as in `cairn "

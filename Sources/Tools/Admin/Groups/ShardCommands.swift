@@ -34,7 +34,10 @@ struct ShardCommands {
                     + "`shard.replicas` voters, and then serves requests. More shards spread the "
                     + "drives over more nodes and CPU cores. Like every change of shards or slots "
                     + "by hand, this sets `shard.auto` to false.",
-                sections: [HelpSection("Options", [RegionFlag.key, AdminCommands.dryRun]), ClusterConnectionFlags.section], action: .shardAdd),
+                sections: [
+                    HelpSection("Options", [RegionFlag.key, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
+                ], action: .shardAdd),
             Command(
                 "remove", summary: "Remove a shard that has no slots.",
                 arguments: [shard], sections: [AdminCommands.how, ClusterConnectionFlags.section],
@@ -126,9 +129,10 @@ struct ShardCommands {
 
     private func add() async throws {
         let region = try await RegionFlag.region(admin.settings, admin.cluster)
- var loads: [UInt64: Int] = [:]
+        var loads: [UInt64: Int] = [:]
         let nodes = try await ClusterStatus.take(admin.cluster).nodes.filter {
-            $0.node.row.state == .active && $0.node.row.roles.metadata && $0.node.row.region == region
+            $0.node.row.state == .active && $0.node.row.roles.metadata
+                && $0.node.row.region == region
         }
         // Consider only nodes that answer, since a shard would never start on a node that is down.
         // If none answers, assume that they are merely unreachable from here.

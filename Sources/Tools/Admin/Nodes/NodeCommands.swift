@@ -50,7 +50,10 @@ struct NodeCommands {
                 "add", summary: "Create a join token, and show how to start the new node.",
                 discussion: "The node joins each group as a learner, and becomes a voter once it "
                     + "has caught up. `cairn token create` does the same with more options.",
-                sections: [HelpSection("Options", [RegionFlag.key, dryRun]), ClusterConnectionFlags.section], action: .nodeAdd),
+                sections: [
+                    HelpSection("Options", [RegionFlag.key, dryRun]),
+                    ClusterConnectionFlags.section,
+                ], action: .nodeAdd),
             Command(
                 "set", summary: "Change a node's name, zone or weight.",
                 discussion: "A node's roles are set when it joins, with `cairn server --roles`.",
@@ -206,7 +209,8 @@ struct NodeCommands {
         let isShared = zone != nil && zone != Self.noZone
         if let zone, isShared { try await make(zone: zone) }
         if admin.isDryRun {
-            let moves = try await RebalanceForecast.forecast(cluster, in: node.row.region) { members in
+            let moves = try await RebalanceForecast.forecast(cluster, in: node.row.region) {
+                members in
                 guard let place = members.firstIndex(where: { $0.node == node.node }) else {
                     return
                 }
@@ -278,9 +282,10 @@ struct NodeCommands {
             throw AdminCommands.Refused(description: "node \(old.node) can't replace itself")
         }
         guard new.row.region == old.row.region else {
- throw ControlError(code: .otherRegion, name: try await cluster.regions().name(of: old.row.region))
-}
- guard new.row.state == .active else {
+            throw ControlError(
+                code: .otherRegion, name: try await cluster.regions().name(of: old.row.region))
+        }
+        guard new.row.state == .active else {
             throw AdminCommands.Refused(
                 description: "node \(new.node) is \(new.row.state); wait until `cairn admin node "
                     + "list` shows it as active")
@@ -320,7 +325,8 @@ struct NodeCommands {
 
     /// Describes the chunk moves for a dry run.
     private func moves(without node: ClusterNodeInfo) async throws -> [String] {
-        let forecast = try await RebalanceForecast.forecast(cluster, in: node.row.region) { members in
+        let forecast = try await RebalanceForecast.forecast(cluster, in: node.row.region) {
+            members in
             members.removeAll { $0.node == node.node }
         }
         return forecast.map { [$0] } ?? []
@@ -390,7 +396,7 @@ struct NodeCommands {
                     + "admin node add`), or just stop it to shut the cluster down")
         }
         try look.requireSuccessor(of: node)
- let own = look.nodes.first { $0.number == node.node }
+        let own = look.nodes.first { $0.number == node.node }
         if own?.report == nil, !isDead, node.row.state != .joining {
             throw AdminCommands.Refused(
                 description: "node \(node.node) is unreachable; start it, or, if it is permanently "

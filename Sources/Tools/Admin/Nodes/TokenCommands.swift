@@ -36,7 +36,9 @@ struct TokenCommands {
                     Example("cairn token create --ttl 1h", "Let one node join within an hour.")
                 ],
                 sections: [
-                    HelpSection("Token", [uses, lifetime, roles, notes, RegionFlag.key, AdminCommands.dryRun]),
+                    HelpSection(
+                        "Token",
+                        [uses, lifetime, roles, notes, RegionFlag.key, AdminCommands.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
                 action: .tokenCreate),
@@ -60,7 +62,7 @@ struct TokenCommands {
             try await create(
                 useCount: settings[Self.uses], lifetime: settings[Self.lifetime],
                 roles: settings[Self.roles], notes: settings[Self.notes],
- region: RegionFlag.region(settings, cluster))
+                region: RegionFlag.region(settings, cluster))
         case .tokenList: try await list()
         default:
             let number = UInt64(settings[Self.tokenNumber])
@@ -72,7 +74,8 @@ struct TokenCommands {
     }
 
     func create(
-        useCount: Int, lifetime: Duration, roles: [Role] = Role.allCases, notes: String, region: UInt32?
+        useCount: Int, lifetime: Duration, roles: [Role] = Role.allCases, notes: String,
+        region: UInt32?
     ) async throws {
         let secret = try Secrets.draw(byteCount: AccessToken.secretByteCount)
         let hash = Secrets.hash(secret)

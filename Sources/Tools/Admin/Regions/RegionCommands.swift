@@ -6,14 +6,16 @@ internal import Schema
 /// Commands that add and list regions.
 struct RegionCommands {
     private static let name = Key(
-        required: "name", .string, help: "The region's name: lowercase letters, digits and hyphens.")
+        required: "name", .string, help: "The region's name: lowercase letters, digits and hyphens."
+    )
 
     static let command = AdminCLICommand(
         group: "region", summary: "Keep drives on the nodes of one region.",
         commands: [
             Command(
                 "add", summary: "Create a region.",
-                discussion: "Then add nodes, users and teams to it with --region. Existing ones stay "
+                discussion:
+                    "Then add nodes, users and teams to it with --region. Existing ones stay "
                     + "in the default region. A region can't be renamed or removed.",
                 arguments: [name], sections: [AdminCommands.how, ClusterConnectionFlags.section],
                 action: .regionAdd),

@@ -25,7 +25,9 @@ struct RegionStatus: Sendable {
                     name: table.name(of: region), row: table[region],
                     nodes: nodes.inRegion(region).filter { $0.row.state != .removed },
                     shards: shards.filter { $0.row.region == region }.map(\.shard),
-                    backups: (try? await cluster.backupSchedule(of: region)).map { BackupHealth($0) }))
+                    backups: (try? await cluster.backupSchedule(of: region)).map {
+                        BackupHealth($0)
+                    }))
         }
         return all
     }
@@ -42,7 +44,8 @@ struct RegionStatus: Sendable {
                     + "run `cairn admin node add --region \(name)`")
         } else if let count = row?.pendingSlotCount, count > 0 {
             advice.append(
-                "\(count) slots have yet to move there, which needs `shard.auto` and all nodes healthy")
+                "\(count) slots have yet to move there, which needs `shard.auto` and all nodes healthy"
+            )
         }
         // The status reports the default region's backups by itself.
         if row != nil { advice += (backups?.problems ?? []).map { Terminal.escaped($0) } }
@@ -76,7 +79,9 @@ struct RegionStatus: Sendable {
 extension ClusterStatus {
     /// Why the cluster isn't healthy, if a region's backups are the reason.
     var regionAlarm: String? {
-        layout.regions.compactMap { region in region.backups?.alarm.map { "\($0) in region \(region.name)" } }.first
+        layout.regions.compactMap { region in
+            region.backups?.alarm.map { "\($0) in region \(region.name)" }
+        }.first
     }
 
     /// Refuses to let a node leave if no other node of its region can take over its roles.
@@ -89,6 +94,7 @@ extension ClusterStatus {
         guard let role = node.row.roles.list.first(where: { !roles.contains($0) }) else { return }
         throw AdminCommands.Refused(
             description: "node \(node.node) is the last \(role.rawValue) node of region "
-                + "\(region.name); add another first (`cairn admin node add --region \(region.name)`)")
+                + "\(region.name); add another first (`cairn admin node add --region \(region.name)`)"
+        )
     }
 }

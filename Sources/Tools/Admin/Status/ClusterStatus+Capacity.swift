@@ -12,8 +12,8 @@ extension ClusterStatus {
         /// Whether the shards and their slots are as the automation wants them.
         let isEven: Bool
         let isMoving: Bool
- /// Empty if the cluster has only the default region.
- let regions: [RegionStatus]
+        /// Empty if the cluster has only the default region.
+        let regions: [RegionStatus]
         /// The storage nodes of the current placement, and of the next one, if any.
         let placements: [[UInt64]]
         /// Why users can't change files; empty while they can.
@@ -32,10 +32,12 @@ extension ClusterStatus {
             readOnlyReason = settings[.readOnlyReason].text ?? ""
             shardCount = shards.count { $0.shard != StateMachineFactory.control }
             let planners = ShardPlanner.all(policy, nodes: nodes, shards: shards, slots: slots)
- shardCountWanted = planners.reduce(0) { $0 + $1.target }
- isEven = planners.allSatisfy(\.isSettled)
- let table = slots.regions ?? .empty
- regions = table.regions.isEmpty ? [] : await RegionStatus.all(of: table, nodes, shards, cluster)
+            shardCountWanted = planners.reduce(0) { $0 + $1.target }
+            isEven = planners.allSatisfy(\.isSettled)
+            let table = slots.regions ?? .empty
+            regions =
+                table.regions.isEmpty
+                ? [] : await RegionStatus.all(of: table, nodes, shards, cluster)
             isMoving = !moves.moves.isEmpty
             placements = [chunks.current, chunks.next].compactMap { $0?.members.map(\.node) }
         }
@@ -85,9 +87,10 @@ extension ClusterStatus {
 
     private var areShardsSettled: Bool {
         func voterCount(of shard: UInt64) -> Int {
- let hosts = layout.regions.first { $0.shards.contains(shard) }?.nodes ?? nodes.map(\.node)
- return min(layout.policy.replicaCount, hosts.count(where: \.row.takesShards))
- }
+            let hosts =
+                layout.regions.first { $0.shards.contains(shard) }?.nodes ?? nodes.map(\.node)
+            return min(layout.policy.replicaCount, hosts.count(where: \.row.takesShards))
+        }
         return (layout.isEven || !layout.policy.isAutomatic) && !layout.isMoving
             && workingGroups.allSatisfy { group in
                 group.leader != nil && group.isSettled && !group.isStarting

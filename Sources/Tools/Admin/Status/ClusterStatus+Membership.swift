@@ -27,7 +27,8 @@ extension ClusterStatus {
                 let stays = node.number != leaver && (row.state == .joining || row.state == .active)
                 return ClusterView.Node(
                     NodeID(node.number), stays ? .active : .draining,
-                    hostsGroups: row.roles.metadata, zone: row.zone, region: row.region, isLost: node.report == nil)
+                    hostsGroups: row.roles.metadata, zone: row.zone, region: row.region,
+                    isLost: node.report == nil)
             },
             members: [:], unlisted: nil, led: [])
         for item in shards {

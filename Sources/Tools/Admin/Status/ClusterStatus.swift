@@ -301,7 +301,7 @@ struct ClusterStatus: Sendable {
         }
         advice += (backups?.problems ?? []).map { Terminal.escaped($0) }
         advice += layout.regions.flatMap(\.advice)
- advice += jobs.flatMap(\.advice)
+        advice += jobs.flatMap(\.advice)
         if infectedCount > 0 {
             advice.append(
                 "\(infectedCount) \(infectedCount == 1 ? "version contains" : "versions contain") "

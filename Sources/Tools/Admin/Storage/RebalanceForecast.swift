@@ -7,10 +7,12 @@ internal import Schema
 struct RebalanceForecast {
     /// Returns nil if the change moves no data.
     static func forecast(
-        _ cluster: ClusterConnection, in region: UInt32?, _ change: (inout [Placement.PlacementMember]) -> Void
+        _ cluster: ClusterConnection, in region: UInt32?,
+        _ change: (inout [Placement.PlacementMember]) -> Void
     ) async throws -> String? {
         guard
-            case .placement(let placement) = try await cluster.control(.placement(PlacementQuery(region: region))),
+            case .placement(let placement) = try await cluster.control(
+                .placement(PlacementQuery(region: region))),
             let row = placement.next ?? placement.current,
             let before = PlacementTable(
                 members: row.members.map {
@@ -33,7 +35,7 @@ struct RebalanceForecast {
         }
         let look = try await ClusterStatus.take(cluster)
         let held = look.nodes.filter { $0.node.row.region == region }
-.reduce(0) { $0 + ($1.report?.storage?.byteCount ?? 0) }
+            .reduce(0) { $0 + ($1.report?.storage?.byteCount ?? 0) }
         let copyCount = PlacementTable.partitionCount * before.copyCount
         let byteCountEach = Double(held) / Double(copyCount)
         let count = gains.values.reduce(0, +)

@@ -98,7 +98,8 @@ struct StorageCommands {
                 let moves =
                     silent.isEmpty
                     ? nil
-                    : try await RebalanceForecast.forecast(admin.cluster, in: node.row.region) { members in
+                    : try await RebalanceForecast.forecast(admin.cluster, in: node.row.region) {
+                        members in
                         members.removeAll { silent.contains($0.node) }
                     }
                 return admin.plan(
@@ -132,13 +133,13 @@ struct StorageCommands {
     /// Whether the only active chunk placement has the nodes' current weights. The chunks' former
     /// owners are then no longer needed.
     private func isPlaced() async throws -> Bool {
- for region in try await admin.cluster.regions().numbers {
- guard try await isPlaced(in: region) else { return false }
- }
- return true
- }
+        for region in try await admin.cluster.regions().numbers {
+            guard try await isPlaced(in: region) else { return false }
+        }
+        return true
+    }
 
- private func isPlaced(in region: UInt32?) async throws -> Bool {
+    private func isPlaced(in region: UInt32?) async throws -> Bool {
         guard
             case .placement(let placement) = try await admin.cluster.control(
                 .placement(PlacementQuery(region: region)))
@@ -150,7 +151,8 @@ struct StorageCommands {
     private func setWeight(_ weight: UInt32, _ nodes: [ClusterStatus.Node]) async throws {
         let node = try await admin.cluster.node(admin.settings[AdminCommands.node])
         let otherCount = nodes.count {
-            $0.number != node.node && $0.node.row.state == .active && $0.node.row.weight > 0 && $0.node.row.region == node.row.region
+            $0.number != node.node && $0.node.row.state == .active && $0.node.row.weight > 0
+                && $0.node.row.region == node.row.region
         }
         guard weight > 0 || otherCount >= 3 else {
             throw AdminCommands.Refused(

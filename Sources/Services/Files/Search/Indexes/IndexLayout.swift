@@ -46,8 +46,8 @@ package struct IndexLayout: Sendable, Equatable {
 
     private func ranking(for drive: DriveID) -> [UInt64] {
         let region = regions?.region(ofAccount: drive.owner.rawValue)
- return gateways.filter { gatewayRegions[$0] == region }
-.map { (scrambled(scrambled($0) ^ drive.rawValue), $0) }.sorted(by: >).map(\.1)
+        return gateways.filter { gatewayRegions[$0] == region }
+            .map { (scrambled(scrambled($0) ^ drive.rawValue), $0) }.sorted(by: >).map(\.1)
     }
 }
 
