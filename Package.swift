@@ -218,7 +218,7 @@ let package = Package(
         module(
             "Cluster", in: "Services",
             uses: [
-                "Control", "Drive", "KeyValue", "Placement", "Raft", "Replication", "Requests",
+                "Control", "Drive", "JSON", "KeyValue", "Placement", "Raft", "Replication", "Requests",
                 "Schema", "World",
             ]),
         module("Usage", in: "Services", uses: ["Cluster", "Control", "JSON", "Schema", "World"]),

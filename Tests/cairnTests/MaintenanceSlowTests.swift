@@ -162,7 +162,7 @@ import World
     @Test func `a removed node exits, says why, and does not serve again`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(2, in: folder)
-            let removed = try cluster.cairn("admin", "node", "remove", "2")
+            let removed = try cluster.cairn("admin", "node", "remove", "2", "--accept-less")
             try #require(removed.code == 0, "\(removed.talk)")
             let server = cluster.servers[1]
             try #require(server.line(with: "was removed from its cluster") != nil)
@@ -306,7 +306,7 @@ import World
     @Test func `a disk that only a shard needs may be mounted later`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
-            #expect(try cluster.cairn("admin", "settings", "set", "shard.replicas", "1").code == 0)
+            #expect(try cluster.cairn("admin", "settings", "set", "shard.replicas", "1", "--accept-less").code == 0)
             #expect(try cluster.cairn("admin", "shard", "place", "1", "--on", "3").code == 0)
             var shards = ""
             for _ in 0..<300 where !shards.contains(#""slots":4096,"members":[3]"#) {
@@ -367,7 +367,7 @@ import World
             _ = try await control(.planMoves(PlanMoves(slots: [range], to: shard)), by: admin)
             #expect(try await row(of: shard, by: admin) { $0.slotCount == 2 } != nil)
 
-            #expect(try cluster.cairn("admin", "settings", "set", "shard.replicas", "1").code == 0)
+            #expect(try cluster.cairn("admin", "settings", "set", "shard.replicas", "1", "--accept-less").code == 0)
             for node in [2, 1] as [UInt64] {
                 let placed = try cluster.cairn("admin", "shard", "place", "2", "--on", "\(node)")
                 #expect(placed.code == 0, "\(placed.talk)")

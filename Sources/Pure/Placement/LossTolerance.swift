@@ -18,6 +18,19 @@ package struct LossTolerance: Equatable, Sendable {
             needing: voters.count / 2 + 1, without: lost)
     }
 
+    /// The losses that replicas and these codes would survive, without computing their tables.
+    package init(of members: [PlacementMember], codes: [ErasureCode], accepted: LossTolerance) {
+        self.init(
+            nodeCount: max(0, min(members.count, PlacementTable.copyCountMax) - 1),
+            includesZone: Set(members.zoneNumbers).count > 1)
+        for code in codes {
+            let limits = FragmentLimits(code, for: members, accepted: accepted)
+            let spareCount = max(0, limits.count - code.dataCount)
+            nodeCount = min(nodeCount, spareCount / limits.perNode)
+            if limits.perZone > spareCount { includesZone = false }
+        }
+    }
+
     /// The losses that leave `neededCount` places in each row of a table.
     init(
         places: [UInt16], width: Int, of members: [PlacementMember], needing neededCount: Int,

@@ -27,7 +27,7 @@ package enum AdminSubcommand: Sendable {
     case backupUnfence
     case backupScheduleSet, backupScheduleShow, backupScheduleRun, backupScheduleOff
     case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
-    case storageDrain, storageWeight, storageRepair
+    case storageDrain, storageWeight, storageRepair, storageCoding, storageTiers
     case jobs, jobsDead, jobsRetry, jobsDrop
     case quarantineList, quarantineRelease, quarantineDelete, quarantineRescan
     case searchStatus, searchRebuild
@@ -88,6 +88,8 @@ package enum AdminSubcommand: Sendable {
             try await BackupScheduleCommands(admin: AdminCommands(settings)).run(self)
         case .backupKeyList, .backupKeyAdd, .backupKeyRemove:
             try await ArchiveKeyCommands(settings: settings).run(self)
+        case .storageCoding: try await TierCommands(admin: AdminCommands(settings)).chooseCode()
+        case .storageTiers: try await TierCommands(admin: AdminCommands(settings)).showTiers()
         case .storageStatus, .storageList, .storageVerify, .storageGarbage, .chunkLocate,
             .storageDrain, .storageWeight, .storageRepair:
             try await StorageCommands(admin: AdminCommands(settings)).run(self)

@@ -1,3 +1,4 @@
+internal import Cluster
 internal import Control
 internal import JSON
 internal import CommandLine
@@ -36,13 +37,13 @@ struct SettingsCommands {
                 "set", summary: "Change a setting on all nodes, with immediate effect.",
                 arguments: [name, value],
                 sections: [
-                    HelpSection("Options", [revision, AdminCommands.dryRun]),
+                    HelpSection("Options", [revision, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
                     ClusterConnectionFlags.section,
                 ], action: .settingsSet),
             Command(
                 "reset", summary: "Reset a setting to its default.", arguments: [name],
                 sections: [
-                    HelpSection("Options", [revision, AdminCommands.dryRun]),
+                    HelpSection("Options", [revision, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
                     ClusterConnectionFlags.section,
                 ], action: .settingsReset),
         ])
@@ -130,6 +131,9 @@ struct SettingsCommands {
         by command: ControlCommandBody
     ) async throws {
         try await SingleSignOnCommands(admin: admin).refuseLockout(by: setting, value)
+        if item.name == Setting.replicaCount.name, let count = value.number {
+            try await ToleranceCheck(admin).check { $0.view.shardVoterCountMax = Int(count) }
+        }
         let (before, after) = (setting.text(item.value), setting.text(value))
         let (old, new) = (before.isEmpty ? "empty" : before, after.isEmpty ? "empty" : after)
         guard let answer = try await admin.change(command, "\(item.name): \(old) becomes \(new)")

@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Placement
 internal import Schema
 
 // Consistency checks for nodes, join tokens, shards, slots and chunk placement.
@@ -114,6 +115,8 @@ extension ControlConsistencyChecker {
             expect(epoch > 0 && known.contains(epoch), "a placement of another epoch: \(epoch)")
             found += 1
             _ = try rows.placementTable(epoch)
+            let tables = try rows.fragmentTables(epoch)
+            expect(placement.code.map { tables[$0]?.isComplete == true } ?? true, "placement \(epoch) lacks holders of fragments")
             for member in placement.members {
                 let node: ClusterNodeRow? = try rows.row(at: ControlKeys.node(member.node))
                 expect(
@@ -129,6 +132,8 @@ extension ControlConsistencyChecker {
         if let change {
             let count = change.places.reduce(0) { $0 + $1.nonzeroBitCount }
             expect("confirmed places", change.placeCount, count)
+            let members = try rows.placement(known.max() ?? 0).members.map(\.node)
+            expect(change.awaited.allSatisfy { members.contains($0.node) }, "fragments are awaited outside the placement")
         }
     }
 }

@@ -38,6 +38,12 @@ extension PlacementRow {
 extension PlacementAnswer {
     package var latest: PlacementRow? { next ?? current }
 
+    /// Whether the wanted code's latest table survives the losses that the operator has accepted.
+    package var mayCode: Bool {
+        guard let latest, let code = latest.code, let accepted = latest.accepted else { return true }
+        return LossTolerance(of: latest.members.map(\.member), codes: [code], accepted: accepted).covers(accepted)
+    }
+
     /// The latest placement's coding, with tables for other members.
     package func coding(for members: [Schema.PlacementMember]) -> PlacementCoding? {
         guard let latest, var coding = latest.coding else { return nil }
@@ -59,9 +65,10 @@ extension PlacementAnswer {
             row.coding?.dataCount = nil
             return row
         }
-        let table = tables[code] ?? FragmentTable(code, for: row.members.map(\.member), after: nil)
-        tables[code] = table
-        let accepted = table.tolerance()
+        let members = row.members.map(\.member)
+        let accepted = LossTolerance(of: members, codes: [code], accepted: row.accepted ?? .zero)
+        if code == row.code, accepted == row.accepted { return row }
+        tables[code] = FragmentTable(code, for: members, after: tables[code], accepted: accepted)
         row.coding = PlacementCoding(
             dataCount: UInt32(code.dataCount),
             tables: ErasureCode.allCases.compactMap { tables[$0]?.row },

@@ -200,9 +200,9 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 Task { [self] in answer(request.ticket, await backups.answer(asked)) }
                 continue
             }
-            if case .verifyChunks = request.body, let storage = service.storage {
+            if let start = service.storage?.backgroundTask(for: request.body) {
                 Task { [self] in
-                    await storage.verify()
+                    await start()
                     answer(request.ticket, .done(ClientDone(answer: [])))
                 }
                 continue
@@ -295,7 +295,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                     read.query = try asked.encoded()
                 }
                 return .success(.read(read))
-            case .open, .status, .report, .locate, .readChunks, .verifyChunks, .transfer, .mark,
+            case .open, .status, .report, .locate, .readChunks, .verifyChunks, .tierRound, .transfer, .mark,
                 .export, .page, .log, .mail, .checkProvider, .searchIndexes, .testBackups:
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:

@@ -159,6 +159,7 @@ package final class NodeMetrics: ReplicaMetricsSink {
             case .locate: "locate"
             case .readChunks: "read_chunks"
             case .verifyChunks: "verify_chunks"
+            case .tierRound: "tier_round"
             case .searchIndexes: "search_indexes"
             case .mail: "mail"
             case .checkProvider: "check_provider"

@@ -149,13 +149,19 @@ package final class NodeStorage: Sendable {
             let garbageCollectionInterval = try? await control.duration(
                 of: .garbageCollectionInterval),
             let repairRate = try? await control.number(of: .repairRate),
-            let repairRateBusy = try? await control.number(of: .repairRateBusy)
+            let repairRateBusy = try? await control.number(of: .repairRateBusy),
+            let warmAfter = try? await control.duration(of: .warmAfter),
+            let coldAfter = try? await control.duration(of: .coldAfter),
+            let tierInterval = try? await control.duration(of: .tierInterval)
         else { return nil }
         await maintenance.change { settings in
             settings.scrubInterval = scrubInterval
             settings.garbageCollectionInterval = garbageCollectionInterval
             settings.repairRate = Int(clamping: repairRate)
             settings.repairRateBusy = Int(clamping: repairRateBusy)
+            settings.warmAfter = warmAfter
+            settings.coldAfter = coldAfter
+            settings.tierInterval = tierInterval
         }
         // A short lease is renewed at each turn.
         return lostTime < .seconds(120) ? began : began + lostTime / 6
@@ -211,8 +217,19 @@ package final class NodeStorage: Sendable {
     /// many.
     package func countRequest() { disk.demand.countRequest() }
 
-    /// Starts a scrub of all chunks on this node.
-    func verify() async { await maintenance.verify() }
+    /// The function that starts a scrub or a round of moves between tiers, if the request asks for one.
+    func backgroundTask(for request: ClientRequestBody) -> (@Sendable () async -> Void)? {
+        switch request {
+        case .verifyChunks: return { await self.maintenance.verify() }
+        case .tierRound:
+            return {
+                // The renewal reads the settings, which may have changed a moment ago.
+                _ = await self.renewStorageLease()
+                await self.maintenance.requestTierRound()
+            }
+        default: return nil
+        }
+    }
 
     /// Statistics about this node's chunks.
     package func report() async -> StorageReport { await maintenance.report() }

@@ -214,6 +214,7 @@ struct ShardCommands {
             nodes.isEmpty
             ? "let the cluster choose the nodes of shard \(shard)"
             : "pin shard \(shard) to nodes \(nodes), up to `shard.replicas`"
+        try await ToleranceCheck(admin).check { $0.pin(shard, to: nodes) }
         guard try await choose(nodes, for: shard, step) != nil else { return }
         admin.say(
             nodes.isEmpty

@@ -36,6 +36,7 @@ struct NodeCommands {
         required: "number", .integer(1...Int.max),
         help: "The removed node's ID, from `cairn admin audit`. Its name may have been reused.")
     private static let dryRun = AdminCommands.dryRun
+    private static let acceptLess = ToleranceCheck.acceptLess
 
     static let command = AdminCLICommand(
         group: "node", summary: "Manage nodes.",
@@ -63,7 +64,7 @@ struct NodeCommands {
                         "Put node 3 in the zone “attic”.")
                 ], arguments: [node],
                 sections: [
-                    HelpSection("Node", [name, zone, weight, dryRun]),
+                    HelpSection("Node", [name, zone, weight, acceptLess, dryRun]),
                     ClusterConnectionFlags.section,
                 ],
                 action: .nodeSet),
@@ -72,9 +73,10 @@ struct NodeCommands {
                 discussion: "The node leaves its groups one at a time. Afterwards you can stop it "
                     + "and delete its folder. The command is refused if a group would lose its "
                     + "quorum.",
+                examples: [Example("cairn admin node remove 5,6 --dead", "Remove two nodes that were lost together.")],
                 arguments: [node],
                 sections: [
-                    HelpSection("Options", [dead, dryRun]), ClusterConnectionFlags.section,
+                    HelpSection("Options", [dead, acceptLess, dryRun]), ClusterConnectionFlags.section,
                 ],
                 action: .nodeRemove),
             Command(
@@ -90,7 +92,7 @@ struct NodeCommands {
                     + "group has fewer replicas in the meantime.",
                 arguments: [node],
                 sections: [
-                    HelpSection("Options", [by, dead, dryRun]), ClusterConnectionFlags.section,
+                    HelpSection("Options", [by, dead, acceptLess, dryRun]), ClusterConnectionFlags.section,
                 ],
                 action: .nodeReplace),
             Command(
@@ -98,7 +100,7 @@ struct NodeCommands {
                 discussion: "Use this for long maintenance. A restart needs no drain: a node "
                     + "transfers its leadership when it stops.", arguments: [node],
                 sections: [
-                    HelpSection("Options", [detach, dryRun]), ClusterConnectionFlags.section,
+                    HelpSection("Options", [detach, acceptLess, dryRun]), ClusterConnectionFlags.section,
                 ],
                 action: .nodeDrain),
             Command(
@@ -108,7 +110,7 @@ struct NodeCommands {
 
     let admin: AdminCommands
     private var settings: Settings { admin.settings }
-    private var cluster: ClusterConnection { admin.cluster }
+    var cluster: ClusterConnection { admin.cluster }
 
     init(admin: AdminCommands) {
         self.admin = admin
@@ -122,9 +124,7 @@ struct NodeCommands {
         case .nodeDescribe: try await describe()
         case .nodeAdd: try await add(to: RegionFlag.region(settings, cluster))
         case .nodeSet: try await set()
-        case .nodeRemove:
-            let all = try await withAllAddresses()
-            try await all.remove(try await all.present())
+        case .nodeRemove: try await withAllAddresses().remove()
         case .nodeForget: try await forget()
         case .nodeReplace: try await withAllAddresses().replace()
         case .nodeDrain: try await withAllAddresses().drain()
@@ -144,8 +144,8 @@ struct NodeCommands {
         try await cluster.node(settings[Self.node])
     }
 
-    private func present() async throws -> ClusterNodeInfo {
-        let node = try await named()
+    private func present(_ word: String? = nil) async throws -> ClusterNodeInfo {
+        let node = try await cluster.node(word ?? settings[Self.node])
         guard node.row.state != .removed else {
             throw AdminCommands.Refused(
                 description:
@@ -207,6 +207,12 @@ struct NodeCommands {
             node: node.node, revision: node.row.revision, name: name, addresses: [], zone: nil,
             weight: weight.map { UInt32($0) })
         let isShared = zone != nil && zone != Self.noZone
+        try await ToleranceCheck(admin).check { topology in
+            topology.update(node.node) { row in
+                if let weight { row.weight = UInt32(weight) }
+                if let zone { row.zone = isShared ? zone.lowercased() : nil }
+            }
+        }
         if let zone, isShared { try await make(zone: zone) }
         if admin.isDryRun {
             let moves = try await RebalanceForecast.forecast(cluster, in: node.row.region) {
@@ -295,24 +301,55 @@ struct NodeCommands {
                 description: "node \(new.node) has no metadata role, so it can't replace node "
                     + "\(old.node); choose another")
         }
-        try await remove(old)
+        try await remove([old], replacement: new.node)
     }
 
-    /// Drains the node, waits until it has left all groups, and removes it.
-    private func remove(_ node: ClusterNodeInfo) async throws {
-        let steps = try await steps(without: node, isDead: settings[Self.dead])
-        if admin.isDryRun {
-            return admin.plan(
-                steps + (try await moves(without: node))
-                    + ["then remove node \(node.node), and revoke its key"])
+    private func remove() async throws {
+        var nodes: [ClusterNodeInfo] = []
+        for word in settings[Self.node].split(separator: ",", omittingEmptySubsequences: false) {
+            let node = try await present(String(word))
+            if !nodes.contains(node) { nodes.append(node) }
         }
-        let state = node.row.state
-        if state == .active { try await set(node, .draining) }
-        if state == .active || state == .draining { try await waitUntilDrained(node.node) }
-        if !settings[Self.dead] { try await waitUntilChunksMoved(node) }
+        try await remove(nodes)
+    }
+
+    /// Drains the nodes, waits until they have left all groups, and removes them.
+    private func remove(_ nodes: [ClusterNodeInfo], replacement: UInt64? = nil) async throws {
+        var plan: [String] = []
+        for node in nodes {
+            plan += try await steps(without: node, isDead: settings[Self.dead])
+            if admin.isDryRun { plan += try await moves(without: node) }
+            plan.append("then remove node \(node.node), and revoke its key")
+        }
+        let numbers = nodes.map(\.node)
+        var tolerance = try await ToleranceCheck(admin)
+        let dead = settings[Self.dead] ? tolerance.unreachable.intersection(numbers) : []
+        guard nodes.count == 1 || dead.count == nodes.count else {
+            throw AdminCommands.Refused(description: "remove running nodes one at a time")
+        }
+        if let replacement { tolerance.before.drain(replacement) }
+        try tolerance.check(dead: dead) { for number in numbers { $0.drain(number) } }
+        if admin.isDryRun { return admin.plan(plan) }
+        let leaving = nodes.filter { $0.row.state == .active || $0.row.state == .draining }
+        for node in leaving where node.row.state == .active || dead.contains(node.node) {
+            try await set(node, .draining, isDead: dead.contains(node.node))
+        }
+        let others = tolerance.unreachable.subtracting(numbers).sorted()
+        if !others.isEmpty, !leaving.isEmpty {
+            Terminal.say(
+                "the removal may wait for the unreachable nodes \(others); if they are permanently lost, "
+                    + "run `cairn admin node remove \(others.map(String.init).joined(separator: ",")) --dead` too\n")
+        }
+        for node in leaving { try await waitUntilDrained(node.node) }
+        for node in nodes {
+            if !settings[Self.dead] { try await waitUntilChunksMoved(node) }
+            try await finishRemoval(of: node)
+        }
+    }
+
+    private func finishRemoval(of node: ClusterNodeInfo) async throws {
         try await set(node.node, .removed)
-        var text =
-            "Removed node \(node.node). Stop its process, and delete its folder."
+        var text = "Removed node \(node.node). Stop its process, and delete its folder."
         if node.row.roles.metadata {
             text +=
                 " The folder contains the private key of the cluster's certificate authority "
@@ -346,6 +383,7 @@ struct NodeCommands {
     private func drain() async throws {
         let node = try await present()
         let steps = try await steps(without: node, isDead: false)
+        try await ToleranceCheck(admin).check { $0.drain(node.node) }
         if admin.isDryRun { return admin.plan(steps + (try await moves(without: node))) }
         if node.row.state == .active { try await set(node, .draining) }
         let state = JSONValue.Content.string(settings[Self.detach] ? "draining" : "drained")
@@ -373,11 +411,12 @@ struct NodeCommands {
     }
 
     /// Sets the node's state. Fails if the node's record was changed since it was read.
-    private func set(_ node: ClusterNodeInfo, _ state: NodeState) async throws {
+    private func set(_ node: ClusterNodeInfo, _ state: NodeState, isDead: Bool = false) async throws {
         try await cluster.control(
             .setNodeState(
                 SetNodeState(
-                    node: node.node, revision: node.row.revision, state: state, isForced: false)))
+                    node: node.node, revision: node.row.revision, state: state, isForced: false,
+ isDead: isDead ? true : nil)))
     }
 
     private func set(_ node: UInt64, _ state: NodeState) async throws {
@@ -418,72 +457,6 @@ struct NodeCommands {
             }
             return "group \(after.name): voters \(before.voters) become \(after.voters), of which "
                 + "\(after.spareCount) may fail"
-        }
-    }
-
-    /// Waits until the node is drained. It stays *draining* until other nodes have its chunks,
-    /// which may take days.
-    private func waitUntilDrained(_ node: UInt64) async throws {
-        var copiedCount: UInt64?
-        while try await !isDrainedWithinMinute(node) {
-            let storage = try await ClusterStatus.take(cluster).storage
-            guard let progress = storage.progressText, storage.copiedCount != copiedCount else {
-                // The last chunk may have been copied a moment ago.
-                if try await isDrainedWithinMinute(node) { return }
-                throw AdminCommands.Refused(
-                    description:
-                        "draining node \(node) makes no progress; see `cairn admin status` for the "
-                        + "cause, then repeat the command to resume")
-            }
-            copiedCount = storage.copiedCount
-            Terminal.say(progress + "\n")
-        }
-    }
-
-    private func isDrainedWithinMinute(_ node: UInt64) async throws -> Bool {
-        for _ in 0..<300 {
-            let state = try await cluster.node("\(node)").row.state
-            if state == .drained || state == .removed {
-                // The Raft group behind `cairn kv` isn't listed in the control group, so ask the
-                // nodes for its members.
-                let look = try await ClusterStatus.take(cluster)
-                if look.groups.allSatisfy({ !$0.voters.contains(node) }) { return true }
-                try await Task.sleep(for: .milliseconds(200))
-                continue
-            }
-            guard state == .draining else {
-                throw AdminCommands.Refused(
-                    description: "another command has changed node \(node) to \(state); see `cairn "
-                        + "admin audit`")
-            }
-            try await Task.sleep(for: .milliseconds(200))
-        }
-        return false
-    }
-
-    /// Waits until other nodes have the node's chunks, which may take hours. Removing it earlier
-    /// would lose replicas, and removing the next node might lose the last.
-    private func waitUntilChunksMoved(_ node: ClusterNodeInfo) async throws {
-        var least = UInt64.max
-        var quietSeconds = 0
-        while let storage = await ClusterStatus.look(at: node, cluster).report?.storage,
-            storage.chunkCount > 0
-        {
-            if least == .max {
-                Terminal.say(
-                    "node \(node.node) is moving \(storage.chunkCount) chunks to other nodes; if "
-                        + "you interrupt this command, repeat it to resume\n")
-            }
-            quietSeconds = storage.chunkCount < least ? 0 : quietSeconds + 1
-            least = min(least, storage.chunkCount)
-            guard quietSeconds < 600 else {
-                throw AdminCommands.Refused(
-                    description:
-                        "node \(node.node) still has \(storage.chunkCount) chunks, and none has "
-                        + "moved for ten minutes; check `cairn admin storage list` for a "
-                        + "full disk")
-            }
-            try await Task.sleep(for: .seconds(1))
         }
     }
 }

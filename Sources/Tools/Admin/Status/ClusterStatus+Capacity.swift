@@ -18,6 +18,7 @@ extension ClusterStatus {
         let placements: [[UInt64]]
         /// Why users can't change files; empty while they can.
         let readOnlyReason: String
+        let regionStorage: [RegionStorage]
 
         init(_ cluster: ClusterConnection, _ nodes: [ClusterNodeInfo], _ shards: [ShardInfo])
             async throws
@@ -28,6 +29,7 @@ extension ClusterStatus {
                 case .moves(let moves) = try await cluster.ask(.moves(firstMove)),
                 case .placement(let chunks) = try await cluster.ask(.placement(PlacementQuery()))
             else { throw ControlError(code: .malformed) }
+            regionStorage = try await RegionStorage.all(cluster, shards)
             policy = ShardPolicy(settings)
             readOnlyReason = settings[.readOnlyReason].text ?? ""
             shardCount = shards.count { $0.shard != StateMachineFactory.control }
@@ -66,12 +68,13 @@ extension ClusterStatus {
                 "For metadata to tolerate \(voterCount / 2): `cairn admin settings set "
                     + "shard.replicas \(voterCount)`.")
         }
-        if nodeCount > 3, dataTolerance > 0 {
+        let tierLines = tierLines
+        if nodeCount > 3, dataTolerance > 0, tierLines.isEmpty {
             lines.append(
                 "File data has 3 replicas. With 2 nodes down it stays readable, but some uploads "
                     + "fail.")
         }
-        return lines
+        return lines + tierLines
     }
 
     var toleranceJSON: JSONValue {

@@ -18,7 +18,7 @@ extension ClusterStatus {
         }
     }
 
-    private func view(without leaver: UInt64) async throws -> ClusterView {
+    func view(without leaver: UInt64) async throws -> ClusterView {
         let shards = try await source.shards()
         var view = ClusterView(
             of: NodeID(leaver),

@@ -295,7 +295,7 @@ struct ClusterStatus: Sendable {
                 advice.append("node \(node.number): \(problem.message)")
             }
         }
-        advice += storage.advice + encryptionAdvice
+        advice += storage.advice + tierAdvice + encryptionAdvice
         if let forecastWarning {
             advice.append("\(forecastWarning): add disk space; see `cairn admin forecast`")
         }
@@ -401,7 +401,7 @@ struct ClusterStatus: Sendable {
             ("nodes", array(nodes.map(\.json))),
             ("groups", array(groups.map(\.json))), ("storage", storage.json.content),
             ("failure_tolerance", toleranceJSON.content), ("shards", shardsJSON.content),
-            ("backups", backups?.json.content ?? .null),
+            ("backups", backups?.json.content ?? .null), ("tiers", tiersJSON.content),
             ("next", array(advice.map { JSONValue(.string($0)) })),
         ])
     }

@@ -19,6 +19,7 @@ struct StorageCommands {
         required: "weight", .integer(0...Int(ControlLimits.weightMax)),
         help: "The node's share of the chunks, relative to the other nodes' weights.")
     private static let changing = [AdminCommands.how, ClusterConnectionFlags.section]
+    private static let lowering = [ToleranceCheck.options, ClusterConnectionFlags.section]
 
     static let commands = [
         AdminCLICommand(
@@ -34,9 +35,10 @@ struct StorageCommands {
                 Command(
                     "list", summary: "Show each node's disk usage, repair and scrub statistics.",
                     sections: [ClusterConnectionFlags.section], action: .storageList),
+ TierCommands.tiers, TierCommands.coding,
                 Command(
                     "weight", summary: "Change a node's share of the chunks.",
-                    arguments: [AdminCommands.node, weight], sections: changing,
+                    arguments: [AdminCommands.node, weight], sections: lowering,
                     action: .storageWeight),
                 Command(
                     "drain",
@@ -44,7 +46,7 @@ struct StorageCommands {
                     discussion:
                         "Sets the node's weight to 0. It keeps its metadata and still serves "
                         + "users; `cairn admin node drain` stops that too.",
-                    arguments: [AdminCommands.node], sections: changing, action: .storageDrain),
+                    arguments: [AdminCommands.node], sections: lowering, action: .storageDrain),
                 Command(
                     "repair",
                     summary: "Show repair progress until all chunks are fully replicated.",
@@ -159,9 +161,10 @@ struct StorageCommands {
                 description:
                     "only \(otherCount) other nodes store chunks, too few for three replicas; add "
                     + "a node first, or accept that with `cairn admin node set \(node.node) "
-                    + "--weight 0`"
+                    + "--weight 0 --accept-less`"
             )
         }
+        try await ToleranceCheck(admin).check { $0.update(node.node) { $0.weight = weight } }
         let moves = try await RebalanceForecast.forecast(admin.cluster) { members in
             members.removeAll { $0.node == node.node }
             guard weight > 0 else { return }

@@ -1,0 +1,71 @@
+internal import Cluster
+internal import CommandLine
+internal import Schema
+
+extension NodeCommands {
+    /// Waits until the node is drained. It stays *draining* until other nodes have its chunks,
+    /// which may take days.
+    func waitUntilDrained(_ node: UInt64) async throws {
+        var copiedCount: UInt64?
+        while try await !isDrainedWithinMinute(node) {
+            let storage = try await ClusterStatus.take(cluster).storage
+            guard let progress = storage.progressText, storage.copiedCount != copiedCount else {
+                // The last chunk may have been copied a moment ago.
+                if try await isDrainedWithinMinute(node) { return }
+                throw AdminCommands.Refused(
+                    description:
+                        "draining node \(node) makes no progress; see `cairn admin status` for the "
+                        + "cause, then repeat the command to resume")
+            }
+            copiedCount = storage.copiedCount
+            Terminal.say(progress + "\n")
+        }
+    }
+
+    private func isDrainedWithinMinute(_ node: UInt64) async throws -> Bool {
+        for _ in 0..<300 {
+            let state = try await cluster.node("\(node)").row.state
+            if state == .drained || state == .removed {
+                // The Raft group behind `cairn kv` isn't listed in the control group, so ask the
+                // nodes for its members.
+                let look = try await ClusterStatus.take(cluster)
+                if look.groups.allSatisfy({ !$0.voters.contains(node) }) { return true }
+                try await Task.sleep(for: .milliseconds(200))
+                continue
+            }
+            guard state == .draining else {
+                throw AdminCommands.Refused(
+                    description: "another command has changed node \(node) to \(state); see `cairn "
+                        + "admin audit`")
+            }
+            try await Task.sleep(for: .milliseconds(200))
+        }
+        return false
+    }
+
+    /// Waits until other nodes have the node's chunks, which may take hours. Removing it earlier
+    /// would lose replicas, and removing the next node might lose the last.
+    func waitUntilChunksMoved(_ node: ClusterNodeInfo) async throws {
+        var least = UInt64.max
+        var quietSeconds = 0
+        while let storage = await ClusterStatus.look(at: node, cluster).report?.storage,
+            storage.chunkCount > 0
+        {
+            if least == .max {
+                Terminal.say(
+                    "node \(node.node) is moving \(storage.chunkCount) chunks to other nodes; if "
+                        + "you interrupt this command, repeat it to resume\n")
+            }
+            quietSeconds = storage.chunkCount < least ? 0 : quietSeconds + 1
+            least = min(least, storage.chunkCount)
+            guard quietSeconds < 600 else {
+                throw AdminCommands.Refused(
+                    description:
+                        "node \(node.node) still has \(storage.chunkCount) chunks, and none has "
+                        + "moved for ten minutes; check `cairn admin storage list` for a "
+                        + "full disk")
+            }
+            try await Task.sleep(for: .seconds(1))
+        }
+    }
+}
