@@ -218,7 +218,8 @@ let package = Package(
         module(
             "Cluster", in: "Services",
             uses: [
-                "Control", "Drive", "JSON", "KeyValue", "Placement", "Raft", "Replication", "Requests",
+                "Control", "Drive", "JSON", "KeyValue", "Placement", "Raft", "Replication",
+                "Requests",
                 "Schema", "World",
             ]),
         module("Usage", in: "Services", uses: ["Cluster", "Control", "JSON", "Schema", "World"]),

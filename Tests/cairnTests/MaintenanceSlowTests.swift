@@ -306,7 +306,10 @@ import World
     @Test func `a disk that only a shard needs may be mounted later`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
-            #expect(try cluster.cairn("admin", "settings", "set", "shard.replicas", "1", "--accept-less").code == 0)
+            #expect(
+                try cluster.cairn(
+                    "admin", "settings", "set", "shard.replicas", "1", "--accept-less"
+                ).code == 0)
             #expect(try cluster.cairn("admin", "shard", "place", "1", "--on", "3").code == 0)
             var shards = ""
             for _ in 0..<300 where !shards.contains(#""slots":4096,"members":[3]"#) {
@@ -367,7 +370,10 @@ import World
             _ = try await control(.planMoves(PlanMoves(slots: [range], to: shard)), by: admin)
             #expect(try await row(of: shard, by: admin) { $0.slotCount == 2 } != nil)
 
-            #expect(try cluster.cairn("admin", "settings", "set", "shard.replicas", "1", "--accept-less").code == 0)
+            #expect(
+                try cluster.cairn(
+                    "admin", "settings", "set", "shard.replicas", "1", "--accept-less"
+                ).code == 0)
             for node in [2, 1] as [UInt64] {
                 let placed = try cluster.cairn("admin", "shard", "place", "2", "--on", "\(node)")
                 #expect(placed.code == 0, "\(placed.talk)")

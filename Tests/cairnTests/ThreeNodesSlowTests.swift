@@ -44,7 +44,8 @@ import Testing
             let nodes = try RunningCluster(2, in: folder)
             // Query only the drained node itself.
             let drained = try nodes.servers[1].cairn(
-                "admin", "node", "drain", "2", "--accept-less", token: nodes.servers[0].made("token"))
+                "admin", "node", "drain", "2", "--accept-less",
+                token: nodes.servers[0].made("token"))
             try #require(drained.code == 0, "\(drained.talk)")
             let running = try nodes.status()
             #expect(running.code == 0, "\(running.output)")

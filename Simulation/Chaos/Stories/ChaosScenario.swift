@@ -69,7 +69,8 @@ extension ChaosScenario {
         // move at full speed.
         try await trial.tool(["admin", "settings", "set", "repair.bytes-per-second-busy", "64MiB"])
         node(number).isLeaving = true
-        try await trial.tool(["admin", "node", "remove", "\(number)", "--accept-less"], within: .seconds(120))
+        try await trial.tool(
+            ["admin", "node", "remove", "\(number)", "--accept-less"], within: .seconds(120))
         trial.set(node(number), ChaosRun.notMember)
         try await node(number).stop()
         trial.count("removed")

@@ -37,13 +37,15 @@ struct SettingsCommands {
                 "set", summary: "Change a setting on all nodes, with immediate effect.",
                 arguments: [name, value],
                 sections: [
-                    HelpSection("Options", [revision, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
+                    HelpSection(
+                        "Options", [revision, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
                     ClusterConnectionFlags.section,
                 ], action: .settingsSet),
             Command(
                 "reset", summary: "Reset a setting to its default.", arguments: [name],
                 sections: [
-                    HelpSection("Options", [revision, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
+                    HelpSection(
+                        "Options", [revision, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
                     ClusterConnectionFlags.section,
                 ], action: .settingsReset),
         ])

@@ -116,7 +116,9 @@ extension ControlConsistencyChecker {
             found += 1
             _ = try rows.placementTable(epoch)
             let tables = try rows.fragmentTables(epoch)
-            expect(placement.code.map { tables[$0]?.isComplete == true } ?? true, "placement \(epoch) lacks holders of fragments")
+            expect(
+                placement.code.map { tables[$0]?.isComplete == true } ?? true,
+                "placement \(epoch) lacks holders of fragments")
             for member in placement.members {
                 let node: ClusterNodeRow? = try rows.row(at: ControlKeys.node(member.node))
                 expect(
@@ -133,7 +135,9 @@ extension ControlConsistencyChecker {
             let count = change.places.reduce(0) { $0 + $1.nonzeroBitCount }
             expect("confirmed places", change.placeCount, count)
             let members = try rows.placement(known.max() ?? 0).members.map(\.node)
-            expect(change.awaited.allSatisfy { members.contains($0.node) }, "fragments are awaited outside the placement")
+            expect(
+                change.awaited.allSatisfy { members.contains($0.node) },
+                "fragments are awaited outside the placement")
         }
     }
 }

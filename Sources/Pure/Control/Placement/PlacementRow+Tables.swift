@@ -40,8 +40,11 @@ extension PlacementAnswer {
 
     /// Whether the wanted code's latest table survives the losses that the operator has accepted.
     package var mayCode: Bool {
-        guard let latest, let code = latest.code, let accepted = latest.accepted else { return true }
-        return LossTolerance(of: latest.members.map(\.member), codes: [code], accepted: accepted).covers(accepted)
+        guard let latest, let code = latest.code, let accepted = latest.accepted else {
+            return true
+        }
+        return LossTolerance(of: latest.members.map(\.member), codes: [code], accepted: accepted)
+            .covers(accepted)
     }
 
     /// The latest placement's coding, with tables for other members.

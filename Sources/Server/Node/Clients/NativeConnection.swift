@@ -295,7 +295,8 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                     read.query = try asked.encoded()
                 }
                 return .success(.read(read))
-            case .open, .status, .report, .locate, .readChunks, .verifyChunks, .tierRound, .transfer, .mark,
+            case .open, .status, .report, .locate, .readChunks, .verifyChunks, .tierRound,
+                .transfer, .mark,
                 .export, .page, .log, .mail, .checkProvider, .searchIndexes, .testBackups:
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:

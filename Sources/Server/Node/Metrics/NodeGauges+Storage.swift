@@ -6,11 +6,20 @@ extension GaugeList {
     mutating func addStorage() {
         storageGauge("cairn_storage_chunks", "Chunks stored on this node.") { $0.chunkCount }
         storageGauge("cairn_storage_bytes", "Size of the chunks on this node.") { $0.byteCount }
-        storageGauge("cairn_storage_fragment_bytes", "Size of the fragments among them.") { $0.fragmentByteCount }
-        storageGauge("cairn_storage_compression_saved_bytes", "Space that compression saves.") { $0.byteCountSaved ?? 0 }
-        storageGauge("cairn_storage_cold_bytes", "Size of the cold objects that this node counts.") { $0.coldByteCount ?? 0 }
-        storageGauge("cairn_storage_tiers_blocked", "1 while chunks can't move to their tiers.") { $0.tierObstacle == nil ? 0 : 1 }
-        storageCounter("cairn_storage_converted_bytes_total", "Size of the chunks that changed tiers.") { $0.convertedByteCount ?? 0 }
+        storageGauge("cairn_storage_fragment_bytes", "Size of the fragments among them.") {
+            $0.fragmentByteCount
+        }
+        storageGauge("cairn_storage_compression_saved_bytes", "Space that compression saves.") {
+            $0.byteCountSaved ?? 0
+        }
+        storageGauge("cairn_storage_cold_bytes", "Size of the cold objects that this node counts.")
+        { $0.coldByteCount ?? 0 }
+        storageGauge("cairn_storage_tiers_blocked", "1 while chunks can't move to their tiers.") {
+            $0.tierObstacle == nil ? 0 : 1
+        }
+        storageCounter(
+            "cairn_storage_converted_bytes_total", "Size of the chunks that changed tiers."
+        ) { $0.convertedByteCount ?? 0 }
         storageGauge("cairn_storage_free_bytes", "Free space for chunks.") { $0.byteCountFree }
         storageGauge("cairn_storage_disk_failed", "1 while the disk for chunks is out of service.")
         {

@@ -30,7 +30,8 @@ package struct TierSummary {
 
     /// `nodes` are all nodes of the cluster. `voters` has a list for each group that the region needs.
     package init(
-        _ nodes: [StorageSummary.Node], region: UInt32?, voters: [[UInt64]], replicas: PlacementTable,
+        _ nodes: [StorageSummary.Node], region: UInt32?, voters: [[UInt64]],
+        replicas: PlacementTable,
         fragments: [ErasureCode: FragmentTable], code: ErasureCode?, mayCode: Bool
     ) {
         let own = nodes.filter { $0.node.row.region == region }
@@ -81,7 +82,8 @@ package struct TierSummary {
         object([
             ("coding", .string(code?.description ?? "off")),
             ("hot_bytes", number(hot.byteCount)), ("hot_bytes_stored", number(hot.storedByteCount)),
-            ("warm_bytes", number(warm.byteCount)), ("warm_bytes_stored", number(warm.storedByteCount)),
+            ("warm_bytes", number(warm.byteCount)),
+            ("warm_bytes_stored", number(warm.storedByteCount)),
             ("cold_bytes", number(coldByteCount)), ("saved_bytes", number(savedByteCount)),
             ("saved_bytes_compression", number(compressedAwayByteCount)),
             ("survives", tolerance.json(hasZones: hasZones)),
@@ -126,6 +128,7 @@ extension LossTolerance {
     }
 
     package func json(hasZones: Bool) -> JSONValue.Content {
-        object([("nodes", number(nodeCount)), ("zone", hasZones ? .boolean(includesZone) : .null)]).content
+        object([("nodes", number(nodeCount)), ("zone", hasZones ? .boolean(includesZone) : .null)])
+            .content
     }
 }

@@ -79,7 +79,7 @@ struct ShardCommands {
                     Example("cairn admin shard place 2 --on any", "Let the cluster choose again."),
                 ], arguments: [shard],
                 sections: [
-                    HelpSection("Options", [on, AdminCommands.dryRun]),
+                    HelpSection("Options", [on, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
                 action: .shardPlace),

@@ -73,10 +73,15 @@ struct NodeCommands {
                 discussion: "The node leaves its groups one at a time. Afterwards you can stop it "
                     + "and delete its folder. The command is refused if a group would lose its "
                     + "quorum.",
-                examples: [Example("cairn admin node remove 5,6 --dead", "Remove two nodes that were lost together.")],
+                examples: [
+                    Example(
+                        "cairn admin node remove 5,6 --dead",
+                        "Remove two nodes that were lost together.")
+                ],
                 arguments: [node],
                 sections: [
-                    HelpSection("Options", [dead, acceptLess, dryRun]), ClusterConnectionFlags.section,
+                    HelpSection("Options", [dead, acceptLess, dryRun]),
+                    ClusterConnectionFlags.section,
                 ],
                 action: .nodeRemove),
             Command(
@@ -92,7 +97,8 @@ struct NodeCommands {
                     + "group has fewer replicas in the meantime.",
                 arguments: [node],
                 sections: [
-                    HelpSection("Options", [by, dead, acceptLess, dryRun]), ClusterConnectionFlags.section,
+                    HelpSection("Options", [by, dead, acceptLess, dryRun]),
+                    ClusterConnectionFlags.section,
                 ],
                 action: .nodeReplace),
             Command(
@@ -100,7 +106,8 @@ struct NodeCommands {
                 discussion: "Use this for long maintenance. A restart needs no drain: a node "
                     + "transfers its leadership when it stops.", arguments: [node],
                 sections: [
-                    HelpSection("Options", [detach, acceptLess, dryRun]), ClusterConnectionFlags.section,
+                    HelpSection("Options", [detach, acceptLess, dryRun]),
+                    ClusterConnectionFlags.section,
                 ],
                 action: .nodeDrain),
             Command(
@@ -338,7 +345,8 @@ struct NodeCommands {
         if !others.isEmpty, !leaving.isEmpty {
             Terminal.say(
                 "the removal may wait for the unreachable nodes \(others); if they are permanently lost, "
-                    + "run `cairn admin node remove \(others.map(String.init).joined(separator: ",")) --dead` too\n")
+                    + "run `cairn admin node remove \(others.map(String.init).joined(separator: ",")) --dead` too\n"
+            )
         }
         for node in leaving { try await waitUntilDrained(node.node) }
         for node in nodes {
@@ -411,12 +419,13 @@ struct NodeCommands {
     }
 
     /// Sets the node's state. Fails if the node's record was changed since it was read.
-    private func set(_ node: ClusterNodeInfo, _ state: NodeState, isDead: Bool = false) async throws {
+    private func set(_ node: ClusterNodeInfo, _ state: NodeState, isDead: Bool = false) async throws
+    {
         try await cluster.control(
             .setNodeState(
                 SetNodeState(
                     node: node.node, revision: node.row.revision, state: state, isForced: false,
- isDead: isDead ? true : nil)))
+                    isDead: isDead ? true : nil)))
     }
 
     private func set(_ node: UInt64, _ state: NodeState) async throws {

@@ -17,12 +17,14 @@ extension ClusterStatus {
 
         var suffix: String { name.map { " in region \($0)" } ?? "" }
 
-        static func all(_ cluster: ClusterConnection, _ shards: [ShardInfo]) async throws -> [Self] {
+        static func all(_ cluster: ClusterConnection, _ shards: [ShardInfo]) async throws -> [Self]
+        {
             let table = try await cluster.regions()
             var all: [Self] = []
             for number in table.numbers {
                 let query = PlacementQuery(region: number)
-                guard case .placement(let placement) = try await cluster.ask(.placement(query)) else {
+                guard case .placement(let placement) = try await cluster.ask(.placement(query))
+                else {
                     throw ControlError(code: .malformed)
                 }
                 let groups = shards.filter {
@@ -39,7 +41,9 @@ extension ClusterStatus {
     }
 
     func storageNodes(in region: RegionStorage) -> [Node] {
-        nodes.filter { $0.node.row.region == region.number && $0.node.row.roles.storage && !$0.isDrained }
+        nodes.filter {
+            $0.node.row.region == region.number && $0.node.row.roles.storage && !$0.isDrained
+        }
     }
 
     func reports(in region: RegionStorage) -> [StorageReport] {
@@ -52,7 +56,8 @@ extension ClusterStatus {
         guard let replicas = placement.current?.replicaTable else { return nil }
         return TierSummary(
             nodes.map { .init($0.node, isReached: $0.report != nil, storage: $0.report?.storage) },
-            region: region.number, voters: groups.filter { region.groups.contains($0.number) }.map(\.voters),
+            region: region.number,
+            voters: groups.filter { region.groups.contains($0.number) }.map(\.voters),
             replicas: replicas, fragments: placement.current?.fragmentTables ?? [:],
             code: placement.latest?.code, mayCode: placement.mayCode)
     }
@@ -79,7 +84,9 @@ extension ClusterStatus {
 
     var tierAdvice: [String] {
         tiered.flatMap { region, tiers in
-            tiers.obstacles.map { (region.name.map { "region \($0): " } ?? "") + Terminal.escaped($0) }
+            tiers.obstacles.map {
+                (region.name.map { "region \($0): " } ?? "") + Terminal.escaped($0)
+            }
         }
     }
 
@@ -92,6 +99,7 @@ extension TierSummary {
             + (chunks == metadata
                 ? ""
                 : " (file data: \(chunks.text(hasZones: hasZones)); metadata: \(metadata.text(hasZones: hasZones)))")
-            + (isVerified || tolerance.nodeCount == 0 ? "." : ", once all chunks are checked and repaired.")
+            + (isVerified || tolerance.nodeCount == 0
+                ? "." : ", once all chunks are checked and repaired.")
     }
 }

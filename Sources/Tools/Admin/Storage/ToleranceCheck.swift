@@ -18,7 +18,9 @@ struct ToleranceCheck {
         var view: ClusterView
 
         mutating func update(_ node: UInt64, _ change: (inout ClusterNodeRow) -> Void) {
-            if let place = nodes.firstIndex(where: { $0.node == node }) { change(&nodes[place].row) }
+            if let place = nodes.firstIndex(where: { $0.node == node }) {
+                change(&nodes[place].row)
+            }
         }
 
         mutating func drain(_ node: UInt64) { update(node) { $0.state = .draining } }
@@ -32,7 +34,8 @@ struct ToleranceCheck {
         }
 
         /// What the groups survive once their voters have settled.
-        fileprivate func tolerance(of groups: [UInt64], without lost: Set<UInt64>) -> LossTolerance {
+        fileprivate func tolerance(of groups: [UInt64], without lost: Set<UInt64>) -> LossTolerance
+        {
             var view = view
             for (place, node) in nodes.enumerated() {
                 let stays = node.row.state == .active || node.row.state == .joining
@@ -43,10 +46,13 @@ struct ToleranceCheck {
             // Each assignment exchanges at most one voter of a group.
             for _ in 0..<MembershipPlanner.voterCountMax {
                 let assignment = VoterAssignment(view, controlGroup: StateMachineFactory.control)
-                for group in view.members.keys { view.members[group] = assignment.voters(of: group) }
+                for group in view.members.keys {
+                    view.members[group] = assignment.voters(of: group)
+                }
             }
             return LossTolerance(
-                groups: groups.compactMap { view.members[$0]?.map(\.rawValue) }, among: nodes, without: lost)
+                groups: groups.compactMap { view.members[$0]?.map(\.rawValue) }, among: nodes,
+                without: lost)
         }
     }
 
@@ -111,7 +117,8 @@ struct ToleranceCheck {
             !codes(in: region).isEmpty
         else { return }
         throw AdminCommands.Refused(
-            description: "only \(count) nodes would store chunks\(region.suffix), and fragments need "
+            description:
+                "only \(count) nodes would store chunks\(region.suffix), and fragments need "
                 + "three; add a node first, or run `cairn admin storage coding off` and wait until "
                 + "`cairn admin storage tiers` shows no warm data")
     }
@@ -125,9 +132,12 @@ struct ToleranceCheck {
                 codes: codes(in: region), accepted: region.placement.latest?.accepted ?? .zero)
         }
         let hasZones = (before.nodes + after.nodes).contains { $0.row.zone != nil }
-        return Self.warning("file data" + region.suffix, from: chunks(before), to: chunks(after), hasZones: hasZones)
+        return Self.warning(
+            "file data" + region.suffix, from: chunks(before), to: chunks(after), hasZones: hasZones
+        )
             + Self.warning(
-                "metadata" + region.suffix, from: before.tolerance(of: region.groups, without: lost),
+                "metadata" + region.suffix,
+                from: before.tolerance(of: region.groups, without: lost),
                 to: after.tolerance(of: region.groups, without: lost), hasZones: hasZones)
     }
 
@@ -143,6 +153,8 @@ struct ToleranceCheck {
                     return holders.count { !dead.contains($0) } >= table.code.dataCount
                 }
         }
-        return isReadable ? [] : ["without nodes \(dead.sorted()), some files\(region.suffix) may be permanently lost"]
+        return isReadable
+            ? []
+            : ["without nodes \(dead.sorted()), some files\(region.suffix) may be permanently lost"]
     }
 }
