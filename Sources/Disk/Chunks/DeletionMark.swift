@@ -24,6 +24,8 @@ package struct StoredChunk: Equatable, Sendable {
     /// When the chunk was deleted. Its bytes are retained for some days.
     package var deleted: UInt64?
     package var byteCountDeleted: Int?
+
+    package static let absent = StoredChunk()
 }
 
 /// The progress of the current scrub.

@@ -10,16 +10,15 @@ extension NodeServer {
         guard folder.encryption?.isConverting == true else { return nil }
         return Task { @concurrent in
             // Volumes that only aren't mounted are still plain, or use an older key.
-            let missing = await storage.disk.missingVolumes
-            guard missing.isEmpty else {
+            if let missing = await storage.disk.missingVolumes.first {
                 return logger.warning(
                     """
                     the conversion can't finish, because volumes are missing; mount their disk, \
                     or if they are lost, create empty files with their names; then restart
                     """,
                     [
-                        "folder": .text("\(folder.path)/\(DataFolder.volumes)"),
-                        "volumes": .text(missing.joined(separator: " ")),
+                        "folder": .text(missing.disk + "/volumes"),
+                        "volumes": .text(missing.names.joined(separator: " ")),
                     ])
             }
             while !Task.isCancelled {

@@ -11,6 +11,12 @@ extension StorageClient {
     package func contents(of read: ClientReadChunks, within duration: Duration) async
         -> ChunkContents
     {
+        await LastUse.$isRecorded.withValue(false) { await readContents(read, within: duration) }
+    }
+
+    private func readContents(_ read: ClientReadChunks, within duration: Duration) async
+        -> ChunkContents
+    {
         let ids = [Digest](splitting: read.chunks) ?? []
         let stored = try? await storedByteCounts(of: ids, until: now + duration)
         var reading: [(byteCount: Int, bytes: PendingChunkRead?)] = []

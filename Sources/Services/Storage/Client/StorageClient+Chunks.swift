@@ -10,6 +10,8 @@ package import World
 package struct ChunkBytes: Sendable {
     package let buffer: AlignedBuffer
     package let range: Range<Int>
+    /// The chunk's last use, in seconds since 1970. Only reads for maintenance have it.
+    var lastUse: UInt32?
 
     package var byteCount: Int { range.count }
 }
@@ -81,17 +83,18 @@ extension StorageClient {
     }
 
     func store(
-        _ chunk: ChunkBuffer, at node: UInt64, _ epoch: UInt64, until deadline: Instant
+        _ chunk: ChunkBuffer, at node: UInt64, _ epoch: UInt64, until deadline: Instant, kind: PieceKind = .replica
     ) async throws(StorageError) {
         if node == own, let local {
             // The local disk writes from the buffer that is being sent to the other owners.
             chunk.freeze()
-            return try await local.store(chunk, epoch)
+            let isThrottled = isForMaintenance && local.demand.isBusy
+            return try await local.store(chunk, epoch, isThrottled: isThrottled, kind: kind)
         }
         let piece = StoreChunk(
             chunk: chunk.id.fixed, byteCount: UInt32(chunk.byteCount), offset: 0,
-            checksum: chunk.checksum, epoch: epoch, forMaintenance: isForMaintenance)
-        _ = try await ask(node, .store(piece), sending: chunk, until: deadline)
+            checksum: chunk.checksum, epoch: epoch, forMaintenance: isForMaintenance, lastUse: chunk.lastUse)
+        _ = try await ask(node, .store(piece), kind: kind, sending: chunk, until: deadline)
     }
 
     /// Records which nodes missed a chunk's write, for hinted handoff (rule 2). If this fails,
@@ -194,23 +197,23 @@ extension StorageClient {
         }
     }
 
-    private func read(
-        _ read: ReadChunk, at node: UInt64, forDownload: Bool, _ deadline: Instant
+    func read(
+        _ read: ReadChunk, at node: UInt64, forDownload: Bool, _ deadline: Instant, kind: PieceKind = .replica
     ) async throws(StorageError) -> ChunkBytes {
         let (id, range) = (Digest(read.chunk), read.range)
         if node == own, let local {
             let pool = forDownload ? downloadPool : nil
-            return try await local.read(range, of: id, for: read.purpose, into: pool).bytes
+            return try await local.read(range, of: id, for: read.purpose, into: pool, kind: kind).bytes
         }
         let reply = try await ask(
-            node, .read(read), receiving: range.count, forDownload: forDownload, until: deadline)
+            node, .read(read), kind: kind, receiving: range.count, forDownload: forDownload, until: deadline)
         guard case .piece(let piece) = reply.body, let bytes = reply.bytes else { throw .malformed }
         if let checksum = piece.checksum {
             guard bytes.withBytes({ CRC32C.checksum(of: $0) }) == checksum else {
                 throw StorageError(.noAnswer, "chunk \(id) was corrupted in transit")
             }
         }
-        return ChunkBytes(buffer: bytes, range: 0..<bytes.byteCount)
+        return ChunkBytes(buffer: bytes, range: 0..<bytes.byteCount, lastUse: piece.lastUse)
     }
 
     // MARK: Copying and listing
@@ -247,17 +250,18 @@ extension StorageClient {
         guard chunk.matchesHash else { throw .malformed }
         // Compute the checksum now, so that the disk's thread doesn't have to.
         _ = chunk.checksum
+        chunk.lastUse = bytes.lastUse
         return chunk
     }
 
     /// Lists a node's chunks in one partition, with their lengths.
     func list(
-        _ partition: Int, at node: UInt64, _ epoch: UInt64, until deadline: Instant
+        _ partition: Int, at node: UInt64, _ epoch: UInt64, until deadline: Instant, kind: PieceKind = .replica
     ) async throws(StorageError) -> [Digest: Int] {
         var found: [Digest: Int] = [:]
         var last: Digest?
         while true {
-            let page = try await page(partition, after: last, at: node, epoch, deadline)
+            let page = try await page(partition, kind, after: last, at: node, epoch, deadline)
             for (id, byteCount) in page.chunks { found[id] = byteCount }
             guard page.hasMore, let end = page.chunks.last?.id else { return found }
             last = end
@@ -265,12 +269,12 @@ extension StorageClient {
     }
 
     private func page(
-        _ partition: Int, after last: Digest?, at node: UInt64, _ epoch: UInt64,
+        _ partition: Int, _ kind: PieceKind, after last: Digest?, at node: UInt64, _ epoch: UInt64,
         _ deadline: Instant
     ) async throws(StorageError) -> (chunks: [(id: Digest, byteCount: Int)], hasMore: Bool) {
-        if node == own, let local { return try await local.list(partition, after: last, epoch) }
+        if node == own, let local { return try await local.list(partition, after: last, epoch, kind: kind) }
         let list = ListChunks(partition: UInt32(partition), after: last?.fixed, epoch: epoch)
-        guard case .names(let names) = try await ask(node, .list(list), until: deadline).body else {
+        guard case .names(let names) = try await ask(node, .list(list), kind: kind, until: deadline).body else {
             throw .malformed
         }
         return (ChunkList.decoded(names.chunks), names.hasMore)

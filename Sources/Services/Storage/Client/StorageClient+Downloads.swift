@@ -38,14 +38,14 @@ extension StorageClient {
             id: id, range: range, fillsCache: fillsCache, deadline: deadline,
             hedgeTime: lane.clock.now() + Self.hedgeDelay)
         guard !isForMaintenance, let local,
-            let byteCount = local.inventory.byteCounts(of: [id], at: lane.time)[0]
+            let (reader, byteCount) = local.replica(of: id)
         else {
             askOwners(for: read)
             return read.pending
         }
         watch(read)
         local.demand.countRequest()
-        local.reader.start(
+        reader.start(
             range, of: id, isWhole: range == 0..<byteCount, isCached: fillsCache, downloadPool
         ) { bytes in
             self.unwatch(read)

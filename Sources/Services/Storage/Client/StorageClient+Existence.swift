@@ -61,11 +61,15 @@ extension StorageClient {
     }
 
     func byteCounts(
-        of ids: [Digest], at node: UInt64, _ epoch: UInt64, _ deadline: Instant
+        of ids: [Digest], at node: UInt64, _ epoch: UInt64, _ deadline: Instant, kind: PieceKind = .replica
     ) async throws(StorageError) -> [Int?] {
-        if node == own, let local { return try await local.byteCounts(of: ids, epoch) }
+        if node == own, let local {
+            let counts = try await local.byteCounts(of: ids, epoch, kind: kind)
+            if !isForMaintenance { local.recordUse(of: ids, stored: counts, kind) }
+            return counts
+        }
         let stat = StatChunks(chunks: ids.joinedBytes, epoch: epoch)
-        guard case .lengths(let lengths) = try await ask(node, .stat(stat), until: deadline).body,
+        guard case .lengths(let lengths) = try await ask(node, .stat(stat), kind: kind, until: deadline).body,
             lengths.byteCounts.count == 4 * ids.count
         else { throw .malformed }
         return lengths.decoded
@@ -84,7 +88,7 @@ extension ChunkLengths {
         self.init(byteCounts: bytes)
     }
 
-    fileprivate var decoded: [Int?] {
+    var decoded: [Int?] {
         (0..<byteCounts.count / 4).map { place in
             let count = (0..<4).reduce(0) { $0 | Int(byteCounts[4 * place + $1]) << (8 * $1) }
             return count == UInt32.max ? nil : count

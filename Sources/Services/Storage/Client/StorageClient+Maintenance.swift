@@ -1,6 +1,7 @@
 internal import Chunks
 package import Crypto
 internal import KeyValue
+internal import Placement
 package import Schema
 internal import World
 
@@ -11,16 +12,16 @@ extension StorageClient {
     /// Returns each node's partition digests. Omits nodes that don't answer, or don't know the
     /// given placement epoch.
     func digests(
-        of nodes: Set<UInt64>, since epoch: UInt64 = 0
+        of nodes: Set<UInt64>, since epoch: UInt64 = 0, kind: PieceKind = .replica
     ) async -> [UInt64: [PartitionDigests.Partition]] {
-        await gather(nodes) { client, node in try? await client.digests(at: node, since: epoch) }
+        await gather(nodes) { client, node in try? await client.digests(at: node, since: epoch, kind: kind) }
     }
 
     private func digests(
-        at node: UInt64, since epoch: UInt64
+        at node: UInt64, since epoch: UInt64, kind: PieceKind = .replica
     ) async throws(StorageError) -> [PartitionDigests.Partition] {
-        if node == own, let local { return try await local.confirmedDigests().partitions }
-        let reply = try await ask(node, .digest(DigestChunks()), until: now + Self.answerTime)
+        if node == own, let local { return try await local.confirmedDigests(kind: kind).partitions }
+        let reply = try await ask(node, .digest(DigestChunks()), kind: kind, until: now + Self.answerTime)
         guard case .digests(let answer) = reply.body, answer.epoch >= epoch,
             let digests = PartitionDigests.decoded(answer.digests)
         else { throw .malformed }
@@ -30,11 +31,11 @@ extension StorageClient {
     /// Marks chunks for deletion on a node. Returns a number for each mark, which the deletion must
     /// present; 0 for chunks that aren't stored there.
     func condemn(
-        _ chunks: [Digest], at node: UInt64, _ epoch: UInt64
+        _ chunks: [Digest], at node: UInt64, _ epoch: UInt64, kind: PieceKind = .replica
     ) async throws(StorageError) -> [UInt64] {
-        if node == own, let local { return try await local.condemn(chunks, epoch) }
+        if node == own, let local { return try await local.condemn(chunks, epoch, kind: kind) }
         let condemn = CondemnChunks(chunks: chunks.joinedBytes, epoch: epoch)
-        let reply = try await ask(node, .condemn(condemn), until: now + Self.answerTime)
+        let reply = try await ask(node, .condemn(condemn), kind: kind, until: now + Self.answerTime)
         guard case .numbers(let answer) = reply.body, answer.numbers.count == 8 * chunks.count
         else {
             throw .malformed
@@ -43,13 +44,13 @@ extension StorageClient {
     }
 
     func delete(
-        _ chunks: [(id: Digest, number: UInt64)], at node: UInt64, _ epoch: UInt64
+        _ chunks: [(id: Digest, number: UInt64)], at node: UInt64, _ epoch: UInt64, kind: PieceKind = .replica
     ) async throws(StorageError) {
-        if node == own, let local { return try await local.delete(chunks, epoch) }
+        if node == own, let local { return try await local.delete(chunks, epoch, kind: kind) }
         let delete = DeleteChunks(
             chunks: chunks.map(\.id).joinedBytes,
             numbers: chunks.flatMap { StorageNode.littleEndian($0.number) }, epoch: epoch)
-        _ = try await ask(node, .deleteChunks(delete), until: now + Self.answerTime)
+        _ = try await ask(node, .deleteChunks(delete), kind: kind, until: now + Self.answerTime)
     }
 
     /// Returns a chunk's state on each storage node that answers.
@@ -58,16 +59,16 @@ extension StorageClient {
         return await states(of: chunk, at: nodes)
     }
 
-    func states(of chunk: Digest, at nodes: Set<UInt64>) async -> [UInt64: ChunkState] {
-        await gather(nodes) { client, node in try? await client.state(of: chunk, at: node) }
+    func states(of chunk: Digest, at nodes: Set<UInt64>, kind: PieceKind = .replica) async -> [UInt64: ChunkState] {
+        await gather(nodes) { client, node in try? await client.state(of: chunk, at: node, kind: kind) }
     }
 
     private func state(
-        of chunk: Digest, at node: UInt64
+        of chunk: Digest, at node: UInt64, kind: PieceKind = .replica
     ) async throws(StorageError) -> ChunkState {
-        if node == own, let local { return ChunkState(try await local.state(of: chunk)) }
+        if node == own, let local { return ChunkState(try await local.state(of: chunk, kind: kind)) }
         let describe = DescribeChunk(chunk: chunk.fixed)
-        let reply = try await ask(node, .describe(describe), until: now + .seconds(3))
+        let reply = try await ask(node, .describe(describe), kind: kind, until: now + .seconds(3))
         guard case .state(let state) = reply.body else { throw .malformed }
         return state
     }

@@ -1,6 +1,7 @@
 internal import Chunks
 internal import Crypto
 internal import KeyValue
+internal import Placement
 internal import Schema
 internal import Synchronization
 package import World
@@ -71,8 +72,7 @@ package actor StorageClient {
     }
 
     private struct QueuedCall {
-        let ticket: UInt64
-        let call: StorageCallCall
+        var head: StorageCall
         /// The chunk of a store call, which is sent in pieces.
         let chunk: ChunkBuffer?
         /// The raw bytes of any other call.
@@ -163,7 +163,7 @@ package actor StorageClient {
     /// Sends a request to a storage node. `byteCount` is the maximum number of raw bytes in the
     /// reply.
     func ask(
-        _ node: UInt64, _ call: StorageCallCall, sending chunk: ChunkBuffer? = nil,
+        _ node: UInt64, _ call: StorageCallCall, kind: PieceKind = .replica, sending chunk: ChunkBuffer? = nil,
         body: [UInt8] = [], receiving byteCount: Int = 0, forDownload: Bool = false,
         until deadline: Instant
     ) async throws(StorageError) -> Reply {
@@ -178,6 +178,9 @@ package actor StorageClient {
         }
         ticketLast += 1
         let ticket = ticketLast
+        var head = StorageCall(ticket: ticket, call: call)
+        if kind != .replica { head.kind = kind.number }
+        if isForMaintenance || !LastUse.isRecorded { head.keepsLastUse = true }
         let result = await withCheckedContinuation { continuation in
             requests[ticket] = Request(
                 node: node, deadline: deadline, begin: now, buffer: buffer, byteCount: byteCount,
@@ -185,7 +188,7 @@ package actor StorageClient {
             armTimer(for: deadline)
             let peer = peers[node] ?? Peer()
             peers[node] = peer
-            peer.sending.append(QueuedCall(ticket: ticket, call: call, chunk: chunk, body: body))
+            peer.sending.append(QueuedCall(head: head, chunk: chunk, body: body))
             if peer.link == nil { connect(to: node, peer) } else { send(to: peer) }
         }
         return try result.get()
@@ -229,21 +232,19 @@ package actor StorageClient {
         guard let link = peer.link, peer.isOpen else { return }
         while !peer.isPaused, !peer.sending.isEmpty {
             var sending = peer.sending.removeFirst()
-            guard requests[sending.ticket] != nil else { continue }
+            guard requests[sending.head.ticket] != nil else { continue }
             let outcome: WriteOutcome
-            if let chunk = sending.chunk, case .store(var piece) = sending.call {
+            if let chunk = sending.chunk, case .store(var piece) = sending.head.call {
                 piece.offset = UInt32(sending.offset)
                 let end = min(sending.offset + limits.pieceByteCount, chunk.byteCount)
-                let head = StorageCall(ticket: sending.ticket, call: .store(piece))
+                sending.head.call = .store(piece)
                 outcome = chunk.withBytes {
-                    frame.send(head, $0.extracting(sending.offset..<end), on: link)
+                    frame.send(sending.head, $0.extracting(sending.offset..<end), on: link)
                 }
                 sending.offset = end
                 if end < chunk.byteCount { peer.sending.append(sending) }
             } else {
-                let (head, body) = (
-                    StorageCall(ticket: sending.ticket, call: sending.call), sending.body
-                )
+                let (head, body) = (sending.head, sending.body)
                 outcome = unsafe frame.send(head, body.span.bytes, on: link)
             }
             if outcome == .refused { return link.abort() }

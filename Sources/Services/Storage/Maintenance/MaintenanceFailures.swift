@@ -6,6 +6,7 @@ package import World
 package struct MaintenanceFailures: Sendable {
     package enum Step: String, CaseIterable, Sendable {
         case checkpoint
+        case duplicates = "removing chunks that are on two disks"
         case scrubResuming = "reading the scrub's progress"
         case scrubListing = "listing chunks for the scrub"
         case scrubProgress = "saving the scrub's progress"

@@ -60,7 +60,7 @@ extension StorageMaintenance {
             guard let end = page.last else { break }
             last = end
             let own = page.filter { view.current.owners(of: $0.partition).first == client.own }
-            let byteCounts = node.inventory.byteCounts(of: own, at: client.lane.time)
+            let byteCounts = node.replicaByteCounts(of: own)
             if view.hasTiers {
                 let others = zip(own, byteCounts).filter { $1 == nil }.map(\.0)
                 let countMax = Self.missingCountMax - found.count

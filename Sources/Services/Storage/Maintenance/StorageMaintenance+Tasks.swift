@@ -40,6 +40,7 @@ extension StorageMaintenance {
             start(every: Self.interval) { await $0.sendOwedReplicas($1) },
             start(every: short) { await $0.repairDamaged($1) },
             start { await $0.scrub() },
+            start { await $0.removeDuplicates() },
             start(after: garbageCheckInterval) { await $0.searchForGarbage() },
             start(after: deletionInterval) { await $0.deleteDueGarbage() },
             start(after: settings.purgeInterval) { await $0.purgeOldChunks() },

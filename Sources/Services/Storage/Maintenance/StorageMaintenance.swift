@@ -172,6 +172,7 @@ package actor StorageMaintenance {
         let (view, diskFailure) = (await client.view, await node.diskFailure)
         var report = statistics
         report.diskFailure = diskFailure
+        report.disks = await node.diskReports()
         if let view, countedView?.hasSameTables(as: view) == true, diskFailure == nil {
             report.epoch = view.epoch
             report.isPlacementChanging = view.next != nil

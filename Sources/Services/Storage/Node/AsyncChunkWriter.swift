@@ -1,14 +1,14 @@
 internal import Chunks
 internal import Crypto
 internal import KeyValue
+internal import Placement
 internal import World
 
-/// Writes chunks to a node's disk, on a serial executor that may block. Reads run on other
+/// Writes pieces to one disk, on a serial executor that may block. Reads run on other
 /// executors (`AsyncChunkReader`).
 actor AsyncChunkWriter {
     private let lane: any Lane
-    private var store: ChunkStore?
-    private var owed: HintedHandoffQueue?
+    private var opened: DiskStores?
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -18,114 +18,59 @@ actor AsyncChunkWriter {
         self.lane = lane
     }
 
-    /// Opens the store, which runs crash recovery. Returns a reader for each reading executor.
-    func open(
-        _ disk: StorageNode.Disk, _ settings: ChunkStore.Settings, readers lanes: [any Lane]
-    ) throws(ChunkError) -> ([AsyncChunkReader], ChunkInventory) {
-        let index: any Store
-        do throws(StoreError) { index = try disk.openIndex() } catch { throw .index(error) }
-        let store = try ChunkStore(files: disk.files, index: index, settings)
-        try store.retire(volumesNamed: disk.retiredVolumes)
-        self.store = store
-        owed = HintedHandoffQueue(index)
-        return (lanes.map { AsyncChunkReader(store.reader(), on: $0) }, store.inventory)
+    private var stores: DiskStores {
+        guard let opened else { preconditionFailure("the disk is opened first") }
+        return opened
     }
 
-    /// All of the chunks are durable when this returns.
-    func write(_ chunks: [ChunkBuffer]) throws(ChunkError) { try store?.write(chunks, at: time) }
+    /// Opens the stores, which runs crash recovery. Each gets a reader for each reading executor.
+    func open(
+        _ disk: StorageNode.Disk, _ settings: ChunkStore.Settings, _ numbers: DeletionMarkNumbers,
+        readers lanes: [any Lane]
+    ) throws(ChunkError) -> (readers: [PieceKind: [AsyncChunkReader]], inventory: ChunkInventory) {
+        opened = try DiskStores(disk, settings, numbers: numbers, at: lane.time)
+        var readers: [PieceKind: [AsyncChunkReader]] = [:]
+        for (kind, store) in stores.all {
+            readers[kind] = lanes.map { AsyncChunkReader(store.reader(), on: $0) }
+        }
+        return (readers, stores.replicas.inventory)
+    }
 
-    /// Writes a chunk in slices, so that other writes can run in between. Returns false if nothing
+    /// All of the pieces are durable when this returns.
+    func write(
+        _ chunks: [ChunkBuffer], _ kind: PieceKind, areReplaced: Bool = false
+    ) throws(StorageError) {
+        try withStores { try $0.open(kind, at: $1).write(chunks, at: $1, areReplaced: areReplaced) }
+    }
+
+    /// Writes a piece in slices, so that other writes can run in between. Returns false if nothing
     /// was stored, and the caller must use `write`.
-    func writeInSlices(_ chunk: ChunkBuffer) async throws(ChunkError) -> Bool {
-        guard try store?.beginSlices(of: chunk) == true else { return false }
-        while let outcome = try store?.writeSlice() {
+    func writeInSlices(_ chunk: ChunkBuffer, _ kind: PieceKind) async throws(StorageError) -> Bool {
+        guard try withStore(kind, { try $0.beginSlices(of: chunk, at: $1) }) == true else {
+            return false
+        }
+        while true {
+            let outcome = try withStore(kind) { store, _ in try store.writeSlice() }
             guard outcome == .unfinished else { return outcome == .stored }
             await lane.sleep(ForegroundLoad.slicePause)
         }
-        return false
     }
 
-    func restoreBlockChecksums(of chunk: ChunkBuffer) throws(ChunkError) {
-        try store?.restoreBlockChecksums(of: chunk)
+    func look<Answer: Sendable>(_ body: @Sendable (DiskStores) -> Answer) -> Answer { body(stores) }
+
+    /// Runs `body` with the stores and the time, in nanoseconds since 1970.
+    func withStores<Answer: Sendable>(
+        _ body: @Sendable (DiskStores, UInt64) throws -> Answer
+    ) throws(StorageError) -> Answer {
+        try StorageError.translating { try body(stores, lane.time) }
     }
 
-    /// Replaces an unreadable replica.
-    func replace(_ chunk: ChunkBuffer) throws(ChunkError) {
-        try store?.write([chunk], at: time, areReplaced: true)
-    }
-
-    func remove(_ chunks: [Digest]) throws(ChunkError) { try store?.remove(chunks) }
-
-    func checkpoint() throws(ChunkError) { try store?.checkpoint() }
-
-    /// Checks the disk. Returns the error that took it out of service, or nil if it is healthy.
-    func probe() -> ChunkError? {
-        store?.probe()
-        return store?.failure
-    }
-
-    var digests: PartitionDigests { store?.digests ?? PartitionDigests() }
-
-    /// The free space that is available for chunks.
-    var byteCountFree: Int { store?.byteCountFree ?? 0 }
-
-    /// Nanoseconds since 1970, by this machine's clock.
-    private var time: UInt64 { lane.time }
-
-    // MARK: Garbage
-
-    func condemn(_ chunks: [Digest], for duration: Duration) throws(ChunkError) -> [UInt64] {
-        let time = time
-        return try store?.condemn(chunks, at: time, until: time + UInt64(duration.nanoseconds))
-            ?? []
-    }
-
-    func delete(_ chunks: [(id: Digest, number: UInt64)]) throws(ChunkError) {
-        try store?.delete(chunks, at: time)
-    }
-
-    func deleted(
-        olderThan age: Duration, after last: Digest?
-    ) throws(ChunkError) -> (due: [Digest], count: Int, byteCount: Int) {
-        let time = time
-        let end = time - min(time, UInt64(age.nanoseconds))
-        return try store?.deleted(before: end, after: last) ?? ([], 0, 0)
-    }
-
-    func purge(_ chunks: [Digest]) throws(ChunkError) { try store?.purge(chunks) }
-
-    // MARK: Retiring volumes
-
-    var byteCountToRetire: Int? { store?.byteCountToRetire }
-    var missingVolumes: [String] { store?.missingVolumes ?? [] }
-
-    func continueRetirement() throws(ChunkError) -> ChunkStore.RetirementStep {
-        try store?.continueRetirement(at: time) ?? .finished
-    }
-
-    // MARK: Scrubbing
-
-    func verification() throws(ChunkError) -> ChunkScrubProgress {
-        try store?.verification() ?? ChunkScrubProgress(last: nil, began: time)
-    }
-
-    /// Saves the scrub's progress. If `last` is nil, a new scrub begins.
-    func verified(through last: Digest?, since began: UInt64) throws(ChunkError) {
-        try store?.put(ChunkScrubProgress(last: last, began: last == nil ? time : began))
-    }
-
-    // MARK: Owed replicas
-
-    func owe(_ chunk: Digest, to node: UInt64) throws(ChunkError) {
-        try owed?.add(chunk, for: node)
-    }
-
-    func paid(_ chunk: Digest, to node: UInt64) throws(ChunkError) {
-        try owed?.remove(chunk, for: node)
-    }
-
-    func owedReplicas(countMax: Int) throws(ChunkError) -> [(node: UInt64, chunk: Digest)] {
-        try owed?.list(countMax: countMax) ?? []
+    /// Returns nil if the disk has no store of this kind.
+    func withStore<Answer: Sendable>(
+        _ kind: PieceKind, _ body: @Sendable (ChunkStore, UInt64) throws -> Answer
+    ) throws(StorageError) -> Answer? {
+        guard let store = stores[kind] else { return nil }
+        return .some(try StorageError.translating { try body(store, lane.time) })
     }
 }
 
@@ -185,12 +130,11 @@ actor AsyncChunkReader {
         return chunk.map { ChunkBytes(buffer: $0.storage.buffer, range: $0.storage.range) }
     }
 
-    func state(of id: Digest) throws(ChunkError) -> StoredChunk { try reader.state(of: id) }
-
-    func list(
-        after id: Digest?, through last: Digest?, countMax: Int
-    ) throws(ChunkError) -> [(Digest, Int)] {
-        try reader.list(after: id, through: last, countMax: countMax)
+    /// Runs a query of the index.
+    func query<Answer: Sendable>(
+        _ body: @Sendable (ChunkReader) throws -> Answer
+    ) throws(StorageError) -> Answer {
+        try StorageError.translating { try body(reader) }
     }
 }
 

@@ -1,6 +1,7 @@
 internal import Chunks
 internal import Crypto
 internal import KeyValue
+internal import Placement
 internal import Schema
 package import World
 
@@ -88,35 +89,42 @@ extension StorageNode {
         guard let (call, start) = frame.split(message, StorageCall.self) else {
             return link.abort()
         }
-        carryOut(call, message.extracting(start...), caller)
+        guard let kind = PieceKind(number: call.kind ?? 0) else {
+            return send(.failed(StorageError.malformed.failure), call.ticket, caller)
+        }
+        let bytes = message.extracting(start...)
+        guard call.keepsLastUse == true else { return carryOut(call, kind, bytes, caller) }
+        LastUse.$isRecorded.withValue(false) { carryOut(call, kind, bytes, caller) }
     }
 
-    private func carryOut(_ call: StorageCall, _ bytes: RawSpan, _ caller: InboundStorageConnection)
+    private func carryOut(_ call: StorageCall, _ kind: PieceKind, _ bytes: RawSpan, _ caller: InboundStorageConnection)
     {
         let ticket = call.ticket
         switch call.call {
-        case .store(let piece): take(piece, bytes, ticket, caller)
-        case .read(let read):
+        case .store(let piece): take(piece, kind, bytes, ticket, caller)
+        case .read(let read): answer(read, kind, ticket, caller)
+        case .stat(let stat): answer(stat, kind, ticket, caller)
+        case .listPieces(let list):
             answer(ticket, caller) { (node) throws(StorageError) in
-                let (bytes, checksum) = try await node.read(
-                    read.range, of: Digest(read.chunk), for: read.purpose)
-                let isThrottled = node.demand.throttles(read.purpose)
-                caller.leaving.append(
-                    .init(
-                        ticket: ticket, bytes: bytes, checksum: checksum, isThrottled: isThrottled)
-                )
-                node.sendPieces(to: caller)
-                return nil
+                let found = try await node.listPieces(
+                    kind, after: list.after.map { Digest($0) },
+                    through: list.through.map { Digest($0) }, list.epoch)
+                return .pieces(PieceList(found.pieces, hasMore: found.hasMore))
             }
-        case .stat(let stat):
-            guard let ids = [Digest](splitting: stat.chunks) else { return caller.link.abort() }
-            do throws(StorageError) {
-                send(.lengths(ChunkLengths(try byteCounts(of: ids, stat.epoch))), ticket, caller)
-            } catch { send(.failed(error.failure), ticket, caller) }
+        case .confirm(let confirm):
+            guard let ids = [Digest](splitting: confirm.chunks) else { return caller.link.abort() }
+            answer(ticket, caller) { (node) throws(StorageError) in
+                let counts = try await node.confirmedByteCounts(of: ids, confirm.epoch, kind: kind)
+                return .lengths(ChunkLengths(counts))
+            }
+        case .digestPieces(let page):
+            answer(ticket, caller) { (node) throws(StorageError) in
+                .pieceDigests(try await node.pieceDigests(from: page.start))
+            }
         case .list(let list):
             answer(ticket, caller) { (node) throws(StorageError) in
                 let found = try await node.list(
-                    Int(list.partition), after: list.after.map { Digest($0) }, list.epoch)
+                    Int(list.partition), after: list.after.map { Digest($0) }, list.epoch, kind: kind)
                 return .names(
                     ChunkNames(chunks: ChunkList.encoded(found.chunks), hasMore: found.hasMore))
             }
@@ -130,24 +138,25 @@ extension StorageNode {
                 // Read the placement epoch before the digests. Writes under older epochs are
                 // already refused, so the digests include every chunk written under them.
                 let epoch = node.epoch
-                let digests = try await node.confirmedDigests()
+                let digests = try await node.confirmedDigests(kind: kind)
                 return .digests(ChunkDigests(digests: digests.encoded, epoch: epoch))
             }
         case .condemn(let condemn):
             guard let ids = [Digest](splitting: condemn.chunks) else { return caller.link.abort() }
             answer(ticket, caller) { (node) throws(StorageError) in
-                let numbers = try await node.condemn(ids, condemn.epoch)
+                let numbers = try await node.condemn(ids, condemn.epoch, kind: kind)
                 return .numbers(ChunkNumbers(numbers: numbers.flatMap(Self.littleEndian)))
             }
-        case .deleteChunks(let delete):
-            guard let ids = [Digest](splitting: delete.chunks),
-                delete.numbers.count == 8 * ids.count
-            else {
-                return caller.link.abort()
-            }
+        case .deleteChunks(let call):
+            guard let marks = Self.marks(call.chunks, call.numbers) else { return caller.link.abort() }
             answer(ticket, caller) { (node) throws(StorageError) in
-                let numbers = Self.numbers(delete.numbers)
-                try await node.delete(zip(ids, numbers).map { ($0, $1) }, delete.epoch)
+                try await node.delete(marks, call.epoch, kind: kind)
+                return .done(ChunkDone())
+            }
+        case .remove(let call):
+            guard let marks = Self.marks(call.chunks, call.numbers) else { return caller.link.abort() }
+            answer(ticket, caller) { (node) throws(StorageError) in
+                try await node.remove(marks, call.epoch, kind: kind)
                 return .done(ChunkDone())
             }
         case .problems:
@@ -161,9 +170,47 @@ extension StorageNode {
         case .index: answerFromIndex([UInt8](copying: bytes), ticket, caller)
         case .describe(let describe):
             answer(ticket, caller) { (node) throws(StorageError) in
-                .state(ChunkState(try await node.state(of: Digest(describe.chunk))))
+                .state(ChunkState(try await node.state(of: Digest(describe.chunk), kind: kind)))
             }
         }
+    }
+
+    private static func marks(_ ids: [UInt8], _ numbers: [UInt8]) -> [(id: Digest, number: UInt64)]? {
+        guard let ids = [Digest](splitting: ids), numbers.count == 8 * ids.count else { return nil }
+        return zip(ids, Self.numbers(numbers)).map { ($0, $1) }
+    }
+
+    private func answer(
+        _ read: ReadChunk, _ kind: PieceKind, _ ticket: UInt64, _ caller: InboundStorageConnection
+    ) {
+        answer(ticket, caller) { (node) throws(StorageError) in
+            let (bytes, checksum) = try await node.read(
+                read.range, of: Digest(read.chunk), for: read.purpose, kind: kind)
+            let isThrottled = node.demand.throttles(read.purpose)
+            caller.leaving.append(
+                .init(ticket: ticket, bytes: bytes, checksum: checksum, isThrottled: isThrottled))
+            node.sendPieces(to: caller)
+            return nil
+        }
+    }
+
+    private func answer(
+        _ stat: StatChunks, _ kind: PieceKind, _ ticket: UInt64, _ caller: InboundStorageConnection
+    ) {
+        guard let ids = [Digest](splitting: stat.chunks) else { return caller.link.abort() }
+        guard kind == .replica else {
+            return answer(ticket, caller) { (node) throws(StorageError) in
+                let counts = try await node.byteCounts(of: ids, stat.epoch, kind: kind)
+                node.recordUse(of: ids, stored: counts, kind)
+                return .lengths(ChunkLengths(counts))
+            }
+        }
+        // The inventory of replicas is in memory, so this needs no task.
+        do throws(StorageError) {
+            let counts = try byteCounts(of: ids, stat.epoch)
+            send(.lengths(ChunkLengths(counts)), ticket, caller)
+            recordUse(of: ids, stored: counts, kind)
+        } catch { send(.failed(error.failure), ticket, caller) }
     }
 
     private func answerFromIndex(
@@ -215,7 +262,7 @@ extension StorageNode {
     // MARK: Chunks in pieces
 
     private func take(
-        _ piece: StoreChunk, _ bytes: RawSpan, _ ticket: UInt64, _ caller: InboundStorageConnection
+        _ piece: StoreChunk, _ kind: PieceKind, _ bytes: RawSpan, _ ticket: UInt64, _ caller: InboundStorageConnection
     ) {
         if piece.offset == 0 {
             if piece.forMaintenance != true { demand.countRequest() }
@@ -238,12 +285,13 @@ extension StorageNode {
         else { return caller.link.abort() }
         guard chunk.byteCount == Int(piece.byteCount) else { return chunk.updateChecksums() }
         caller.arriving[ticket] = nil
+        chunk.lastUse = piece.lastUse
         guard chunk.checksum == piece.checksum else {
             return send(.failed(StorageError.malformed.failure), ticket, caller)
         }
         answer(ticket, caller) { (node) throws(StorageError) in
             let isThrottled = piece.forMaintenance == true && node.demand.isBusy
-            try await node.store(chunk, piece.epoch, isThrottled: isThrottled)
+            try await node.store(chunk, piece.epoch, isThrottled: isThrottled, kind: kind)
             return .done(ChunkDone())
         }
     }
@@ -256,7 +304,7 @@ extension StorageNode {
             let start = range.lowerBound + leaving.offset
             let byteCount = settings.pieceByteCount / (leaving.isThrottled ? 2 : 1)
             let end = min(start + byteCount, range.upperBound)
-            let piece = ChunkPiece(offset: UInt32(leaving.offset), checksum: leaving.checksum)
+            let piece = ChunkPiece(offset: UInt32(leaving.offset), checksum: leaving.checksum, lastUse: leaving.bytes.lastUse)
             let reply = StorageReply(
                 ticket: leaving.ticket, isBusy: demand.isBusy, reply: .piece(piece))
             let outcome = leaving.bytes.buffer.withBytes {

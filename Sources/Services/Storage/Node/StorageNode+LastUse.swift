@@ -1,0 +1,53 @@
+internal import Chunks
+internal import Crypto
+internal import Placement
+internal import Synchronization
+
+/// The time at which a user last needed a chunk, which decides the chunk's tier.
+package enum LastUse {
+    /// False while a task reads chunks in the background, such as for a backup.
+    @TaskLocal package static var isRecorded = true
+}
+
+// Uses are collected in memory and saved every second, so that no request waits for them. A crash
+// or an overload loses some. Their chunks may then change their tier early.
+extension StorageNode {
+    /// The maximum number of unsaved uses for each kind of piece.
+    private static let unsavedUseCountMax = 32_768
+    /// Uploads wait for at most this many updates of the index.
+    private static let touchedCountMax = 128
+
+    /// Call this once the cluster is at `FormatVersion.tiers`. From then on, a read updates a
+    /// piece's last use if that is older than the granularity.
+    package func enableTiers(lastUseGranularity: Duration) {
+        self.lastUseGranularity = UInt32(clamping: lastUseGranularity.components.seconds)
+        unsavedUses.withLock { $0 = $0 ?? [:] }
+    }
+
+    nonisolated func recordUse(of ids: some Sequence<Digest>, _ kind: PieceKind) {
+        unsavedUses.withLock { uses in
+            guard uses != nil, LastUse.isRecorded, uses?[kind]?.count ?? 0 < Self.unsavedUseCountMax
+            else { return }
+            for id in ids { uses?[kind, default: []].insert(id) }
+        }
+    }
+
+    /// Records a use of the pieces that were reported as stored.
+    nonisolated func recordUse(of ids: [Digest], stored byteCounts: [Int?], _ kind: PieceKind) {
+        recordUse(of: zip(ids, byteCounts).lazy.filter { $0.1 != nil }.map { $0.0 }, kind)
+    }
+
+    func saveLastUse() async {
+        guard let granularity = lastUseGranularity,
+            let uses = unsavedUses.withLock({ exchange(&$0, with: [:]) })
+        else { return }
+        for (kind, used) in uses.sorted(by: { $0.key < $1.key }) {
+            let ids = used.sorted()
+            for start in stride(from: 0, to: ids.count, by: Self.touchedCountMax) {
+                let part = Array(ids[start...].prefix(Self.touchedCountMax))
+                // The next checkpoint reports an index that can't be written.
+                _ = try? await withStores(kind) { try $0.touch(part, at: $1, granularity: granularity) }
+            }
+        }
+    }
+}
