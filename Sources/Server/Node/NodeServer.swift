@@ -246,7 +246,8 @@ package final class NodeServer: Sendable {
             look.store = replicas.storeStatistics
             look.process = ProcessStatistics()
             look.room = DiskSpace(of: folder.path)
-            look.chunkSpace = DiskSpace(of: folder.path + "/chunks")
+            look.disks = await storage.disk.diskReports()
+            if look.disks.isEmpty { look.chunkSpace = DiskSpace(of: storage.disk.firstDiskName) }
             look.encryption = await encryptionReport(of: folder, storage)
             look.chunkDiskFailure = await storage.disk.diskFailure
             let failures = await storage.maintenance.failures

@@ -9,6 +9,7 @@ enum Subcommand: Sendable {
     case initCluster
     case server
     case key(KeyCommand)
+    case disk(DiskCommand)
     case client(CommandAction)
     case admin(AdminSubcommand)
     case standby(StandbyCommands.Action)
@@ -21,6 +22,7 @@ enum Subcommand: Sendable {
         case .server: preconditionFailure("the server runs by itself")
         case .initCluster: try await makeCluster(settings)
         case .key(let command): try command.run(settings)
+        case .disk(let command): try command.run(settings)
         case .client(let action): try await action.run(settings)
         case .admin(let job): try await job.run(settings, with: LocalNodes())
         case .standby(let action): try await StandbyCommands(settings: settings).run(action)
@@ -46,7 +48,10 @@ let program = Program<Subcommand>(
         })
 
 private let clusterCommands: [Command<Subcommand>] =
-    ([initCommand, serverCommand, KeyCommand.command.map(Subcommand.key)]
+    ([
+        initCommand, serverCommand, KeyCommand.command.map(Subcommand.key),
+        DiskCommand.command.map(Subcommand.disk),
+    ]
     + AdminSubcommand.commands.map { $0.map(Subcommand.admin) }
     + [StandbyCommands.command.map(Subcommand.standby)])
     .map { $0.listed(under: "Cluster commands") }

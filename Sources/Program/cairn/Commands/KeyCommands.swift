@@ -161,7 +161,7 @@ enum KeyCommand: Sendable {
     }
 
     /// Only root may be able to read a key. But the node couldn't read a keyring that root writes.
-    private static func becomeOwner(of path: String) throws {
+    static func becomeOwner(of path: String) throws {
         var status = stat()
         guard geteuid() == 0, unsafe stat(path, &status) == 0, status.st_uid != 0 else { return }
         guard setgid(status.st_gid) == 0, setuid(status.st_uid) == 0 else {

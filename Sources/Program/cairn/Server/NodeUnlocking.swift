@@ -17,8 +17,9 @@ extension DataFolder {
         defer { Signals.hold() }
         var folder = try DataFolder(path, key: await key(from: source, logger: logger))
         if case .file(let file) = source, let device = device(of: file) {
-            folder.isKeyBesideData = ["", "/replicas", "/chunks"].contains {
-                Self.device(of: path + $0) == device
+            let disks = (try? DiskList(in: path))?.disks.map(\.path) ?? [path + "/chunks"]
+            folder.isKeyBesideData = ([path, path + "/replicas"] + disks).contains {
+                Self.device(of: $0) == device
             }
         }
         guard try folder.isNodes else { return folder }

@@ -2,9 +2,11 @@ internal import Crypto
 internal import Encryption
 internal import KeyValue
 package import NativeClient
+internal import Placement
 internal import Platform
 internal import Replication
 internal import RocksDB
+internal import Storage
 internal import Synchronization
 package import World
 
@@ -14,8 +16,9 @@ final class FolderEncryption: Sendable {
     let keyring: Keyring
     /// The keys of the keyring, followed by the retired ones.
     let keys: DataKeys
-    /// The volumes that are plain or use an older key. Nil unless the folder is being converted.
-    let outdatedVolumes = Mutex<Set<String>?>(nil)
+    /// For each disk's path, the volumes that are plain or use an older key. Nil unless the folder is
+    /// being converted.
+    let outdatedVolumes = Mutex<[String: Result<Set<String>, any Error>]?>(nil)
 
     init(_ keyring: Keyring, _ key: UnlockKey, in path: String) throws(KeyError) {
         self.keyring = keyring
@@ -25,6 +28,11 @@ final class FolderEncryption: Sendable {
     }
 
     var isConverting: Bool { outdatedVolumes.withLock { $0 != nil } }
+
+    /// Throws if the start could not convert the disk, which must then stay out of service.
+    func outdatedVolumes(on disk: ChunkDisk) throws -> Set<String> {
+        try outdatedVolumes.withLock { $0?[disk.path] }?.get() ?? []
+    }
 }
 
 /// Encryption at rest. A **conversion** brings all files under the current data key:
@@ -41,7 +49,6 @@ extension DataFolder {
     private static let markerName = "converting"
     private static let retiredName = "retired-keys"
     private static let retiredCountMax = 32
-    static let volumes = "chunks/volumes"
     /// The secrets outside the folders that are converted whole.
     private static let secretNames = [
         "tls/authority.key", "tls/node.key", LocalAdminAccess.tokenName, SetupLink.fileName,
@@ -99,9 +106,12 @@ extension DataFolder {
     /// is. All that a node stores must go through this, or use `storeSettings`. This call blocks.
     package func files(in subfolder: String) throws(FileError) -> any FileSystem {
         try SmallFile.makeFolder("\(path)/\(subfolder)")
-        let mayBePlain = subfolder == Self.volumes && Self.hasMarker(path)
-        let outdated = mayBePlain ? encryption?.outdatedVolumes.withLock { $0 } : nil
-        return try files(at: "\(path)/\(subfolder)") { outdated?.contains($0) == true }
+        return try files(at: "\(path)/\(subfolder)")
+    }
+
+    func volumes(on disk: ChunkDisk, outdated: Set<String>) throws(FileError) -> any FileSystem {
+        let plain = Self.hasMarker(path) ? outdated : []
+        return try files(at: disk.path + "/volumes") { plain.contains($0) }
     }
 
     private func files(
@@ -168,20 +178,27 @@ extension DataFolder {
         (try? SmallFile.names(in: path))?.contains(markerName) == true
     }
 
+    /// Lets the next start look for files that are plain or use an older key.
+    static func requestConversion(in path: String) throws(FileError) {
+        try SmallFile.write("", to: "\(path)/\(markerName)")
+    }
+
     /// Runs steps 1 and 2, before the node starts. `willRewrite` is called if there is work. Returns
     /// the files that no key can read, because their headers are damaged. This call blocks.
     package func convert(willRewrite: () -> Void) throws -> [String] {
         guard let encryption else { return [] }
         let record = try readRecord()
         if !record.isEncrypted {
-            try SmallFile.write("", to: "\(path)/\(Self.markerName)")
+            try Self.requestConversion(in: path)
             if try KeyringFile(in: path).read() == nil { try resetKeyring() }
             try write(record)
         }
         let names = try SmallFile.names(in: path)
         let mayBePlain = names.contains(Self.markerName)
         guard mayBePlain || !encryption.keyring.olderKeyIDs.isEmpty else { return [] }
-        let chunks = names.contains("chunks") ? try SmallFile.names(in: path + "/chunks") : nil
+        let list = try DiskList(in: path)
+        let isUnmarked = list.disks[0].id == nil && names.contains("chunks")
+        let chunks = isUnmarked ? try SmallFile.names(in: path + "/chunks") : nil
         // The conversion would end without a disk that only isn't mounted.
         if chunks?.contains("index") == false { throw UnusableFolder.noChunks(path + "/chunks") }
         willRewrite()
@@ -203,20 +220,48 @@ extension DataFolder {
             try root.syncFolder("pictures")
         }
         var damaged: [String] = []
-        for name in ["replicas", "chunks", "search"] where names.contains(name) {
+        for name in ["replicas", "search"] where names.contains(name) {
             damaged += try files.convertTree(name, mode: Self.cipherMode).damaged
         }
-        let volumes = chunks?.contains("volumes") == true ? try root.list(Self.volumes) : []
-        let outdated = try volumes.filter {
-            try $0 != "lost+found" && !files.isUnderCurrentKey("\(Self.volumes)/\($0)")
+        var outdated: [String: Result<Set<String>, any Error>] = [:]
+        for disk in list.disks where disk.id != nil || isUnmarked {
+            outdated[disk.path] = Result {
+                try list.requireMounted(disk)
+                let files = EncryptedFileSystem(
+                    try OSFileSystem(root: disk.path), keys: encryption.keys, random: SystemRandom()
+                ) { _ in mayBePlain }
+                let isOwn = disk.path == list.ownPath
+                damaged += try files.convertTree { Self.cipherMode(onDisk: $0, isOwn: isOwn) }
+                    .damaged.map { "\(disk.path)/\($0)" }
+                return try Self.outdatedVolumes(in: files)
+            }
         }
-        encryption.outdatedVolumes.withLock { $0 = Set(outdated) }
+        encryption.outdatedVolumes.withLock { [outdated] in $0 = outdated }
         return damaged
+    }
+
+    private static func outdatedVolumes(in disk: EncryptedFileSystem) throws -> Set<String> {
+        guard try disk.list(".").contains("volumes") else { return [] }
+        let folders = PieceKind.all.compactMap(\.folder)
+        let volumes = try disk.list("volumes").filter { $0 != "lost+found" }.flatMap { name in
+            folders.contains(name)
+                ? try disk.list("volumes/" + name).map { "\(name)/\($0)" } : [name]
+        }
+        return Set(try volumes.filter { try !disk.isUnderCurrentKey("volumes/" + $0) })
+    }
+
+    /// A disk outside the data folder may have an operator's files, which are left alone.
+    private static func cipherMode(onDisk path: String, isOwn: Bool) -> CipherMode? {
+        let top = path.prefix { $0 != "/" }
+        guard top == "index" || isOwn && top != "volumes" && top != ChunkDisk.markerName else {
+            return nil
+        }
+        return cipherMode(of: "chunks/" + path)
     }
 
     /// Returns nil for the folders that the start doesn't convert.
     private static func cipherMode(of path: String) -> CipherMode? {
-        if path == volumes || path.hasSuffix("/lost+found") { return nil }
+        if path.hasSuffix("/lost+found") { return nil }
         // This includes the stores that were set aside, which an operator may put back.
         let isRocksDB = path.split(separator: "/").dropLast().contains {
             $0 == "index" || $0.hasPrefix(Node.stateFolder)

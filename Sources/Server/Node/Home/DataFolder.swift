@@ -19,6 +19,7 @@ package import World
 ///     converting       present while an encrypted node has plain files
 ///     replicas/        journal, states and snapshots of its groups
 ///     chunks/          file contents, if the node stores any
+///     disks.json       the folders with file contents, if there are others (`DiskList`)
 ///     pictures/        cached thumbnails, which can be rendered again
 ///     search/          search indexes, which can be built again
 ///
@@ -44,7 +45,7 @@ package struct DataFolder: Sendable {
     }
 
     /// Opens the folder without a lock, to read immutable files while the node may be running.
-    private init(reading path: String) {
+    init(reading path: String) {
         self.path = path
         lock = nil
         encryption = nil

@@ -2,6 +2,7 @@ internal import Replication
 internal import Journal
 internal import Platform
 internal import Raft
+internal import Schema
 internal import World
 
 /// The health of each part of a node, with human-readable descriptions.
@@ -142,6 +143,7 @@ package struct Health: Sendable {
         } else {
             for problem in look.maintenanceProblems { add("disk", .warning, problem) }
         }
+        checkChunkDisks(look.disks)
         checkSpace(look.room, needed: 0, where: "data folder")
         if look.chunkSpace?.byteCount != look.room?.byteCount {
             // The last 512 MiB of the chunks' disk are reserved for metadata.
@@ -169,6 +171,22 @@ package struct Health: Sendable {
         }
         if look.store["rocksdb.is-write-stopped"] ?? 0 > 0 {
             add("state", .high, "the store accepts no writes until compaction catches up; wait")
+        }
+    }
+
+    private mutating func checkChunkDisks(_ disks: [DiskReport]) {
+        let hasSpace = disks.contains { $0.failure == nil && !$0.isFull }
+        for disk in disks {
+            if let failure = disk.failure {
+                add(
+                    "disk", .high,
+                    "the disk \(disk.path) is out of service (\(failure)); fix that and restart the "
+                        + "node, or forget the disk with `cairn disk remove --dead`")
+            } else if disk.isFull {
+                let advice =
+                    hasSpace ? "new chunks go to the other disks" : "add a disk, or delete files"
+                add("disk", hasSpace ? .info : .high, "the disk \(disk.path) is full; \(advice)")
+            }
         }
     }
 

@@ -21,10 +21,10 @@ extension GaugeList {
             "cairn_storage_converted_bytes_total", "Size of the chunks that changed tiers."
         ) { $0.convertedByteCount ?? 0 }
         storageGauge("cairn_storage_free_bytes", "Free space for chunks.") { $0.byteCountFree }
-        storageGauge("cairn_storage_disk_failed", "1 while the disk for chunks is out of service.")
-        {
-            $0.diskFailure == nil ? 0 : 1
+        storageGauge("cairn_storage_disk_failed", "1 while a disk for chunks is out of service.") {
+            $0.hasDiskOutOfService ? 1 : 0
         }
+        addDisks()
         storageGauge(
             "cairn_storage_chunks_below_target",
             "Chunks with too few replicas, in the partitions that this node counts."
@@ -63,6 +63,19 @@ extension GaugeList {
         gauge("cairn_encryption_pending_bytes", "Size of the chunks that must still be encrypted.")
         {
             Int(clamping: $0.encryption?.byteCountLeft ?? 0)
+        }
+    }
+
+    /// Only a node with several disks has these series.
+    private mutating func addDisks() {
+        gauges("cairn_storage_disk_in_service", "1 if the node uses the disk.", by: "disk") {
+            $0.disks.map { ($0.path, $0.failure == nil ? 1 : 0) }
+        }
+        gauges("cairn_storage_disk_bytes", "Size of the chunks on the disk.", by: "disk") {
+            $0.disks.map { ($0.path, Int(clamping: $0.byteCount)) }
+        }
+        gauges("cairn_storage_disk_free_bytes", "Free space for chunks on the disk.", by: "disk") {
+            $0.disks.map { ($0.path, Int(clamping: $0.byteCountFree)) }
         }
     }
 

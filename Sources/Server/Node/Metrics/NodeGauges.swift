@@ -23,6 +23,8 @@ package struct NodeMetricsSnapshot: Sendable {
     package var chunkSpace: DiskSpace?
     /// The reason why the disk with the chunks is out of service, if it is.
     package var chunkDiskFailure: String?
+    /// Empty if the node has only one disk for chunks.
+    package var disks: [DiskReport] = []
     /// The steps of the chunks' maintenance that keep failing, and the number of all failures.
     package var maintenanceProblems: [String] = []
     package var maintenanceFailureCount: UInt64 = 0
@@ -80,7 +82,7 @@ struct GaugeList {
         set.append { look in if let value = value(look) { counter.advance(to: UInt64(value)) } }
     }
 
-    private mutating func gauges(
+    mutating func gauges(
         _ name: String, _ help: String, by label: String,
         _ values: @escaping @Sendable (NodeMetricsSnapshot) -> [(String, Int)]
     ) {

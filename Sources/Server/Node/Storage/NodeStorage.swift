@@ -7,7 +7,6 @@ internal import Placement
 internal import Platform
 internal import Raft
 internal import Replication
-internal import RocksDB
 package import Schema
 package import Storage
 internal import Synchronization
@@ -30,18 +29,9 @@ package final class NodeStorage: Sendable {
     let searchIndexes = Mutex<SearchIndexAccess?>(nil)
     private let knownFailedDisks = Mutex<Set<UInt64>>([])
 
-    /// Creates the folders in which a node stores its chunks.
+    /// Creates the only disk of a folder that is to become a node.
     static func place(in folder: DataFolder) throws -> StorageNode.Disk {
-        let path = folder.path + "/chunks"
-        try SmallFile.makeFolder(path)
-        var disk = StorageNode.Disk(try folder.files(in: DataFolder.volumes)) {
-            () throws(StoreError) in
-            var settings = folder.storeSettings
-            settings.byteCountCached = 64 << 20
-            return try RocksStore(in: path + "/index", settings)
-        }
-        disk.retiredVolumes = folder.encryption?.outdatedVolumes.withLock { $0 }?.sorted() ?? []
-        return disk
+        try folder.open(ChunkDisk(path: folder.path + "/chunks"))
     }
 
     private final class MemberPublicKeys: Sendable {
@@ -63,8 +53,9 @@ package final class NodeStorage: Sendable {
         let lane = try EventLoop(name: "storage")
         let network = FramedNetwork(over: TCPNetwork(tls: tls))
         let (node, cluster, members) = (record.node.rawValue, record.cluster, MemberPublicKeys())
+        let (places, unavailable) = try folder.openDisks()
         let disk = try await StorageNode.start(
-            node, place(in: folder), on: lane,
+            node, places, unavailable: unavailable, on: lane,
             makeLane: { (name, mayBlock) throws(NetworkError) in
                 try EventLoop(name: name, mayBlock: mayBlock)
             })
@@ -162,6 +153,10 @@ package final class NodeStorage: Sendable {
             settings.warmAfter = warmAfter
             settings.coldAfter = coldAfter
             settings.tierInterval = tierInterval
+        }
+        guard let version = try? await control.cluster().formatVersion else { return nil }
+        if version >= FormatVersion.tiers {
+            await disk.enableTiers(lastUseGranularity: maintenance.lastUseGranularity)
         }
         // A short lease is renewed at each turn.
         return lostTime < .seconds(120) ? began : began + lostTime / 6

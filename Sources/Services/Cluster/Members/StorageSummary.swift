@@ -30,7 +30,7 @@ package struct StorageSummary {
         let nodes = all.filter { $0.node.row.roles.storage && $0.node.row.state != .drained }
         reports = nodes.compactMap { $0.storage }
         silentNodes = nodes.filter { $0.storage == nil }.map(\.node.node)
-        failedDisks = nodes.filter { $0.storage?.diskFailure != nil }.map(\.node.node)
+        failedDisks = nodes.filter { $0.storage?.hasDiskOutOfService == true }.map(\.node.node)
         writableNodes = nodes.filter { $0.storage?.takesChunks == true }.map(\.node.node)
         let regions = Set(nodes.map { $0.node.row.region ?? 0 } + [0]).sorted()
         regionCounts = regions.map { region in

@@ -83,7 +83,8 @@ extension StorageClient {
     }
 
     func store(
-        _ chunk: ChunkBuffer, at node: UInt64, _ epoch: UInt64, until deadline: Instant, kind: PieceKind = .replica
+        _ chunk: ChunkBuffer, at node: UInt64, _ epoch: UInt64, until deadline: Instant,
+        kind: PieceKind = .replica
     ) async throws(StorageError) {
         if node == own, let local {
             // The local disk writes from the buffer that is being sent to the other owners.
@@ -93,7 +94,8 @@ extension StorageClient {
         }
         let piece = StoreChunk(
             chunk: chunk.id.fixed, byteCount: UInt32(chunk.byteCount), offset: 0,
-            checksum: chunk.checksum, epoch: epoch, forMaintenance: isForMaintenance, lastUse: chunk.lastUse)
+            checksum: chunk.checksum, epoch: epoch, forMaintenance: isForMaintenance,
+            lastUse: chunk.lastUse)
         _ = try await ask(node, .store(piece), kind: kind, sending: chunk, until: deadline)
     }
 
@@ -198,15 +200,18 @@ extension StorageClient {
     }
 
     func read(
-        _ read: ReadChunk, at node: UInt64, forDownload: Bool, _ deadline: Instant, kind: PieceKind = .replica
+        _ read: ReadChunk, at node: UInt64, forDownload: Bool, _ deadline: Instant,
+        kind: PieceKind = .replica
     ) async throws(StorageError) -> ChunkBytes {
         let (id, range) = (Digest(read.chunk), read.range)
         if node == own, let local {
             let pool = forDownload ? downloadPool : nil
-            return try await local.read(range, of: id, for: read.purpose, into: pool, kind: kind).bytes
+            return try await local.read(range, of: id, for: read.purpose, into: pool, kind: kind)
+                .bytes
         }
         let reply = try await ask(
-            node, .read(read), kind: kind, receiving: range.count, forDownload: forDownload, until: deadline)
+            node, .read(read), kind: kind, receiving: range.count, forDownload: forDownload,
+            until: deadline)
         guard case .piece(let piece) = reply.body, let bytes = reply.bytes else { throw .malformed }
         if let checksum = piece.checksum {
             guard bytes.withBytes({ CRC32C.checksum(of: $0) }) == checksum else {
@@ -256,7 +261,8 @@ extension StorageClient {
 
     /// Lists a node's chunks in one partition, with their lengths.
     func list(
-        _ partition: Int, at node: UInt64, _ epoch: UInt64, until deadline: Instant, kind: PieceKind = .replica
+        _ partition: Int, at node: UInt64, _ epoch: UInt64, until deadline: Instant,
+        kind: PieceKind = .replica
     ) async throws(StorageError) -> [Digest: Int] {
         var found: [Digest: Int] = [:]
         var last: Digest?
@@ -272,9 +278,14 @@ extension StorageClient {
         _ partition: Int, _ kind: PieceKind, after last: Digest?, at node: UInt64, _ epoch: UInt64,
         _ deadline: Instant
     ) async throws(StorageError) -> (chunks: [(id: Digest, byteCount: Int)], hasMore: Bool) {
-        if node == own, let local { return try await local.list(partition, after: last, epoch, kind: kind) }
+        if node == own, let local {
+            return try await local.list(partition, after: last, epoch, kind: kind)
+        }
         let list = ListChunks(partition: UInt32(partition), after: last?.fixed, epoch: epoch)
-        guard case .names(let names) = try await ask(node, .list(list), kind: kind, until: deadline).body else {
+        guard
+            case .names(let names) = try await ask(node, .list(list), kind: kind, until: deadline)
+                .body
+        else {
             throw .malformed
         }
         return (ChunkList.decoded(names.chunks), names.hasMore)

@@ -61,7 +61,8 @@ extension StorageClient {
     }
 
     func byteCounts(
-        of ids: [Digest], at node: UInt64, _ epoch: UInt64, _ deadline: Instant, kind: PieceKind = .replica
+        of ids: [Digest], at node: UInt64, _ epoch: UInt64, _ deadline: Instant,
+        kind: PieceKind = .replica
     ) async throws(StorageError) -> [Int?] {
         if node == own, let local {
             let counts = try await local.byteCounts(of: ids, epoch, kind: kind)
@@ -69,7 +70,10 @@ extension StorageClient {
             return counts
         }
         let stat = StatChunks(chunks: ids.joinedBytes, epoch: epoch)
-        guard case .lengths(let lengths) = try await ask(node, .stat(stat), kind: kind, until: deadline).body,
+        guard
+            case .lengths(let lengths) = try await ask(
+                node, .stat(stat), kind: kind, until: deadline
+            ).body,
             lengths.byteCounts.count == 4 * ids.count
         else { throw .malformed }
         return lengths.decoded

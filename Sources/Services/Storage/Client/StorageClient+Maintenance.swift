@@ -14,14 +14,17 @@ extension StorageClient {
     func digests(
         of nodes: Set<UInt64>, since epoch: UInt64 = 0, kind: PieceKind = .replica
     ) async -> [UInt64: [PartitionDigests.Partition]] {
-        await gather(nodes) { client, node in try? await client.digests(at: node, since: epoch, kind: kind) }
+        await gather(nodes) { client, node in
+            try? await client.digests(at: node, since: epoch, kind: kind)
+        }
     }
 
     private func digests(
         at node: UInt64, since epoch: UInt64, kind: PieceKind = .replica
     ) async throws(StorageError) -> [PartitionDigests.Partition] {
         if node == own, let local { return try await local.confirmedDigests(kind: kind).partitions }
-        let reply = try await ask(node, .digest(DigestChunks()), kind: kind, until: now + Self.answerTime)
+        let reply = try await ask(
+            node, .digest(DigestChunks()), kind: kind, until: now + Self.answerTime)
         guard case .digests(let answer) = reply.body, answer.epoch >= epoch,
             let digests = PartitionDigests.decoded(answer.digests)
         else { throw .malformed }
@@ -44,7 +47,8 @@ extension StorageClient {
     }
 
     func delete(
-        _ chunks: [(id: Digest, number: UInt64)], at node: UInt64, _ epoch: UInt64, kind: PieceKind = .replica
+        _ chunks: [(id: Digest, number: UInt64)], at node: UInt64, _ epoch: UInt64,
+        kind: PieceKind = .replica
     ) async throws(StorageError) {
         if node == own, let local { return try await local.delete(chunks, epoch, kind: kind) }
         let delete = DeleteChunks(
@@ -59,14 +63,20 @@ extension StorageClient {
         return await states(of: chunk, at: nodes)
     }
 
-    func states(of chunk: Digest, at nodes: Set<UInt64>, kind: PieceKind = .replica) async -> [UInt64: ChunkState] {
-        await gather(nodes) { client, node in try? await client.state(of: chunk, at: node, kind: kind) }
+    func states(of chunk: Digest, at nodes: Set<UInt64>, kind: PieceKind = .replica) async
+        -> [UInt64: ChunkState]
+    {
+        await gather(nodes) { client, node in
+            try? await client.state(of: chunk, at: node, kind: kind)
+        }
     }
 
     private func state(
         of chunk: Digest, at node: UInt64, kind: PieceKind = .replica
     ) async throws(StorageError) -> ChunkState {
-        if node == own, let local { return ChunkState(try await local.state(of: chunk, kind: kind)) }
+        if node == own, let local {
+            return ChunkState(try await local.state(of: chunk, kind: kind))
+        }
         let describe = DescribeChunk(chunk: chunk.fixed)
         let reply = try await ask(node, .describe(describe), kind: kind, until: now + .seconds(3))
         guard case .state(let state) = reply.body else { throw .malformed }

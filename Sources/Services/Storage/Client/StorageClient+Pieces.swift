@@ -68,7 +68,8 @@ extension StorageClient {
             let call = ConfirmPieces(chunks: part.joinedBytes, epoch: epoch)
             let reply = try await ask(
                 node, .confirm(call), kind: kind, until: now + Self.pieceAnswerTime)
-            guard case .lengths(let lengths) = reply.body, lengths.byteCounts.count == 4 * part.count
+            guard case .lengths(let lengths) = reply.body,
+                lengths.byteCounts.count == 4 * part.count
             else { throw .malformed }
             answers += lengths.decoded.map { $0 != nil }
         } while answers.count < ids.count

@@ -163,7 +163,8 @@ package actor StorageClient {
     /// Sends a request to a storage node. `byteCount` is the maximum number of raw bytes in the
     /// reply.
     func ask(
-        _ node: UInt64, _ call: StorageCallCall, kind: PieceKind = .replica, sending chunk: ChunkBuffer? = nil,
+        _ node: UInt64, _ call: StorageCallCall, kind: PieceKind = .replica,
+        sending chunk: ChunkBuffer? = nil,
         body: [UInt8] = [], receiving byteCount: Int = 0, forDownload: Bool = false,
         until deadline: Instant
     ) async throws(StorageError) -> Reply {

@@ -97,8 +97,9 @@ extension StorageNode {
         LastUse.$isRecorded.withValue(false) { carryOut(call, kind, bytes, caller) }
     }
 
-    private func carryOut(_ call: StorageCall, _ kind: PieceKind, _ bytes: RawSpan, _ caller: InboundStorageConnection)
-    {
+    private func carryOut(
+        _ call: StorageCall, _ kind: PieceKind, _ bytes: RawSpan, _ caller: InboundStorageConnection
+    ) {
         let ticket = call.ticket
         switch call.call {
         case .store(let piece): take(piece, kind, bytes, ticket, caller)
@@ -124,7 +125,8 @@ extension StorageNode {
         case .list(let list):
             answer(ticket, caller) { (node) throws(StorageError) in
                 let found = try await node.list(
-                    Int(list.partition), after: list.after.map { Digest($0) }, list.epoch, kind: kind)
+                    Int(list.partition), after: list.after.map { Digest($0) }, list.epoch,
+                    kind: kind)
                 return .names(
                     ChunkNames(chunks: ChunkList.encoded(found.chunks), hasMore: found.hasMore))
             }
@@ -148,13 +150,17 @@ extension StorageNode {
                 return .numbers(ChunkNumbers(numbers: numbers.flatMap(Self.littleEndian)))
             }
         case .deleteChunks(let call):
-            guard let marks = Self.marks(call.chunks, call.numbers) else { return caller.link.abort() }
+            guard let marks = Self.marks(call.chunks, call.numbers) else {
+                return caller.link.abort()
+            }
             answer(ticket, caller) { (node) throws(StorageError) in
                 try await node.delete(marks, call.epoch, kind: kind)
                 return .done(ChunkDone())
             }
         case .remove(let call):
-            guard let marks = Self.marks(call.chunks, call.numbers) else { return caller.link.abort() }
+            guard let marks = Self.marks(call.chunks, call.numbers) else {
+                return caller.link.abort()
+            }
             answer(ticket, caller) { (node) throws(StorageError) in
                 try await node.remove(marks, call.epoch, kind: kind)
                 return .done(ChunkDone())
@@ -175,7 +181,8 @@ extension StorageNode {
         }
     }
 
-    private static func marks(_ ids: [UInt8], _ numbers: [UInt8]) -> [(id: Digest, number: UInt64)]? {
+    private static func marks(_ ids: [UInt8], _ numbers: [UInt8]) -> [(id: Digest, number: UInt64)]?
+    {
         guard let ids = [Digest](splitting: ids), numbers.count == 8 * ids.count else { return nil }
         return zip(ids, Self.numbers(numbers)).map { ($0, $1) }
     }
@@ -262,7 +269,8 @@ extension StorageNode {
     // MARK: Chunks in pieces
 
     private func take(
-        _ piece: StoreChunk, _ kind: PieceKind, _ bytes: RawSpan, _ ticket: UInt64, _ caller: InboundStorageConnection
+        _ piece: StoreChunk, _ kind: PieceKind, _ bytes: RawSpan, _ ticket: UInt64,
+        _ caller: InboundStorageConnection
     ) {
         if piece.offset == 0 {
             if piece.forMaintenance != true { demand.countRequest() }
@@ -304,7 +312,9 @@ extension StorageNode {
             let start = range.lowerBound + leaving.offset
             let byteCount = settings.pieceByteCount / (leaving.isThrottled ? 2 : 1)
             let end = min(start + byteCount, range.upperBound)
-            let piece = ChunkPiece(offset: UInt32(leaving.offset), checksum: leaving.checksum, lastUse: leaving.bytes.lastUse)
+            let piece = ChunkPiece(
+                offset: UInt32(leaving.offset), checksum: leaving.checksum,
+                lastUse: leaving.bytes.lastUse)
             let reply = StorageReply(
                 ticket: leaving.ticket, isBusy: demand.isBusy, reply: .piece(piece))
             let outcome = leaving.bytes.buffer.withBytes {

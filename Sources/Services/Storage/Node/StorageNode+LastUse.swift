@@ -46,8 +46,19 @@ extension StorageNode {
             for start in stride(from: 0, to: ids.count, by: Self.touchedCountMax) {
                 let part = Array(ids[start...].prefix(Self.touchedCountMax))
                 // The next checkpoint reports an index that can't be written.
-                _ = try? await withStores(kind) { try $0.touch(part, at: $1, granularity: granularity) }
+                _ = try? await withStores(kind) {
+                    try $0.touch(part, at: $1, granularity: granularity)
+                }
             }
+        }
+    }
+}
+
+extension StorageMaintenance {
+    /// How exact a last use must be for the ages at which chunks change their tier.
+    package var lastUseGranularity: Duration {
+        [settings.warmAfter, settings.coldAfter].compactMap(\.self).reduce(.seconds(86_400)) {
+            min($0, $1 / 10)
         }
     }
 }

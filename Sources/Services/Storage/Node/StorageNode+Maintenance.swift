@@ -94,7 +94,8 @@ extension StorageNode {
 
     /// Returns the partition digests, which other nodes take as proof that this node has the
     /// pieces. Throws if all disks have failed (rule 4).
-    func confirmedDigests(kind: PieceKind = .replica) async throws(StorageError) -> PartitionDigests {
+    func confirmedDigests(kind: PieceKind = .replica) async throws(StorageError) -> PartitionDigests
+    {
         try checkDisk()
         let movesBefore = moveCount
         let digests = await digests(of: kind)
@@ -146,7 +147,9 @@ extension StorageNode {
         get async {
             var counts = unavailableDisks.map { _ in 0 }
             for disk in disks {
-                counts += await disk.writer.look { $0.all.compactMap { $0.store.byteCountToRetire } }
+                counts += await disk.writer.look {
+                    $0.all.compactMap { $0.store.byteCountToRetire }
+                }
             }
             return counts.isEmpty ? nil : counts.reduce(0, +)
         }
@@ -228,7 +231,9 @@ extension StorageNode {
             try $0.deleted(before: $1 - min($1, UInt64(age.nanoseconds)), after: last)
         }
         let due = Set(pages.flatMap(\.due)).sorted().prefix(settings.chunks.deletedCountMax)
-        return (Array(due), pages.reduce(0) { $0 + $1.count }, pages.reduce(0) { $0 + $1.byteCount })
+        return (
+            Array(due), pages.reduce(0) { $0 + $1.count }, pages.reduce(0) { $0 + $1.byteCount }
+        )
     }
 
     func purge(_ chunks: [Digest], kind: PieceKind = .replica) async throws(StorageError) {

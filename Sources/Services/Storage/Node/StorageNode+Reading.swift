@@ -25,7 +25,8 @@ extension StorageNode {
         guard range.upperBound <= chunk.byteCount else { throw .malformed }
         if isPart, chunk.hasSeveralBlocks, !chunk.wasCompressed {
             // If this fails, the next read of a range takes the whole piece again.
-            _ = try? await withStores(kind) { store, _ in try store.restoreBlockChecksums(of: chunk) }
+            _ = try? await withStores(kind) { store, _ in try store.restoreBlockChecksums(of: chunk)
+            }
         }
         let start = chunk.storage.range.lowerBound + range.lowerBound
         var bytes = ChunkBytes(buffer: chunk.storage.buffer, range: start..<start + range.count)
@@ -156,7 +157,8 @@ extension StorageNode {
         return answers
     }
 
-    func state(of id: Digest, kind: PieceKind = .replica) async throws(StorageError) -> StoredChunk {
+    func state(of id: Digest, kind: PieceKind = .replica) async throws(StorageError) -> StoredChunk
+    {
         let movesBefore = moveCount
         let states = try await query(kind, for: .request) { try $0.state(of: id) }
         let state = states.first { $0.byteCount != nil } ?? states.first { $0.deleted != nil }

@@ -197,6 +197,8 @@ package actor StorageNode {
     /// The replicas on the first disk, for checkers.
     package nonisolated var inventory: ChunkInventory { disks[0].inventory }
 
+    package nonisolated var firstDiskName: String { disks[0].place.name }
+
     var hasSeveralDisks: Bool { disks.count + unavailableDisks.count > 1 }
 
     package var hasDiskOutOfService: Bool {

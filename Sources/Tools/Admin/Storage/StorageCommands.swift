@@ -205,7 +205,22 @@ struct StorageCommands {
                 ])
             items.append(storage.json(of: node.number))
         }
-        admin.say(table.text, JSONValue(array(items)))
+        admin.say(table.text + diskTable(nodes), JSONValue(array(items)))
+    }
+
+    /// Empty unless a node has several disks.
+    private func diskTable(_ nodes: [ClusterStatus.Node]) -> String {
+        let disks = nodes.flatMap { node in
+            (node.report?.storage?.disks ?? []).map { (node.number, $0) }
+        }
+        var table = Table(["node", "disk", "bytes", "free", "state"])
+        for (node, disk) in disks {
+            let sizes = [disk.byteCount, disk.byteCountFree].map {
+                disk.failure == nil ? shortByteCount($0) : "-"
+            }
+            table.add(["\(node)", disk.path] + sizes + [disk.state])
+        }
+        return disks.isEmpty ? "" : "\n\n" + table.text
     }
 
     private func showGarbage(_ nodes: [ClusterStatus.Node]) {
@@ -351,7 +366,21 @@ extension StorageReport {
             ("scrubbed_since", verified == 0 ? .null : .string(date(verified))),
             ("scrubbed", number(verifiedCount)), ("damaged", number(damagedCount)),
             ("condemned", number(condemnedCount)), ("deleted", number(deletedCount)),
-            ("deleted_bytes", number(deletedByteCount)),
+            ("deleted_bytes", number(deletedByteCount)), ("disks", array(disks.map(\.json))),
+        ])
+    }
+}
+
+extension DiskReport {
+    fileprivate var state: String {
+        failure != nil ? "out of service" : isFull ? "full" : "in service"
+    }
+
+    fileprivate var json: JSONValue {
+        object([
+            ("path", .string(path)), ("state", .string(state)), ("pieces", number(pieceCount)),
+            ("bytes", number(byteCount)), ("bytes_free", number(byteCountFree)),
+            ("error", failure.map { .string($0) } ?? .null),
         ])
     }
 }

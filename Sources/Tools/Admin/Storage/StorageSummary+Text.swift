@@ -72,7 +72,7 @@ extension StorageSummary {
         if let unknownText { lines.append(unknownText) }
         if !failedDisks.isEmpty {
             lines.append(
-                "the disks of nodes \(failedDisks) are out of service: their replicas don't count. "
+                "disks of nodes \(failedDisks) are out of service: their replicas don't count. "
                     + "Repair or replace them, and restart the nodes; `cairn admin status` has "
                     + "the errors"
             )
