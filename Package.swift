@@ -440,14 +440,15 @@ let package = Package(
         tests(
             of: "Cluster",
             uses: [
-                "Journal", "KeyValue", "Raft", "Replication", "Requests", "Schema", "VirtualWorld",
-                "World",
+                "Journal", "KeyValue", "Placement", "Raft", "Replication", "Requests", "Schema",
+                "VirtualWorld", "World",
             ]),
         tests(of: "Coding"),
         tests(
             of: "Control",
             uses: [
-                "Cluster", "CommandSequences", "ControlModel", "KeyValue", "RocksDB", "Schema",
+                "Cluster", "CommandSequences", "ControlModel", "KeyValue", "Placement", "RocksDB",
+                "Schema",
                 "Usage",
             ]),
         tests(of: "Crypto", uses: ["COpenSSL", "World"]),

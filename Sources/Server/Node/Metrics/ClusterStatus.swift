@@ -30,8 +30,15 @@ extension NodeServer {
             let areNodesWell = nodes.allSatisfy {
                 $0.row.state == .drained || problems[$0.node]?.sentences == []
             }
-            let view = await storage.client.view
-            let placements = [view?.current, view?.next].compactMap { $0?.members.map(\.node) }
+            let regions = storage.regions.table ?? .empty
+            var placements: [[UInt64]] = []
+            var tiers: [(String, JSONValue.Content)] = []
+            for region in regions.numbers {
+                guard let view = await storage.regions.client(of: region).view else { continue }
+                placements += [view.current, view.next].compactMap { $0?.members.map(\.node) }
+                let figures = summarizeTiers(of: region, view, map, problems)
+                tiers.append((regions.name(of: region), figures.json.content))
+            }
             let backups = await backupHealth()
             let isWell = areNodesWell && !nodes.isEmpty && summary.state == .healthy
             return object([
@@ -40,9 +47,28 @@ extension NodeServer {
                 ("file_data_failure_tolerance", number(summary.failureTolerance(of: placements))),
                 ("nodes", array(nodes.map { Self.json(of: $0, problems[$0.node]) })),
                 ("storage", Self.json(of: summary).content),
+                ("tiers", object(tiers).content),
                 ("backups", backups?.json.content ?? .null),
             ])
         }
+    }
+
+    /// The tiers of one region.
+    private func summarizeTiers(
+        of region: UInt32?, _ view: PlacementView, _ map: ClusterMap,
+        _ problems: [UInt64: NodeProblems]
+    ) -> TierSummary {
+        let groups = map.shards.filter {
+            $0.key == StateMachineFactory.control
+                || $0.value.region == region && $0.value.state != .starting
+        }
+        return TierSummary(
+            map.nodes.filter { $0.row.state != .removed }.map {
+                .init($0, isReached: problems[$0.node] != nil, storage: problems[$0.node]?.storage)
+            }, region: region,
+            voters: groups.values.map { $0.members.filter { $0.role == .voter }.map(\.node) },
+            replicas: view.current, fragments: view.fragmentTables, code: view.code,
+            mayCode: view.mayCode)
     }
 
     /// How many more of a group's voters may fail. Negative if too few of them are reachable.

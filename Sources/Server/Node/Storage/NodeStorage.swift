@@ -136,23 +136,17 @@ package final class NodeStorage: Sendable {
         let began = SystemClock.shared.now()
         guard let lostTime = try? await control.duration(of: .nodeLostTime) else { return nil }
         await disk.serve(until: began + lostTime * 2 / 3)
-        guard let scrubInterval = try? await control.duration(of: .scrubTime),
-            let garbageCollectionInterval = try? await control.duration(
-                of: .garbageCollectionInterval),
-            let repairRate = try? await control.number(of: .repairRate),
-            let repairRateBusy = try? await control.number(of: .repairRateBusy),
-            let warmAfter = try? await control.duration(of: .warmAfter),
-            let coldAfter = try? await control.duration(of: .coldAfter),
-            let tierInterval = try? await control.duration(of: .tierInterval)
+        guard case .settings(let values)? = try? await control.ask(.settings(SettingsQuery()))
         else { return nil }
         await maintenance.change { settings in
-            settings.scrubInterval = scrubInterval
-            settings.garbageCollectionInterval = garbageCollectionInterval
-            settings.repairRate = Int(clamping: repairRate)
-            settings.repairRateBusy = Int(clamping: repairRateBusy)
-            settings.warmAfter = warmAfter
-            settings.coldAfter = coldAfter
-            settings.tierInterval = tierInterval
+            func number(_ setting: Setting) -> Int { Int(clamping: values[setting].number ?? 0) }
+            settings.scrubInterval = .nanoseconds(number(.scrubTime))
+            settings.garbageCollectionInterval = .nanoseconds(number(.garbageCollectionInterval))
+            settings.repairRate = number(.repairRate)
+            settings.repairRateBusy = number(.repairRateBusy)
+            settings.warmAfter = .nanoseconds(number(.warmAfter))
+            settings.coldAfter = .nanoseconds(number(.coldAfter))
+            settings.tierInterval = .nanoseconds(number(.tierInterval))
         }
         guard let version = try? await control.cluster().formatVersion else { return nil }
         if version >= FormatVersion.tiers {
@@ -256,6 +250,7 @@ package final class NodeStorage: Sendable {
         regions.follow(table, own: own.region)
         for region in table.numbers {
             guard var view = try await view(of: region, present.inRegion(region)) else { continue }
+            view.foreignAddresses = [:]
             for item in present where item.row.region != region {
                 view.foreignAddresses[item.node] = item.row.addressForChunks
             }
@@ -273,14 +268,9 @@ package final class NodeStorage: Sendable {
     {
         guard
             case .placement(let placement) = try await control.ask(
-                .placement(PlacementQuery(region: region))),
-            let current = placement.current.flatMap({ PlacementTable($0) })
+                .placement(PlacementQuery(region: region)))
         else { return nil }
-        var addresses: [UInt64: Endpoint] = [:]
-        for item in present { addresses[item.node] = item.row.addressForChunks }
-        return PlacementView(
-            epoch: placement.epochNext ?? placement.epoch, current: current,
-            next: placement.next.flatMap { PlacementTable($0) }, addresses: addresses)
+        return PlacementView(placement, present, known: await regions.client(of: region).view)
     }
 
     /// Plans a new placement whenever storage nodes join, leave or change. Runs on the leader of
@@ -300,27 +290,17 @@ package final class NodeStorage: Sendable {
     private func plan(_ region: UInt32?, _ nodes: [ClusterNodeInfo], without lost: Set<UInt64>)
         async throws
     {
-        let present = nodes.placementMembers.filter { !lost.contains($0.node) }
-        let failed = failedDisks
-        let working = present.filter { !failed.contains($0.node) }
-        let members = working.count >= PlacementTable.copyCountMax ? working : present
-        guard !members.isEmpty,
+        guard
             case .placement(let placement) = try await control.ask(
-                .placement(PlacementQuery(region: region)))
+                .placement(PlacementQuery(region: region))),
+            let members = placement.members(
+                among: nodes.placementMembers, lost: lost, failed: failedDisks)
         else { return }
-        let latest = placement.next ?? placement.current
-        if latest?.members != members {
-            let before = placement.current.flatMap { PlacementTable($0) }
-            // Compute the placement table on the shared thread pool: for a hundred nodes it takes
-            // 0.1 s.
-            let table = await Self.table(for: members, after: before)
+        if placement.latest?.members != members {
             try await control.command(
-                .beginPlacement(
-                    BeginPlacement(
-                        epoch: placement.epochNext ?? placement.epoch, members: members,
-                        table: table.encoded, region: region)))
+                .beginPlacement(await Self.plan(for: members, in: region, after: placement)))
         } else if let next = placement.epochNext, let change = placement.change,
-            let table = placement.next.flatMap({ PlacementTable($0) }),
+            change.awaited.isEmpty, let table = placement.next?.replicaTable,
             Int(change.placeCount) == table.copyCount * PlacementTable.partitionCount
         {
             try await control.command(
@@ -349,21 +329,14 @@ package final class NodeStorage: Sendable {
         }
     }
 
-    @concurrent private static func table(
-        for members: [Schema.PlacementMember], after before: PlacementTable?
-    ) async -> PlacementTable {
-        PlacementTable(for: members.map(\.member), after: before)
-    }
-}
-
-extension PlacementTable {
-    fileprivate init?(_ row: PlacementRow) {
-        self.init(members: row.members.map(\.member), encoded: row.table)
-    }
-}
-
-extension Schema.PlacementMember {
-    fileprivate var member: Placement.PlacementMember {
-        Placement.PlacementMember(node: node, weight: weight, zone: zone)
+    /// Computes the tables on the shared thread pool: for a hundred nodes, each takes 0.1 s.
+    @concurrent private static func plan(
+        for members: [Schema.PlacementMember], in region: UInt32?, after placement: PlacementAnswer
+    ) async -> BeginPlacement {
+        let table = PlacementTable(
+            for: members.map(\.member), after: placement.current?.replicaTable)
+        return BeginPlacement(
+            epoch: placement.epochNext ?? placement.epoch, members: members,
+            coding: placement.coding(for: members), table: table.encoded, region: region)
     }
 }

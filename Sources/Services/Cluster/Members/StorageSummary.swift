@@ -26,13 +26,13 @@ package struct StorageSummary {
     /// The IDs of lost chunks. Any node may have found them, even one that stores no chunks.
     package let lost: [String]
 
-    package init(_ all: [Node]) {
+    package init(_ all: [Node], region: UInt32? = nil) {
         let nodes = all.filter { $0.node.row.roles.storage && $0.node.row.state != .drained }
         reports = nodes.compactMap { $0.storage }
         silentNodes = nodes.filter { $0.storage == nil }.map(\.node.node)
         failedDisks = nodes.filter { $0.storage?.hasDiskOutOfService == true }.map(\.node.node)
         writableNodes = nodes.filter { $0.storage?.takesChunks == true }.map(\.node.node)
-        let regions = Set(nodes.map { $0.node.row.region ?? 0 } + [0]).sorted()
+        let regions = Set(nodes.map { $0.node.row.region ?? 0 } + [region ?? 0]).sorted()
         regionCounts = regions.map { region in
             Self.counts(of: nodes.filter { $0.node.row.region ?? 0 == region })
         }

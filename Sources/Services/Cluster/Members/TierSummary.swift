@@ -35,7 +35,7 @@ package struct TierSummary {
         fragments: [ErasureCode: FragmentTable], code: ErasureCode?, mayCode: Bool
     ) {
         let own = nodes.filter { $0.node.row.region == region }
-        let storage = StorageSummary(own)
+        let storage = StorageSummary(own, region: region)
         self.code = code
         replicaCount = UInt64(max(1, replicas.copyCount))
         isVerified = storage.isCounted && storage.belowTargetCount == 0 && storage.lost.isEmpty

@@ -26,8 +26,7 @@ extension ClusterStatus {
             let firstMove = MovesQuery(after: 0, countMax: 1, isActive: false)
             guard case .settings(let settings) = try await cluster.ask(.settings(SettingsQuery())),
                 case .slots(let slots) = try await cluster.ask(.slots(SlotsQuery())),
-                case .moves(let moves) = try await cluster.ask(.moves(firstMove)),
-                case .placement(let chunks) = try await cluster.ask(.placement(PlacementQuery()))
+                case .moves(let moves) = try await cluster.ask(.moves(firstMove))
             else { throw ControlError(code: .malformed) }
             regionStorage = try await RegionStorage.all(cluster, shards)
             policy = ShardPolicy(settings)
@@ -41,7 +40,8 @@ extension ClusterStatus {
                 table.regions.isEmpty
                 ? [] : await RegionStatus.all(of: table, nodes, shards, cluster)
             isMoving = !moves.moves.isEmpty
-            placements = [chunks.current, chunks.next].compactMap { $0?.members.map(\.node) }
+            placements = regionStorage.flatMap { [$0.placement.current, $0.placement.next] }
+                .compactMap { $0?.members.map(\.node) }
         }
     }
 

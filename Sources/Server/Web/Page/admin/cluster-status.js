@@ -3,6 +3,7 @@ import { h, icon } from "../base/dom.js";
 import { sizeText } from "../base/format.js";
 import { backupHealth, overallHealth, repairProgress, replicaHealth } from "./health.js";
 import { table } from "./table.js";
+import { renderTiers } from "./tiers.js";
 
 const levelIcons = { ok: "check", unknown: "clock", warning: "warning", error: "warning" };
 const groupNames = { control: "accounts and settings", map: "key-value store" };
@@ -30,6 +31,7 @@ export function renderClusterStatus(status) {
             card("Disk usage", diskUsage(status.nodes)),
             card("Backups", backupHealth(status)),
         ),
+        ...renderTiers(status.tiers),
         h("h2", {}, "Nodes"),
         h(
             "p.hint",
