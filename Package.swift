@@ -252,7 +252,7 @@ let package = Package(
                 "Chunks", "Coding", "Crypto", "KeyValue", "Placement", "Schema", "World",
             ]),
 
-        module("Chunks", in: "Disk", uses: ["Coding", "Crypto", "KeyValue", "World"]),
+        module("Chunks", in: "Disk", uses: ["Coding", "Crypto", "KeyValue", "Placement", "World"]),
         module("Encryption", in: "Disk", uses: ["Coding", "COpenSSL", "Crypto", "World"]),
         module("Journal", in: "Disk", uses: ["Coding", "World"]),
         module(
@@ -435,7 +435,7 @@ let package = Package(
         tests(
             of: "Chunks",
             uses: [
-                "Crypto", "KeyValue", "Platform", "VirtualWorld", "World",
+                "Crypto", "KeyValue", "Placement", "Platform", "VirtualWorld", "World",
             ]),
         tests(
             of: "Cluster",

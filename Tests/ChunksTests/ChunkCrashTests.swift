@@ -87,7 +87,7 @@ import World
                 }
             } else {
                 let content = contents.next(byteCountMax: 16_000)
-                if try store.beginSlices(of: chunk(content)) { sliced = content }
+                if try store.beginSlices(of: chunk(content), at: 0) { sliced = content }
             }
             let new = (0..<1 + contents.draws.below(4)).map { _ in contents.next(byteCountMax: 9000)
             }

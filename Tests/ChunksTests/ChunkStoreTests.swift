@@ -196,7 +196,7 @@ import World
                 .init(copying: $0)
             }
         }
-        #expect(try !store.beginSlices(of: chunk(content)))
+        #expect(try !store.beginSlices(of: chunk(content), at: 0))
         try store.write([chunk(content)], at: 0)
         #expect(try open().reader().content(of: id(of: content)) == content)
         // The block with the chunk's own header didn't reach the disk.
@@ -259,7 +259,7 @@ extension ChunkStoreTests {
     {
         let device = InMemoryDisk()
         let store = try open(MemoryStore(on: device)) { $0.sliceByteCount = 8 << 10 }
-        #expect(try store.beginSlices(of: chunk(Self.large)))
+        #expect(try store.beginSlices(of: chunk(Self.large), at: 0))
         #expect(try store.writeSlice() == .unfinished)
         try store.write([chunk(Self.first)], at: 0)
         try store.checkpoint()
@@ -273,7 +273,7 @@ extension ChunkStoreTests {
 
     @Test func `recovery frees the space of a chunk whose slices weren't finished`() throws {
         let store = try open { $0.sliceByteCount = 8 << 10 }
-        #expect(try store.beginSlices(of: chunk(Self.large)))
+        #expect(try store.beginSlices(of: chunk(Self.large), at: 0))
         #expect(try store.writeSlice() == .unfinished)
         try store.write([chunk(Self.first)], at: 0)
         #expect(try open().reader().content(of: id(of: Self.first)) == Self.first)
@@ -283,12 +283,12 @@ extension ChunkStoreTests {
 
     @Test func `slices are abandoned if the chunk was stored and removed meanwhile`() throws {
         let store = try open { $0.sliceByteCount = 8 << 10 }
-        #expect(try store.beginSlices(of: chunk(Self.large)))
+        #expect(try store.beginSlices(of: chunk(Self.large), at: 0))
         #expect(try store.writeSlice() == .unfinished)
         try store.write([chunk(Self.large)], at: 0)
         try store.remove([id(of: Self.large)])
         #expect(try store.writeSlice() == .givenUp)
-        #expect(try store.beginSlices(of: chunk(Self.large)))
+        #expect(try store.beginSlices(of: chunk(Self.large), at: 0))
         while try store.writeSlice() == .unfinished {}
         #expect(try open().reader().content(of: id(of: Self.large)) == Self.large)
     }

@@ -36,7 +36,7 @@ import World
     @Test(arguments: [4_097, 8_120, 8_192, 65_536, 65_537, 300_000])
     func `every range of a chunk has the right bytes`(byteCount: Int) throws {
         let (store, bytes) = (try open(), content(byteCount))
-        if try store.beginSlices(of: chunk(bytes)) {
+        if try store.beginSlices(of: chunk(bytes), at: 0) {
             while try store.writeSlice() == .unfinished {}
         } else {
             try store.write([chunk([1]), chunk(bytes)], at: 0)
@@ -88,7 +88,7 @@ import World
         try store.delete([(ids[1], numbers[0])], at: 2)
         try store.restoreBlockChecksums(of: chunk(removed))
         for (id, place) in zip(ids, places) {
-            #expect(try store.index.blockChecksums(of: id, at: place) == nil)
+            #expect(try store.index.blockChecksums(of: id, byteCount: Int(place.byteCount)) == nil)
         }
     }
 }

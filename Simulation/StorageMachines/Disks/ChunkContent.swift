@@ -41,6 +41,12 @@ struct ChunkContent {
         self.init(random.next().littleEndianByteArray + Self.noise[start..<start + byteCount - 8])
     }
 
+    /// Returns a longer chunk, which ends with a run of equal bytes.
+    func compressible(_ random: inout SeededGenerator) -> ChunkContent {
+        let count = random.chance(0.05) ? 65_536 : random.pick(3_000, 4_096, 9_000)
+        return ChunkContent(bytes + [UInt8](repeating: 7, count: count))
+    }
+
     /// Whether `found` is this range of the chunk. Hashes compare faster than arrays in a debug build.
     func has(_ found: [UInt8], at range: Range<Int>) -> Bool {
         guard range.upperBound <= bytes.count else { return false }

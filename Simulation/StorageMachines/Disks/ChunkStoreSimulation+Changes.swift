@@ -7,6 +7,7 @@ internal import World
 extension ChunkStoreSimulation {
     enum Action: CaseIterable {
         case write, replace, slice, forge, remove, condemn, delete, purge, checkpoint
+        case touch, removeMarked, dropMarks, shrink, confirm, listPieces
         case read, readRange, readSlice, list, probe
         case restart, loseIndex, loseVolume, flipBit, limitSpace, outage
 
@@ -14,10 +15,10 @@ extension ChunkStoreSimulation {
             switch self {
             case .write, .slice: 12
             case .condemn, .delete: 9
-            case .remove, .purge, .restart: 6
-            case .checkpoint, .read, .readRange, .readSlice: 4
+            case .remove, .purge, .restart, .removeMarked: 6
+            case .checkpoint, .read, .readRange, .readSlice, .touch, .shrink, .confirm: 4
             case .replace, .list, .probe, .flipBit, .limitSpace: 2
-            case .forge, .loseIndex, .loseVolume, .outage: 1
+            case .forge, .loseIndex, .loseVolume, .outage, .dropMarks, .listPieces: 1
             }
         }
     }
@@ -38,6 +39,12 @@ extension ChunkStoreSimulation {
         case .delete: delete(some, store)
         case .purge: purge(some, store)
         case .checkpoint: if checkpoint(store, hasFaults: true) { checkSpace() }
+        case .touch: touch(some, store)
+        case .removeMarked: removeMarked(some, store)
+        case .dropMarks: dropMarks(store)
+        case .shrink: shrink(one, store)
+        case .confirm: confirm(one, store)
+        case .listPieces: listPieces(reader)
         case .read: read(one, store, reader)
         case .readRange: readRange(of: one, reader)
         case .readSlice: readSlice(of: one, reader)
@@ -53,22 +60,25 @@ extension ChunkStoreSimulation {
     }
 
     /// The visible state of a chunk.
-    private struct State: Equatable {
-        var isStored: Bool
+    struct State: Equatable {
+        /// Nil unless the chunk is stored.
+        var lastUse: UInt32?
         var mark: DeletionMark?
         var deleted: UInt64?
+
+        var isStored: Bool { lastUse != nil }
     }
 
     private func state(of id: Digest, in rows: IndexRows) -> State {
         let mark = rows.stored[id]?.mark
         return State(
-            isStored: rows.stored[id] != nil, mark: time < mark?.end ?? 0 ? mark : nil,
+            lastUse: rows.stored[id]?.lastUse, mark: time < mark?.end ?? 0 ? mark : nil,
             deleted: rows.deleted[id]?.time)
     }
 
     /// Runs an operation on some chunks, and compares all chunks with its expected `effect`.
     /// Returns the index afterwards, or nil if the operation has failed.
-    private func change(
+    func change(
         _ name: String, _ some: [Int], mayBeFull: Bool = false, _ body: () throws -> Void,
         effect: (Int, inout State) -> Void
     ) -> IndexRows? {
@@ -82,7 +92,7 @@ extension ChunkStoreSimulation {
         unmounted?.chunks.removeAll(where: some.contains)
         defer { isSettled = isSettled && outcome.isAcknowledged }
         guard outcome.isAcknowledged else { return nil }
-        let after = IndexRows(on: device)
+        let after = IndexRows(on: device, kind: settings.kind)
         guard isSettled else { return after }
         let needed = Set(after.stored.values.map(\.place) + after.deleted.values.map(\.place))
         for (number, chunk) in chunks.enumerated() {
@@ -101,11 +111,12 @@ extension ChunkStoreSimulation {
     func write(_ some: [Int], areReplaced: Bool = false, _ store: ChunkStore) {
         for number in some where chunks[number].promise == .gone { chunks[number].promise = .none }
         let isFull = (try? machine.disk.byteCountFree()) ?? 0 <= settings.reservedByteCount
-        let buffers = some.map { chunks[$0].content.buffer }
+        let buffers = some.map { drawBuffer(of: $0) }
         let after = change(areReplaced ? "replace" : "write", some, mayBeFull: isSpaceLimited) {
             try store.write(buffers, at: time, areReplaced: areReplaced)
-        } effect: { _, state in
-            (state.isStored, state.mark) = (true, nil)
+        } effect: { number, state in
+            let uses = zip(some, buffers).filter { $0.0 == number }.map { $0.1.lastUse ?? now }
+            (state.lastUse, state.mark) = (uses.reduce(state.lastUse ?? 0, max), nil)
         }
         guard let after else { return }
         for number in some {
@@ -133,16 +144,18 @@ extension ChunkStoreSimulation {
         let number = sliced ?? (isAbsent ? candidate : chunks.count - 1)
         if chunks[number].promise == .gone { chunks[number].promise = .none }
         var outcome = ChunkStore.SlicedWriteOutcome.givenUp
+        let buffer = drawBuffer(of: number)
+        if sliced == nil { slicedLastUse = buffer.lastUse ?? now }
         let after = change(
             sliced == nil ? "begin slices" : "slice", [number], mayBeFull: isSpaceLimited
         ) {
             if sliced != nil {
                 outcome = try store.writeSlice()
-            } else if try store.beginSlices(of: chunks[number].content.buffer) {
+            } else if try store.beginSlices(of: buffer, at: time) {
                 outcome = .unfinished
             }
         } effect: { _, state in
-            if outcome == .stored { (state.isStored, state.mark) = (true, nil) }
+            if outcome == .stored { (state.lastUse, state.mark) = (slicedLastUse, nil) }
         }
         sliced = outcome == .unfinished ? number : nil
         guard outcome == .stored, let after else { return }
@@ -171,7 +184,7 @@ extension ChunkStoreSimulation {
     /// A removal record needs only one free block, even of the reserved space. After a write in
     /// slices it may need more, because a virtual disk charges for the gap that a write skips.
     /// A new encrypted volume also needs its header.
-    private func isTooFull(toRemove some: [Int]) -> Bool {
+    func isTooFull(toRemove some: [Int]) -> Bool {
         let free = (try? machine.disk.byteCountFree()) ?? 0
         return isSpaceLimited
             && (some.count > 50 || mayRescan
@@ -186,7 +199,7 @@ extension ChunkStoreSimulation {
         let after = change("remove", some, mayBeFull: isTooFull(toRemove: some)) {
             try store.remove(some.map { chunks[$0].id })
         } effect: { _, state in
-            (state.isStored, state.mark) = (false, nil)
+            (state.lastUse, state.mark) = (nil, nil)
         }
         noteGone(affected, in: after)
     }
@@ -206,7 +219,7 @@ extension ChunkStoreSimulation {
         noteGone(affected, in: after)
     }
 
-    private func noteGone(_ some: [Int], in after: IndexRows?) {
+    func noteGone(_ some: [Int], in after: IndexRows?) {
         guard let after else { return }
         for number in some where !chunks[number].mayReturn && number != sliced {
             let id = chunks[number].id
@@ -231,7 +244,8 @@ extension ChunkStoreSimulation {
         }
     }
 
-    private func delete(_ some: [Int], _ store: ChunkStore) {
+    /// Quotes a recent deletion mark for each chunk. `valid` has the chunks that still have it.
+    func drawNumbers(for some: [Int]) -> (requests: [(id: Digest, number: UInt64)], valid: [Int]) {
         let requests = some.map { chunk in
             let numbers = chunks[chunk].numbers.suffix(random.pick(1, 1, 1, 3))
             return (id: chunks[chunk].id, number: numbers.randomElement(using: &random) ?? 0)
@@ -239,13 +253,18 @@ extension ChunkStoreSimulation {
         let valid = zip(some, requests).filter { _, request in
             state(of: request.id, in: rows).mark?.number == request.number
         }.map(\.0)
+        return (requests, valid)
+    }
+
+    private func delete(_ some: [Int], _ store: ChunkStore) {
+        let (requests, valid) = drawNumbers(for: some)
         for number in valid where chunks[number].promise != .none {
             chunks[number].promise = isDamaged(chunks[number].id, in: rows) ? .none : .retained
         }
         _ = change("delete", some, mayBeFull: isTooFull(toRemove: some)) {
             try store.delete(requests, at: time)
         } effect: { number, state in
-            if valid.contains(number) { state = State(isStored: false, deleted: time) }
+            if valid.contains(number) { state = State(deleted: time) }
         }
     }
 
@@ -254,7 +273,7 @@ extension ChunkStoreSimulation {
         simulator.note("checkpoint")
         guard attempt(hasFaults: hasFaults, { try store.checkpoint() }) == .succeeded
         else { return false }
-        (rows, isSettled) = (IndexRows(on: device), true)
+        (rows, isSettled) = (IndexRows(on: device, kind: settings.kind), true)
         noteCheckpoint()
         return true
     }

@@ -16,7 +16,7 @@ extension ChunkStoreSimulation {
             attempt({ try store.restoreBlockChecksums(of: found) }) == .succeeded,
             found.hasSeveralBlocks, rows.stored[id] != nil
         else { return }
-        rows = IndexRows(on: device)
+        rows = IndexRows(on: device, kind: settings.kind)
         if !rows.checksummed.contains(id) { fail("chunk \(id) gets no block checksums") }
         readRange(of: number, reader)
     }
@@ -33,9 +33,9 @@ extension ChunkStoreSimulation {
         _ = attempt { hasMore = reader.readSlice(of: read) }
         guard !hasMore, !injector.isDead else { return }
         pendingRead = nil
-        // The store may have freed the record meanwhile.
-        let isCurrent = rows.stored[chunks[number].id]?.place == place
-        _ = checkRead(of: number, at: place, isCertain: isCurrent) { try reader.finish(read) }
+        // The store may have freed the record meanwhile. A chunk that has moved is never missing.
+        let current = rows.stored[chunks[number].id]?.place
+        _ = checkRead(of: number, at: current ?? place, isCertain: current != nil) { try reader.finish(read) }
     }
 
     private func checkRead(
@@ -98,7 +98,7 @@ extension ChunkStoreSimulation {
         _ = attempt {
             let found = try reader.list(after: first, through: last, countMax: countMax)
             if found.map(\.0)[...] != stored.sorted().prefix(countMax)
-                || found.contains(where: { rows.stored[$0]?.place.byteCount != $1 })
+                || found.contains(where: { rows.stored[$0]?.byteCount != $1 })
             {
                 fail("a page of stored chunks is wrong")
             }

@@ -1,6 +1,7 @@
 internal import Chunks
 internal import Crypto
 internal import KeyValue
+internal import Placement
 internal import Storage
 internal import VirtualWorld
 internal import World
@@ -39,8 +40,8 @@ final class ChunkStoreSimulation {
         var id: Digest { content.id }
     }
 
-    /// The step of the store's clock. It is larger than the count of deletion marks within a step.
-    static let tick: UInt64 = 100_000
+    /// The step of the store's clock: one second, which is the unit of a last use.
+    static let tick: UInt64 = 1_000_000_000
 
     private(set) var flaw: String?
     var counts: [String: Int] = [:]
@@ -61,6 +62,7 @@ final class ChunkStoreSimulation {
     var isSettled = true
     /// The chunk that is being written in slices.
     var sliced: Int?
+    var slicedLastUse: UInt32 = 0
     var pendingRead: (chunk: Int, place: RecordLocation?, read: ChunkReader.PendingRead)?
     /// The records that were corrupted or lost.
     var damaged: Set<RecordLocation> = []
@@ -83,7 +85,11 @@ final class ChunkStoreSimulation {
             name: "store", simulator: simulator, isEncrypted: Machine.encrypts(seed: seed))
         injector = DiskFaultInjector(for: machine)
         settings = StorageNode.Settings(drawing: &random).chunks
+            .storing(random.pick(.replica, .replica, .fragment(.fourPlusTwo, index: 5)))
         var contents = (0..<random.pick(1, 2, 4, 8)).map { _ in ChunkContent(drawing: &random) }
+        for number in contents.indices where random.chance(0.4) {
+            contents[number] = contents[number].compressible(&random)
+        }
         if random.chance(0.02) {
             // One removal record can't name this many chunks.
             contents += (0..<120).map { _ in ChunkContent(byteCount: 8, &random) }
@@ -214,7 +220,7 @@ final class ChunkStoreSimulation {
             var store: ChunkStore?
             let outcome = attempt(hasFaults: tryCount < 3 && random.chance(0.3)) {
                 store = try ChunkStore(
-                    files: machine.files, index: injector.index(on: device), settings)
+                    files: machine.files, index: injector.index(on: device), settings, at: time)
             }
             if outcome.isAcknowledged, let store {
                 opened = (store, store.reader())
@@ -235,6 +241,8 @@ final class ChunkStoreSimulation {
             var expected = before.stored[chunk.id]
             let found = rows.stored[chunk.id]
             if mayRescan, found?.mark == nil { expected?.mark = nil }
+            // A scanned record counts as used at the start that has found it.
+            if mayRescan, let found, found.lastUse + 3 >= now { expected?.lastUse = found.lastUse }
             if isIndexKept, chunk.isCheckpointed, !isDamaged(chunk.id, in: before),
                 found != expected || rows.deleted[chunk.id] != before.deleted[chunk.id]
             {
@@ -266,7 +274,7 @@ final class ChunkStoreSimulation {
     /// Reads the index, and checks the promises and the summaries in memory (invariants 2 and 5).
     private func observe() {
         guard let store = opened?.store else { return }
-        rows = IndexRows(on: device)
+        rows = IndexRows(on: device, kind: settings.kind)
         for chunk in chunks {
             let (stored, deleted) = (rows.stored[chunk.id], rows.deleted[chunk.id])
             let isKept =
@@ -277,17 +285,22 @@ final class ChunkStoreSimulation {
                 case .gone: stored == nil && deleted == nil
                 }
             if !isKept { fail("chunk \(chunk.id) should be \(chunk.promise), and is not") }
+            if let stored, stored.byteCount != chunk.content.bytes.count || stored.lastUse == 0 {
+                fail("chunk \(chunk.id) has a wrong length, or no last use")
+            }
             if let mark = stored?.mark, time < mark.end, mark.number <= chunk.voidedNumber {
                 fail("chunk \(chunk.id) has a deletion mark that a write has voided")
             }
         }
+        let saved = rows.stored.values.reduce(0) { $0 + $1.byteCount - $1.place.byteCount }
+        if store.byteCountSaved != saved { fail("the savings of compression are miscounted") }
         rows.disagreement(with: store.inventory, store.digests, at: time, others: chunks.map(\.id))
             .map(fail)
     }
 
     /// Reads all volumes, and checks invariants 5 to 7.
     func checkSpace(isCheckpointed: Bool = true) {
-        let (rows, records) = (IndexRows(on: device), VolumeRecords(on: machine))
+        let (rows, records) = (IndexRows(on: device, kind: settings.kind), VolumeRecords(on: machine))
         (records.danglingRow(in: rows, damaged: damaged) ?? records.leak(beside: rows)).map(fail)
         if let place = records.forgery { fail("a chunk's content is a valid record: \(place)") }
         guard isCheckpointed else { return }

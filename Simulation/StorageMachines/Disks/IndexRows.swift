@@ -1,12 +1,16 @@
 internal import Chunks
 internal import Crypto
 internal import KeyValue
+internal import Placement
 internal import World
 
 /// The rows of a chunk index, parsed without the store's own code. `ChunkIndex` has the layout.
 struct IndexRows {
     struct Stored: Equatable {
         let place: RecordLocation
+        /// The size of the original bytes.
+        let byteCount: Int
+        var lastUse: UInt32
         var mark: DeletionMark?
     }
 
@@ -23,9 +27,12 @@ struct IndexRows {
     /// The location after the last record that the index covers.
     private(set) var position = RecordLocation(volume: 0, block: 0, byteCount: 0)
 
-    init() {}
+    private let kind: PieceKind
 
-    init(on device: InMemoryDisk) {
+    init(kind: PieceKind = .replica) { self.kind = kind }
+
+    init(on device: InMemoryDisk, kind: PieceKind = .replica) {
+        self.kind = kind
         try? MemoryStore(on: device).scan(.all) { key, value in
             add(key, value)
             return true
@@ -33,11 +40,13 @@ struct IndexRows {
     }
 
     mutating func add(_ key: RawSpan, _ value: RawSpan) {
-        let rest = key.extracting(1...)
-        switch (key.number(at: 0, byteCount: 1), Digest(copying: rest)) {
+        let start = kind == .replica ? 0 : 1
+        guard start == 0 || key.number(at: 0, byteCount: 1) == kind.number else { return }
+        let rest = key.extracting((start + 1)...)
+        switch (key.number(at: start, byteCount: 1), Digest(copying: rest)) {
         case (1, let id?):
-            stored[id] = Stored(place: RecordLocation(value))
-            guard value.byteCount > 12 else { return }
+            stored[id] = Stored(place: RecordLocation(value), byteCount: value.number(at: value.byteCount - 8), lastUse: UInt32(value.number(at: value.byteCount - 4)))
+            guard value.byteCount > 20 else { return }
             stored[id]?.mark = DeletionMark(number: value.uint64(at: 12), end: value.uint64(at: 20))
         case (2, _):
             (position.volume, position.block) = (value.number(at: 0), value.number(at: 4))
@@ -52,7 +61,7 @@ struct IndexRows {
     /// The chunk's length as a node has to report it: nil if it is missing or condemned.
     func byteCount(of id: Digest, at time: UInt64) -> Int? {
         guard let row = stored[id], time >= row.mark?.end ?? 0 else { return nil }
-        return row.place.byteCount
+        return row.byteCount
     }
 
     /// Compares the index with the summaries in memory. `others` are further chunks to look up.
@@ -63,7 +72,7 @@ struct IndexRows {
         let ids = stored.keys.sorted() + others.filter { stored[$0] == nil }
         for time in [time, .max] {
             for (id, found) in zip(ids, inventory.byteCounts(of: ids, at: time))
-            where found != byteCount(of: id, at: time) {
+            where found != (kind == .replica ? byteCount(of: id, at: time) : nil) {
                 return "the inventory and the index disagree about chunk \(id)"
             }
         }
@@ -80,7 +89,7 @@ struct IndexRows {
             (digests.partitions[number].count, digests.partitions[number].names) == partition
         }
         guard areEqual, digests.count == stored.count,
-            digests.byteCount == stored.values.reduce(0, { $0 + $1.place.byteCount })
+            digests.byteCount == stored.values.reduce(0, { $0 + $1.byteCount })
         else { return "the partition digests and the index disagree" }
         return checksummed.filter { stored[$0] == nil }.min().map {
             "the index keeps the block checksums of chunk \($0), which isn't stored"

@@ -73,6 +73,10 @@ struct VolumeRecords {
         let start = RecordLocation.headerByteCount
         let content = record.extracting(start..<start + place.byteCount)
         switch record.number(at: 8) {
+        case 1 where record.number(at: 24) != 0:
+            // The content is compressed. Reads check what it expands to.
+            guard record.number(at: 64) == Int(CRC32C.checksum(of: content)) else { return }
+            chunks.append((id, place))
         case 1: if SHA256.digest(of: content) == id { chunks.append((id, place)) }
         case 2:
             for offset in stride(from: 0, through: content.byteCount - 44, by: 44) {

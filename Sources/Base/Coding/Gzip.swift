@@ -1,6 +1,6 @@
 internal import CISAL
 
-/// Gzip compression for responses to browsers.
+/// Gzip compression for HTTP bodies.
 package enum Gzip {
     package static func compressed(_ content: [UInt8]) -> [UInt8] {
         // Content that doesn't compress gets a few bytes longer.
@@ -14,5 +14,18 @@ package enum Gzip {
             }
             precondition(count > 0, "ISA-L exceeds its own bound")
         }
+    }
+
+    /// Decompresses an untrusted stream, and returns the content's size. Returns nil if the stream
+    /// is corrupt or truncated, or if the content doesn't fit into `output`.
+    package static func decompress(_ stream: RawSpan, into output: inout MutableRawSpan) -> Int? {
+        let count = unsafe stream.withUnsafeBytes { stream in
+            unsafe output.withUnsafeMutableBytes { output in
+                unsafe cisal_gunzip(
+                    stream.baseAddress, UInt32(clamping: stream.count), output.baseAddress,
+                    UInt32(clamping: output.count))
+            }
+        }
+        return count < 0 ? nil : Int(count)
     }
 }

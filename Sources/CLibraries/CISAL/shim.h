@@ -1,5 +1,6 @@
 #pragma once
 #include <isa-l/crc.h>
+#include <isa-l/erasure_code.h>
 #include <isa-l/igzip_lib.h>
 #include <stdlib.h>
 
@@ -41,4 +42,31 @@ static inline uint32_t cisal_gzip(const uint8_t *input, uint32_t input_length, u
     free(memory);
     cisal_finish();
     return code == COMP_OK ? length : 0;
+}
+
+/* Returns the content's length, or -1 unless the input is one intact gzip stream that fits. */
+static inline int64_t cisal_gunzip(const uint8_t *input, uint32_t input_length, uint8_t *output,
+                                   uint32_t output_length) {
+    struct inflate_state *state = calloc(1, sizeof *state);
+    if (!state) abort();
+    isal_inflate_init(state);
+    state->crc_flag = ISAL_GZIP;
+    state->next_in = (uint8_t *)input;
+    state->avail_in = input_length;
+    state->next_out = output;
+    state->avail_out = output_length;
+    int is_whole = isal_inflate(state) == ISAL_DECOMP_OK && state->block_state == ISAL_BLOCK_FINISH
+                   && state->avail_in == 0;
+    int64_t length = output_length - state->avail_out;
+    free(state);
+    cisal_finish();
+    return is_whole ? length : -1;
+}
+
+/* Adds `factor` times the source to the sum, in GF(256). */
+static inline void cisal_multiply_add(const void *source, uint8_t factor, void *sum, int length) {
+    unsigned char table[32], *sums[] = {(unsigned char *)sum};
+    ec_init_tables(1, 1, &factor, table);
+    ec_encode_data_update(length, 1, 1, 0, table, (unsigned char *)source, sums);
+    cisal_finish();
 }

@@ -19,6 +19,13 @@ package final class ChunkBuffer: @unchecked Sendable {
     /// A token that counts the buffer against a memory budget, and is released together with the
     /// buffer.
     package var lease: (any AnyObject & Sendable)?
+    /// When a user last stored or read the chunk, in seconds since 1970. Nil means now. A write
+    /// keeps the later of this time and the stored one.
+    package var lastUse: UInt32?
+    /// Whether the chunk was read from a compressed record.
+    package private(set) var wasCompressed = false
+    /// The content that a write stores instead of the original bytes.
+    private(set) var compressed: ChunkBuffer?
 
     /// Creates an empty chunk without a hash. Call `computeHash` after the last byte.
     package convenience init(in buffer: AlignedBuffer) {
@@ -55,7 +62,7 @@ package final class ChunkBuffer: @unchecked Sendable {
     }
 
     private func pad() {
-        let missing = recordByteCount - buffer.byteCount
+        let missing = Self.capacity(for: byteCount) - buffer.byteCount
         if missing > 0 { buffer.appendZeros(byteCount: missing) }
     }
 
@@ -68,17 +75,58 @@ package final class ChunkBuffer: @unchecked Sendable {
     }
 
     /// Parses a chunk's record that was read from disk. Fails if the record is damaged, or is not
-    /// the expected one.
-    init?(reading buffer: AlignedBuffer, at place: ChunkLocation) {
+    /// the expected one. A compressed record needs a second buffer.
+    static func parse(
+        _ buffer: AlignedBuffer, at place: ChunkLocation,
+        expandingInto makeBuffer: (_ capacity: Int) -> AlignedBuffer
+    ) -> ChunkBuffer? {
         let header = buffer.withBytes { bytes -> RecordHeader? in
             let header = RecordHeader(bytes, volume: place.volume, block: place.block)
             return header?.matches(bytes) == true ? header : nil
         }
         guard let header, header.kind == .chunk, header.place == place else { return nil }
+        let record = ChunkBuffer(header, buffer)
+        guard let original = header.original else { return record }
+        return record.expanded(to: original, into: makeBuffer)
+    }
+
+    private init(_ header: RecordHeader, _ buffer: AlignedBuffer) {
         id = header.id
-        byteCount = Int(place.byteCount)
+        byteCount = Int(header.place.byteCount)
         self.buffer = buffer
         checksum = header.checksum
+    }
+
+    /// Prepares a compressed record for later writes, if that saves an eighth. The content stays
+    /// as it is. Takes up to five seconds per gigabyte, and needs format version 7.
+    @discardableResult package func compress() -> Bool {
+        guard let record = CompressedFrames.compress(self) else { return false }
+        record.freeze()
+        // The record may replace the only replica.
+        guard record.expanded(to: original, into: { AlignedBuffer(capacity: $0) }) != nil else {
+            return false
+        }
+        compressed = record
+        return true
+    }
+
+    private var original: RecordHeader.Original {
+        RecordHeader.Original(byteCount: UInt32(byteCount), checksum: checksum)
+    }
+
+    private func expanded(
+        to original: RecordHeader.Original, into makeBuffer: (Int) -> AlignedBuffer
+    ) -> ChunkBuffer? {
+        let all = 0..<Int(original.byteCount)
+        let frames = withBytes {
+            CompressedFrames($0, byteCount: byteCount, originalByteCount: all.count)
+        }
+        guard let frames else { return nil }
+        let chunk = ChunkBuffer(id, in: makeBuffer(Self.capacity(for: all.count)))
+        chunk.wasCompressed = true
+        let stored = frames.locate(all).stored
+        let isWhole = withBytes { frames.expand($0.extracting(stored), to: all, into: chunk) }
+        return isWhole && chunk.original == original ? chunk : nil
     }
 
     /// The buffer capacity that a chunk of this size needs.
@@ -102,6 +150,29 @@ package final class ChunkBuffer: @unchecked Sendable {
         let taken = buffer.append(bytes)
         byteCount += taken
         return taken
+    }
+
+    /// Lets `body` append bytes. Returns its result: their count, or nil if it has failed.
+    package func append(atMost limit: Int, _ body: (inout MutableRawSpan) -> Int?) -> Int? {
+        var count: Int?
+        buffer.withCapacityLimit(limit) {
+            buffer.fill { free in
+                count = body(&free)
+                return count ?? 0
+            }
+        }
+        byteCount += count ?? 0
+        return count
+    }
+
+    /// Appends zeros, which `body` may change. They begin at `start` in its span.
+    func appendZeros(
+        byteCount count: Int, _ body: (inout MutableRawSpan, _ start: Int) -> Void = { _, _ in }
+    ) {
+        let start = buffer.byteCount
+        buffer.appendZeros(byteCount: count)
+        byteCount += count
+        buffer.withMutableBytes { body(&$0, start) }
     }
 
     package func withBytes<Result, Failure: Error>(
@@ -133,7 +204,9 @@ package final class ChunkBuffer: @unchecked Sendable {
     /// Whether the content matches the hash.
     package var matchesHash: Bool { withBytes { SHA256.digest(of: $0) } == id }
 
-    var recordByteCount: Int { ChunkLocation.recordByteCount(byteCount) }
+    /// The size of the content that a write stores.
+    var storedByteCount: Int { (compressed ?? self).byteCount }
+    var recordByteCount: Int { ChunkLocation.recordByteCount(storedByteCount) }
 
     /// Whether a part of the content would parse as a valid record if the chunk were written at
     /// this location.
@@ -151,9 +224,11 @@ package final class ChunkBuffer: @unchecked Sendable {
     /// Returns the on-disk record for this location. Nothing can be appended afterwards. If the
     /// write fails, the record can be sealed again for another location.
     func seal(at place: ChunkLocation) -> AlignedBuffer {
-        let header = RecordHeader(kind: .chunk, place: place, id: id, checksum: checksum)
-        buffer.withMutableBytes { header.write(into: &$0) }
-        pad()
-        return buffer
+        let record = compressed ?? self
+        var header = RecordHeader(kind: .chunk, place: place, id: id, checksum: record.checksum)
+        if compressed != nil { header.original = original }
+        record.buffer.withMutableBytes { header.write(into: &$0) }
+        record.pad()
+        return record.buffer
     }
 }

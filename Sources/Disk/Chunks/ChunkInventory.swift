@@ -71,7 +71,7 @@ package final class ChunkInventory: Sendable {
     }
 
     /// Whether the chunk is stored, even if it is marked for deletion.
-    func contains(_ id: Digest) -> Bool {
+    package func contains(_ id: Digest) -> Bool {
         buckets.withLock { $0[PartitionDigests.partition(of: id)].search(id).isFound }
     }
 

@@ -10,6 +10,9 @@ package final class ChunkReader: @unchecked Sendable {
         let id: Digest
         let place: ChunkLocation
         let buffer: AlignedBuffer
+        var lastUse: UInt32?
+        /// The buffer for the original bytes of a compressed record.
+        var expanded: AlignedBuffer?
 
         var byteCountLeft: Int { place.range.count - buffer.byteCount }
     }
@@ -31,18 +34,33 @@ package final class ChunkReader: @unchecked Sendable {
     package func state(of id: Digest) throws(ChunkError) -> StoredChunk {
         let (entry, deleted) = (try index.entry(of: id), try index.deletedChunk(id))
         return StoredChunk(
-            byteCount: entry.map { Int($0.place.byteCount) }, condemnation: entry?.condemnation,
-            deleted: deleted?.time, byteCountDeleted: deleted.map { Int($0.place.byteCount) })
+            byteCount: entry?.byteCount, condemnation: entry?.condemnation,
+            deleted: deleted?.time, byteCountDeleted: deleted?.byteCount)
+    }
+
+    /// The lengths of chunks; nil for those that aren't stored, or are marked for deletion.
+    package func byteCounts(of ids: [Digest], at time: UInt64) throws(ChunkError) -> [Int?] {
+        try ids.map { (id) throws(ChunkError) in
+            try index.entry(of: id).flatMap { $0.isCondemned(at: time) ? nil : $0.byteCount }
+        }
     }
 
     /// Returns the hashes and sizes of stored chunks, in hash order.
     package func list(
         after id: Digest?, through last: Digest? = nil, countMax: Int
     ) throws(ChunkError) -> [(Digest, Int)] {
-        var found: [(Digest, Int)] = []
+        try listPieces(after: id, through: last, countMax: countMax, at: 0)
+            .map { ($0.id, $0.byteCount) }
+    }
+
+    /// Like `list`, with the last uses and the deletion marks that are active at `time`.
+    package func listPieces(
+        after id: Digest?, through last: Digest? = nil, countMax: Int, at time: UInt64
+    ) throws(ChunkError) -> [ListedPiece] {
+        var found: [ListedPiece] = []
         try index.forEach(after: id) { id, entry in
             if let last, last < id { return false }
-            found.append((id, Int(entry.place.byteCount)))
+            found.append(ListedPiece(id: id, byteCount: entry.byteCount, lastUse: entry.lastUse, isCondemned: entry.isCondemned(at: time)))
             return found.count < countMax
         }
         return found
@@ -66,12 +84,12 @@ package final class ChunkReader: @unchecked Sendable {
     package func readCached(
         _ id: Digest, into makeBuffer: (_ capacity: Int) -> AlignedBuffer
     ) -> ChunkBuffer? {
-        guard let place = try? index.place(of: id) else { return nil }
-        let buffer = makeBuffer(place.range.count)
+        guard let reading = try? begin(id, evenIfDeleted: false, into: makeBuffer) else { return nil }
+        let (place, buffer) = (reading.place, reading.buffer)
         try? buffer.withCapacityLimit(place.range.count) { () throws(FileError) in
             try file(place.volume, isDirect: false).read(into: buffer, at: place.range.lowerBound)
         }
-        return ChunkBuffer(reading: buffer, at: place).flatMap { $0.id == id ? $0 : nil }
+        return parse(reading)
     }
 
     /// Reads and verifies only the blocks around a range of a chunk, and returns the range's place
@@ -82,25 +100,55 @@ package final class ChunkReader: @unchecked Sendable {
     package func read(
         _ range: Range<Int>, of id: Digest, into makeBuffer: (_ capacity: Int) -> AlignedBuffer
     ) -> (buffer: AlignedBuffer, range: Range<Int>)? {
-        guard let place = try? index.place(of: id), !range.isEmpty,
-            range.upperBound <= place.byteCount,
-            let checksums = try? index.blockChecksums(of: id, at: place)
+        guard let entry = try? index.entry(of: id), !range.isEmpty,
+            range.upperBound <= entry.byteCount,
+            let checksums = try? index.blockChecksums(of: id, byteCount: entry.byteCount)
         else { return nil }
         let blocks = checksums.blocks(around: range)
+        let found =
+            entry.isCompressed
+            ? expand(blocks, of: entry, into: makeBuffer)
+            : readContent(blocks, at: entry.place, into: makeBuffer)
+        guard let (buffer, place) = found,
+            buffer.withBytes({ checksums.verify($0.extracting(place), as: blocks) })
+        else { return nil }
+        let start = place.lowerBound + range.lowerBound - blocks.lowerBound
+        return (buffer, start..<start + range.count)
+    }
+
+    /// Reads a range of the original bytes of a compressed record, without verifying it.
+    private func expand(
+        _ range: Range<Int>, of entry: ChunkIndex.Entry, into makeBuffer: (Int) -> AlignedBuffer
+    ) -> (buffer: AlignedBuffer, range: Range<Int>)? {
+        let frames = readContent(0..<1, at: entry.place, into: makeBuffer)?.buffer.withBytes {
+            CompressedFrames(
+                $0.extracting(RecordHeader.byteCount...), byteCount: Int(entry.place.byteCount),
+                originalByteCount: entry.byteCount)
+        }
+        guard let frames else { return nil }
+        let (stored, original) = frames.locate(range)
+        let output = ChunkBuffer(in: makeBuffer(ChunkBuffer.capacity(for: original.count)))
+        guard let (buffer, place) = readContent(stored, at: entry.place, into: makeBuffer),
+            buffer.withBytes({ frames.expand($0.extracting(place), to: original, into: output) })
+        else { return nil }
+        let start = output.storage.range.lowerBound + range.lowerBound - original.lowerBound
+        return (output.storage.buffer, start..<start + range.count)
+    }
+
+    /// Reads a range of a record's content, without verifying it.
+    private func readContent(
+        _ range: Range<Int>, at place: ChunkLocation, into makeBuffer: (Int) -> AlignedBuffer
+    ) -> (buffer: AlignedBuffer, range: Range<Int>)? {
         // Direct reads take whole pages, and the record's header shifts the blocks against them.
-        let header = RecordHeader.byteCount
-        let capacity = ChunkLocation.recordByteCount(blocks.count)
+        let skipped = range.lowerBound - range.lowerBound % RecordHeader.blockByteCount
+        let capacity = ChunkLocation.recordByteCount(range.upperBound - skipped)
         let buffer = makeBuffer(capacity)
         try? buffer.withCapacityLimit(capacity) { () throws(FileError) in
             try file(place.volume).read(
-                into: buffer, at: place.range.lowerBound + blocks.lowerBound)
+                into: buffer, at: place.range.lowerBound + skipped)
         }
-        guard buffer.byteCount == capacity,
-            buffer.withBytes({
-                checksums.verify($0.extracting(header..<header + blocks.count), as: blocks)
-            })
-        else { return nil }
-        let start = header + range.lowerBound - blocks.lowerBound
+        guard buffer.byteCount == capacity else { return nil }
+        let start = RecordHeader.byteCount + range.lowerBound - skipped
         return (buffer, start..<start + range.count)
     }
 
@@ -109,9 +157,14 @@ package final class ChunkReader: @unchecked Sendable {
     package func begin(
         _ id: Digest, evenIfDeleted: Bool, into makeBuffer: (_ capacity: Int) -> AlignedBuffer
     ) throws(ChunkError) -> PendingRead? {
-        var found = try index.place(of: id)
-        if found == nil, evenIfDeleted { found = try index.deletedChunk(id)?.place }
-        return found.map { PendingRead(id: id, place: $0, buffer: makeBuffer($0.range.count)) }
+        guard let entry = try index.entry(of: id) else {
+            guard evenIfDeleted, let place = try index.deletedChunk(id)?.place else { return nil }
+            return PendingRead(id: id, place: place, buffer: makeBuffer(place.range.count))
+        }
+        let capacity = ChunkBuffer.capacity(for: entry.byteCount)
+        return PendingRead(
+            id: id, place: entry.place, buffer: makeBuffer(entry.place.range.count),
+            lastUse: entry.lastUse, expanded: entry.isCompressed ? makeBuffer(capacity) : nil)
     }
 
     /// Reads the next slice of a chunk. Returns false if at most one slice was left, or the read
@@ -124,10 +177,17 @@ package final class ChunkReader: @unchecked Sendable {
     }
 
     package func finish(_ reading: PendingRead) throws(ChunkError) -> ChunkBuffer? {
-        let (id, place, buffer) = (reading.id, reading.place, reading.buffer)
+        if let chunk = try readRest(of: reading) { return chunk }
+        guard try index.place(of: reading.id) != reading.place else { throw .damaged(reading.id) }
+        // The record was freed meanwhile. The chunk may have a new one, such as a compressed one.
+        return try read(reading.id) { AlignedBuffer(capacity: $0) }
+    }
+
+    /// Returns nil unless the record is intact.
+    private func readRest(of reading: PendingRead) throws(ChunkError) -> ChunkBuffer? {
         do throws(FileError) {
             // A read that ends within a block has reached the end of a truncated volume file.
-            if buffer.byteCount % RecordHeader.blockByteCount == 0 {
+            if reading.buffer.byteCount % RecordHeader.blockByteCount == 0 {
                 try fill(reading, byteCount: reading.byteCountLeft)
             }
         } catch {
@@ -136,14 +196,17 @@ package final class ChunkReader: @unchecked Sendable {
             guard [.notFound, .inputOutput, .corrupt].contains(error.kind) else {
                 throw .disk(error)
             }
-            guard try index.place(of: id) == place else { return nil }
-            throw .damaged(id)
+            return nil
         }
-        guard let chunk = ChunkBuffer(reading: buffer, at: place), chunk.id == id else {
-            guard try index.place(of: id) == place else { return nil }
-            throw .damaged(id)
+        return parse(reading)
+    }
+
+    private func parse(_ reading: PendingRead) -> ChunkBuffer? {
+        let chunk = ChunkBuffer.parse(reading.buffer, at: reading.place) {
+            reading.expanded ?? AlignedBuffer(capacity: $0)
         }
-        return chunk
+        chunk?.lastUse = reading.lastUse
+        return chunk?.id == reading.id ? chunk : nil
     }
 
     private func fill(_ reading: PendingRead, byteCount: Int) throws(FileError) {

@@ -1,10 +1,11 @@
 internal import Crypto
 internal import KeyValue
+internal import Placement
 internal import World
 
 extension ChunkStore {
     /// Brings the chunk index up to date with the volume files. Later writes go to a new volume.
-    func recover() throws(ChunkError) {
+    func recover(at time: UInt64) throws(ChunkError) {
         // A killed process may have removed a volume, which a power cut could still bring back.
         do throws(FileError) { try files.syncFolder(".") } catch { throw .disk(error) }
         let byteCounts = try volumeByteCounts()
@@ -32,7 +33,7 @@ extension ChunkStore {
         for number in byteCounts.keys.sorted() where number >= start.volume {
             try recover(
                 number, from: number == start.volume ? Int(start.blockCount) : 0,
-                skipping: unpunched.filter { $0.volume == number }.map(\.range))
+                skipping: unpunched.filter { $0.volume == number }.map(\.range), at: time)
         }
         try dropUnreadable(missing.filter { !returned.contains($0.key) })
     }
@@ -58,8 +59,7 @@ extension ChunkStore {
             let place = entry.place
             let byteCount = byteCounts[place.volume, default: 0]
             if place.range.upperBound <= byteCount {
-                digests.add(id, byteCount: Int(place.byteCount))
-                inventory.put(id, byteCount: place.byteCount, entry.condemnation)
+                summarize(id, from: nil, to: entry)
             } else {
                 dropped.append(id)
                 incomplete[place.volume] = byteCount
@@ -73,17 +73,17 @@ extension ChunkStore {
     /// Scans a volume, and verifies each record's checksum. Blocks that start no valid record are
     /// skipped, because any part of a write may have survived a crash.
     private func recover(
-        _ number: UInt32, from blockFirst: Int, skipping holes: [Range<Int>]
+        _ number: UInt32, from blockFirst: Int, skipping holes: [Range<Int>], at time: UInt64
     ) throws(ChunkError) {
         var changes = ChunkIndex.Changes()
         var end = blockFirst
         let scan: VolumeScan
         do {
-            scan = try VolumeScan(open(number), number, from: blockFirst)
+            scan = try VolumeScan(open(number), number, of: settings.kind, from: blockFirst)
             while let record = try scan.next() {
                 end = scan.block
                 switch record {
-                case .chunk(let id, let place):
+                case .chunk(let id, let place, let byteCount):
                     // Don't index the record of a deleted chunk again: `purge` is going to free its
                     // space.
                     guard try index.deletedChunk(id)?.place != place,
@@ -93,7 +93,8 @@ extension ChunkStore {
                     // If the index has a later record of this chunk, the scan will reach that
                     // record too, and keep it.
                     if let known, known.precedes(place) { changes.holes.append(known) }
-                    changes.put(id, at: place)
+                    let lastUse = UInt32(secondsOf: time)
+                    changes.put(id, .init(place: place, byteCount: byteCount, lastUse: lastUse))
                 case .unfinished(let place): changes.holes.append(place)
                 case .removals(let removals):
                     for removal in removals {
@@ -122,13 +123,14 @@ extension ChunkStore {
 /// Iterates over the intact records of a volume.
 private final class VolumeScan {
     enum Record {
-        case chunk(Digest, ChunkLocation)
+        case chunk(Digest, ChunkLocation, byteCount: Int)
         case removals([ChunkRemovalRecord.Removal])
         case unfinished(ChunkLocation)
     }
 
     let file: any File
     private let volume: UInt32
+    private let kind: PieceKind
     private let blockCount: Int
     /// The first block at which the next record may start.
     private(set) var block: Int
@@ -138,9 +140,10 @@ private final class VolumeScan {
     private let record = AlignedBuffer(
         capacity: ChunkBuffer.capacity(for: ChunkBuffer.byteCountMax))
 
-    init(_ file: any File, _ volume: UInt32, from block: Int) throws(FileError) {
+    init(_ file: any File, _ volume: UInt32, of kind: PieceKind, from block: Int) throws(FileError) {
         self.file = file
         self.volume = volume
+        self.kind = kind
         self.block = block
         // Sync the volume file before trusting it: readable data may still be only in the device's
         // volatile cache.
@@ -174,8 +177,9 @@ private final class VolumeScan {
         }
     }
 
-    /// Reads a record. Returns nil if its content doesn't match its header. A chunk must also match
-    /// its hash, because an apparent record may be part of a user's file.
+    /// Reads a record. Returns nil if its content doesn't match its header. A replica must also match
+    /// its hash, because an apparent record may be part of a user's file. A fragment has no hash of
+    /// its own, and relies on invariant 5.
     private func read(_ header: RecordHeader) throws(FileError) -> Record? {
         guard header.place.byteCount <= ChunkBuffer.byteCountMax else { return nil }
         guard header.kind != .reservation else { return .unfinished(header.place) }
@@ -183,13 +187,14 @@ private final class VolumeScan {
         try record.withCapacityLimit(header.place.range.count) { () throws(FileError) in
             try file.read(into: record, at: header.place.range.lowerBound)
         }
-        return record.withBytes { bytes -> Record? in
-            guard header.matches(bytes) else { return nil }
-            let content = bytes.extracting(header.contentRange)
-            guard header.kind == .chunk else {
-                return .removals(ChunkRemovalRecord.removals(in: content))
+        guard header.kind == .chunk else {
+            return record.withBytes { bytes -> Record? in
+                guard header.matches(bytes) else { return nil }
+                return .removals(ChunkRemovalRecord.removals(in: bytes.extracting(header.contentRange)))
             }
-            return SHA256.digest(of: content) == header.id ? .chunk(header.id, header.place) : nil
         }
+        let chunk = ChunkBuffer.parse(record, at: header.place) { AlignedBuffer(capacity: $0) }
+        guard let chunk, kind != .replica || chunk.matchesHash else { return nil }
+        return .chunk(header.id, header.place, byteCount: chunk.byteCount)
     }
 }

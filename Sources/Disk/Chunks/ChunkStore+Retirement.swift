@@ -119,6 +119,9 @@ extension ChunkStore {
             do throws(ChunkError) {
                 let reading = ChunkReader.PendingRead(id: id, place: place, buffer: buffer)
                 if let chunk = try reader.finish(reading) {
+                    if chunk.wasCompressed { chunk.compress() }
+                    // A move is no use: the write keeps the stored time, which is later.
+                    chunk.lastUse = 0
                     chunks.append(chunk)
                     continue
                 }
@@ -134,7 +137,7 @@ extension ChunkStore {
             try write(chunks, at: time, areReplaced: true)
             pass.damaged += unreadable.prefix(Self.rowCountPerStep - pass.damaged.count)
         }
-        return chunks.reduce(0) { $0 + $1.byteCount }
+        return chunks.reduce(0) { $0 + $1.storedByteCount }
     }
 
     /// Unlike `write`, this never shows the chunk in the inventory, where an upload might rely on it.
@@ -143,7 +146,7 @@ extension ChunkStore {
         let former = ChunkRemovalRecord.Removal(id: chunk.id, place: deleted.place)
         let volume = try currentVolume(
             for: chunk.recordByteCount, sparing: settings.reservedByteCount)
-        (deleted.place.volume, deleted.place.block) = (volume.number, volume.position.blockCount)
+        deleted.place = ChunkLocation(volume: volume.number, block: volume.position.blockCount, byteCount: UInt32(chunk.storedByteCount))
         // Invariant 5 matters more than the retention of garbage.
         guard !chunk.imitatesRecord(at: deleted.place) else { return try purge([chunk.id]) }
         var changes = ChunkIndex.Changes()

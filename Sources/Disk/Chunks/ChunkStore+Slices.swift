@@ -13,7 +13,7 @@ internal import World
 extension ChunkStore {
     struct SlicedWrite {
         let id: Digest
-        let place: ChunkLocation
+        let entry: ChunkIndex.Entry
         let record: AlignedBuffer
         let blockChecksums: BlockChecksums
         /// The offset of the next slice.
@@ -21,6 +21,7 @@ extension ChunkStore {
         /// Whether another write has stored the same chunk while this one was writing it in slices.
         var isOvertaken = false
 
+        var place: ChunkLocation { entry.place }
         var start: ChunkIndex.Position {
             ChunkIndex.Position(volume: place.volume, blockCount: place.block)
         }
@@ -37,7 +38,7 @@ extension ChunkStore {
     /// Starts a sliced write; call `writeSlice` until the outcome isn't `unfinished`. Returns false
     /// if the caller must use `write`: the chunk is small or already stored, or another sliced
     /// write is in progress.
-    package func beginSlices(of chunk: ChunkBuffer) throws(ChunkError) -> Bool {
+    package func beginSlices(of chunk: ChunkBuffer, at time: UInt64) throws(ChunkError) -> Bool {
         try catchUp()
         guard sliced == nil, chunk.recordByteCount > settings.sliceByteCount,
             try index.place(of: chunk.id) == nil
@@ -46,7 +47,7 @@ extension ChunkStore {
             for: chunk.recordByteCount, sparing: settings.reservedByteCount)
         let place = ChunkLocation(
             volume: volume.number, block: volume.position.blockCount,
-            byteCount: UInt32(chunk.byteCount))
+            byteCount: UInt32(chunk.storedByteCount))
         guard !chunk.imitatesRecord(at: place) else { return false }
         let first = AlignedBuffer(capacity: RecordHeader.blockByteCount)
         first.appendZeros()
@@ -56,7 +57,7 @@ extension ChunkStore {
             try volume.append(first, ofByteCount: chunk.recordByteCount)
         }
         sliced = SlicedWrite(
-            id: chunk.id, place: place, record: chunk.seal(at: place),
+            id: chunk.id, entry: ChunkIndex.Entry(chunk, at: place, time: time), record: chunk.seal(at: place),
             blockChecksums: chunk.blockChecksums)
         return true
     }
@@ -91,7 +92,7 @@ extension ChunkStore {
             return .unfinished
         }
         var changes = ChunkIndex.Changes()
-        changes.put(write.id, at: write.place)
+        changes.put(write.id, write.entry)
         changes.blockChecksums[write.id] = write.blockChecksums
         try enter(changes)
         return .stored

@@ -1,5 +1,6 @@
 package import Crypto
 package import KeyValue
+package import Placement
 package import World
 
 /// Stores the chunks of one disk, addressed by their SHA-256 and appended to large volume files.
@@ -12,6 +13,10 @@ package import World
 /// **Deleting.** `condemn` marks a chunk for deletion, and returns a number that `delete` must
 /// present later. Writing the chunk again invalidates that number, so the chunk survives. `purge`
 /// frees the space of deleted chunks.
+///
+/// **Fragments and compression.** A store holds either replicas or the fragments of one index
+/// (`Settings.kind`), and treats both as chunks. A record may be compressed. Reads and sizes always
+/// give the original bytes.
 ///
 /// **Errors.** An operation that throws may still take effect, even after a restart. After `full`,
 /// reads and removals still work. After `disk`, the store continues in a new volume. `probe`, called
@@ -38,6 +43,8 @@ package import World
 /// KiB. Removing a chunk punches a hole into its volume: nothing is ever copied to compact a file.
 package final class ChunkStore {
     package struct Settings: Sendable {
+        /// The pieces that the store holds. `storing` sets this.
+        package internal(set) var kind = PieceKind.replica
         /// The size at which a volume is closed and a new one starts.
         package var volumeByteCountMax = 1 << 30
         /// Volume files are preallocated in steps of this size.
@@ -74,7 +81,7 @@ package final class ChunkStore {
     private var unindexedHoles: [ChunkLocation] = []
     /// Whether a failed write may have left a removal record, which recovery would obey. A stored
     /// chunk then doesn't count as durable. This ends when all holes are durable.
-    private var mayHaveStrayRemoval = true
+    private(set) var mayHaveStrayRemoval = true
     /// The number of failed test writes minus successful ones, since a chunk write failed. Nil
     /// while the disk is healthy.
     private var probeFailureCount: Int?
@@ -82,19 +89,24 @@ package final class ChunkStore {
     package private(set) var failure: ChunkError?
     /// The per-partition digests of all stored chunks, including those marked for deletion.
     package internal(set) var digests = PartitionDigests()
+    /// The part of `digests.byteCount` that takes no space, because records are compressed.
+    package private(set) var byteCountSaved = 0
+    /// The inventory stays empty in a store of fragments.
     package let inventory = ChunkInventory()
-    private var condemnationLast: UInt64 = 0
+    private let markNumbers: DeletionMarkNumbers
     private lazy var ownReader = reader()
 
     /// Opens the store in `files`, or creates one. `index` has to be the store of this disk's
-    /// index, or an empty one.
-    package init(files: any FileSystem, index: any Store, _ settings: Settings = Settings())
-        throws(ChunkError)
-    {
+    /// index, or an empty one. `time` becomes the last use of the chunks that have none.
+    package init(
+        files: any FileSystem, index: any Store, _ settings: Settings = Settings(),
+        at time: UInt64 = 0, numbers: DeletionMarkNumbers = DeletionMarkNumbers()
+    ) throws(ChunkError) {
         self.files = files
         self.settings = settings
-        self.index = ChunkIndex(index)
-        try recover()
+        self.index = try ChunkIndex(index, of: settings.kind, now: UInt32(secondsOf: time))
+        markNumbers = numbers
+        try recover(at: time)
         // Checkpoint after recovery, or a machine in a crash loop would scan more of the volume
         // files at each start.
         try checkpoint()
@@ -111,12 +123,21 @@ package final class ChunkStore {
         var records: [AlignedBuffer] = []
         var byteCount = 0
         for chunk in chunks {
-            if changes.place(of: chunk.id) != nil { continue }
+            let lastUse = chunk.lastUse ?? UInt32(secondsOf: time)
+            if var entry = changes.entry(of: chunk.id) {
+                entry.lastUse = max(entry.lastUse, lastUse)
+                changes.put(chunk.id, entry)
+                continue
+            }
             // After `catchUp`, the inventory has every chunk of the index, and is cheaper to ask.
-            let known = inventory.contains(chunk.id) ? try index.entry(of: chunk.id) : nil
-            if let known {
-                let isCondemned = known.condemnation?.isActive(at: time) ?? false
-                if !isCondemned, !areReplaced, !mayHaveStrayRemoval, try isReadable(chunk.id) {
+            let mayBeKnown = settings.kind != .replica || inventory.contains(chunk.id)
+            let known = mayBeKnown ? try index.entry(of: chunk.id) : nil
+            if var known {
+                let isCondemned = known.isCondemned(at: time)
+                if !isCondemned, !areReplaced, !mayHaveStrayRemoval, try isIntact(chunk) {
+                    guard known.lastUse < lastUse else { continue }
+                    known.lastUse = lastUse
+                    try index.update([(chunk.id, known)])
                     continue
                 }
                 // Write the chunk again instead of clearing its deletion mark, which a power cut
@@ -134,7 +155,7 @@ package final class ChunkStore {
             var place = ChunkLocation(
                 volume: volume.number,
                 block: UInt32((volume.byteCount + byteCount) / RecordHeader.blockByteCount),
-                byteCount: UInt32(chunk.byteCount))
+                byteCount: UInt32(chunk.storedByteCount))
             // Invariant 5: skip disk locations where part of the chunk's content would parse as a
             // record header. A header names its own location, so each block of the chunk rules out
             // at most one.
@@ -147,7 +168,9 @@ package final class ChunkStore {
             }
             records.append(chunk.seal(at: place))
             byteCount += chunk.recordByteCount
-            changes.put(chunk.id, at: place, before: known?.place)
+            var entry = ChunkIndex.Entry(chunk, at: place, time: time)
+            entry.lastUse = max(lastUse, known?.lastUse ?? 0)
+            changes.put(chunk.id, entry, before: known)
             changes.blockChecksums[chunk.id] = chunk.blockChecksums
             // Invariant 6: the replaced record is freed even if its removal record is never written.
             if let known { changes.holes.append(known.place) }
@@ -157,9 +180,10 @@ package final class ChunkStore {
     }
 
     /// Checks the stored replica when a chunk is written again, which is a chance to repair it.
-    private func isReadable(_ id: Digest) throws(ChunkError) -> Bool {
+    private func isIntact(_ chunk: ChunkBuffer) throws(ChunkError) -> Bool {
         do throws(ChunkError) {
-            return try ownReader.read(id) { AlignedBuffer(capacity: $0) } != nil
+            let stored = try ownReader.read(chunk.id) { AlignedBuffer(capacity: $0) }
+            return stored?.checksum == chunk.checksum
         } catch {
             guard case .damaged = error else { throw error }
             return false
@@ -169,8 +193,8 @@ package final class ChunkStore {
     /// Indexes the block checksums of a stored chunk that was read whole, if they are missing or
     /// wrong. Its ranges can then be read alone.
     package func restoreBlockChecksums(of chunk: ChunkBuffer) throws(ChunkError) {
-        guard failure == nil, let place = try index.place(of: chunk.id),
-            try index.blockChecksums(of: chunk.id, at: place) != chunk.blockChecksums
+        guard failure == nil, let entry = try index.entry(of: chunk.id),
+            try index.blockChecksums(of: chunk.id, byteCount: entry.byteCount) != chunk.blockChecksums
         else { return }
         try index.put(chunk.blockChecksums, of: chunk.id)
     }
@@ -179,11 +203,13 @@ package final class ChunkStore {
     package func remove(_ ids: [Digest]) throws(ChunkError) {
         try catchUp()
         var removals: [ChunkRemovalRecord.Removal] = []
+        var entries: [Digest: ChunkIndex.Entry] = [:]
         for id in Set(ids).sorted() {
-            guard let place = try index.place(of: id) else { continue }
-            removals.append(ChunkRemovalRecord.Removal(id: id, place: place))
+            guard let entry = try index.entry(of: id) else { continue }
+            removals.append(ChunkRemovalRecord.Removal(id: id, place: entry.place))
+            entries[id] = entry
         }
-        try freeRecords(removals) { $0.remove($1.id, before: $1.place) }
+        try freeRecords(removals) { $0.remove($1.id, before: entries[$1.id]) }
     }
 
     /// Writes removal records, and punches holes where the removed chunks were. `note` updates the
@@ -218,23 +244,20 @@ package final class ChunkStore {
         _ ids: [Digest], at time: UInt64, until end: UInt64
     ) throws(ChunkError) -> [UInt64] {
         try catchUp()
-        var condemned: [(id: Digest, place: ChunkLocation, condemnation: DeletionMark)] = []
+        var condemned: [(id: Digest, entry: ChunkIndex.Entry)] = []
         var numbers: [UInt64] = []
         for id in ids {
-            guard let place = try index.place(of: id) else {
+            guard var entry = try index.entry(of: id) else {
                 numbers.append(0)
                 continue
             }
-            // Deriving the numbers of deletion marks from the time keeps them increasing across
-            // restarts.
-            condemnationLast = max(condemnationLast + 1, time)
-            numbers.append(condemnationLast)
-            condemned.append((id, place, DeletionMark(number: condemnationLast, end: end)))
+            let number = markNumbers.next(at: time)
+            numbers.append(number)
+            entry.condemnation = DeletionMark(number: number, end: end)
+            condemned.append((id, entry))
         }
-        try index.condemn(condemned)
-        for (id, place, condemnation) in condemned {
-            inventory.put(id, byteCount: place.byteCount, condemnation)
-        }
+        try index.update(condemned)
+        for (id, entry) in condemned { remember(id, entry) }
         return numbers
     }
 
@@ -244,28 +267,28 @@ package final class ChunkStore {
         _ chunks: [(id: Digest, number: UInt64)], at time: UInt64
     ) throws(ChunkError) {
         try catchUp()
-        var deleted: [(id: Digest, place: ChunkLocation)] = []
+        let deleted = try marked(chunks, at: time)
+        // If a chunk was deleted before and then stored again, free the record of the earlier
+        // deletion.
+        try purge(deleted.map(\.id))
+        try index.delete(deleted, at: time)
+        for (id, entry) in deleted { summarize(id, from: entry, to: nil) }
+    }
+
+    /// Finds the chunks that have active deletion marks with these numbers.
+    func marked(
+        _ chunks: [(id: Digest, number: UInt64)], at time: UInt64
+    ) throws(ChunkError) -> [(id: Digest, entry: ChunkIndex.Entry)] {
+        var found: [(id: Digest, entry: ChunkIndex.Entry)] = []
         var seen: Set<Digest> = []
         for (id, number) in chunks {
             guard let entry = try index.entry(of: id), let condemnation = entry.condemnation,
                 condemnation.number == number, condemnation.isActive(at: time),
                 seen.insert(id).inserted
             else { continue }
-            deleted.append((id, entry.place))
+            found.append((id, entry))
         }
-        // If a chunk was deleted before and then stored again, free the record of the earlier
-        // deletion.
-        var former: [ChunkRemovalRecord.Removal] = []
-        for (id, _) in deleted {
-            guard let place = try index.deletedChunk(id)?.place else { continue }
-            former.append(ChunkRemovalRecord.Removal(id: id, place: place))
-        }
-        try freeRecords(former) { $0.purge($1.id) }
-        try index.delete(deleted, at: time)
-        for (id, place) in deleted {
-            digests.remove(id, byteCount: Int(place.byteCount))
-            inventory.remove(id)
-        }
+        return found
     }
 
     /// Returns a page of the chunks that were deleted before `time`, in hash order. The totals
@@ -427,16 +450,22 @@ package final class ChunkStore {
     private func summarize(_ changes: ChunkIndex.Changes) {
         if let id = sliced?.id, changes.ids.contains(id) { sliced?.isOvertaken = true }
         for id in changes.ids {
-            if let place = changes.before[id] {
-                digests.remove(id, byteCount: Int(place.byteCount))
-            }
-            if let place = changes.place(of: id) {
-                digests.add(id, byteCount: Int(place.byteCount))
-                inventory.put(id, byteCount: place.byteCount)
-            } else {
-                inventory.remove(id)
-            }
+            summarize(id, from: changes.before[id], to: changes.entry(of: id))
         }
+    }
+
+    func summarize(_ id: Digest, from old: ChunkIndex.Entry?, to new: ChunkIndex.Entry?) {
+        byteCountSaved += (new?.byteCountSaved ?? 0) - (old?.byteCountSaved ?? 0)
+        if let old { digests.remove(id, byteCount: old.byteCount) }
+        guard let new else { return inventory.remove(id) }
+        digests.add(id, byteCount: new.byteCount)
+        remember(id, new)
+    }
+
+    /// Updates a stored chunk in the inventory.
+    func remember(_ id: Digest, _ entry: ChunkIndex.Entry) {
+        guard settings.kind == .replica else { return }
+        inventory.put(id, byteCount: UInt32(entry.byteCount), entry.condemnation)
     }
 
     /// Returns the volume for the next `byteCount` bytes, and creates one if the current one is
@@ -504,37 +533,6 @@ package final class ChunkStore {
             // A missing volume has nothing to free.
             guard error.kind != .notFound else { return }
             throw .disk(error)
-        }
-    }
-}
-
-/// Why a chunk could not be stored, read or removed.
-package enum ChunkError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// The disk is full, except for the space that is reserved for the log and the state store.
-    case full(byteCountFree: Int)
-    case disk(FileError)
-    case index(StoreError)
-    /// The chunk's checksum is wrong. Another replica must replace it.
-    case damaged(Digest)
-
-    /// A lack of space or of file descriptors is not the fault of the disk.
-    var isDiskFault: Bool {
-        switch self {
-        case .disk(let error): error.kind != .full && error.kind != .tooManyOpenFiles
-        case .index(let error): error.kind != .full
-        case .full, .damaged: false
-        }
-    }
-
-    package var description: String {
-        switch self {
-        case .full(let byteCountFree):
-            "the disk is full: \(byteCountFree) bytes are free, which are reserved for metadata; "
-                + "delete files or add a storage node"
-        case .disk(let error): "\(error)"
-        case .index(let error): "chunk index: \(error)"
-        case .damaged(let id):
-            "the local replica of chunk \(id) is damaged, and must be repaired from another node"
         }
     }
 }

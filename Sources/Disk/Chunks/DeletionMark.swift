@@ -1,4 +1,5 @@
 package import Crypto
+internal import Synchronization
 
 /// A deletion mark on a chunk. Until the mark expires, the chunk is reported as missing but can
 /// still be read.
@@ -14,6 +15,38 @@ package struct DeletionMark: Equatable, Sendable {
     }
 
     package func isActive(at time: UInt64) -> Bool { time < end }
+}
+
+/// Issues the numbers of deletion marks. All stores of a node share one, so that a number for a
+/// chunk on one disk never fits its later mark on another.
+package final class DeletionMarkNumbers: Sendable {
+    private let last = Mutex<UInt64>(0)
+
+    package init() {}
+
+    func next(at time: UInt64) -> UInt64 {
+        last.withLock { last in
+            // Deriving the numbers from the time keeps them increasing across restarts.
+            last = max(last + 1, time)
+            return last
+        }
+    }
+}
+
+/// A replica or fragment in a node's list.
+package struct ListedPiece: Equatable, Sendable {
+    package var id: Digest
+    package var byteCount: Int
+    /// The chunk's last use, in seconds since 1970.
+    package var lastUse: UInt32
+    package var isCondemned: Bool
+
+    package init(id: Digest, byteCount: Int, lastUse: UInt32, isCondemned: Bool) {
+        self.id = id
+        self.byteCount = byteCount
+        self.lastUse = lastUse
+        self.isCondemned = isCondemned
+    }
 }
 
 /// The state of a chunk on one disk.

@@ -23,6 +23,16 @@ package struct PartitionDigests: Equatable, Sendable {
     mutating func add(_ id: Digest, byteCount: Int) { change(id, by: 1, byteCount) }
     mutating func remove(_ id: Digest, byteCount: Int) { change(id, by: -1, -byteCount) }
 
+    /// Adds the chunks of another disk, which must have none in common with this one.
+    package mutating func merge(_ other: PartitionDigests) {
+        for (number, partition) in other.partitions.enumerated() {
+            partitions[number].count += partition.count
+            partitions[number].names ^= partition.names
+        }
+        count += other.count
+        byteCount += other.byteCount
+    }
+
     private mutating func change(_ id: Digest, by difference: Int, _ byteCount: Int) {
         let partition = Self.partition(of: id)
         let name = (8..<16).reduce(0 as UInt64) { $0 << 8 | UInt64(id.bytes[$1]) }

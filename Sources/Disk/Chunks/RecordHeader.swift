@@ -6,7 +6,7 @@ internal import World
 ///
 ///      0          8      12          16       20      24        32           64     68       72
 ///      +----------+------+-----------+--------+-------+---------+------------+------+--------+-------
-///      | "cairnchk" | kind | byte count | volume | block | 0       | chunk      | CRC  | CRC    | bytes
+///      | "cairnchk" | kind | byte count | volume | block | original| chunk      | CRC  | CRC    | bytes
 ///      | 8 bytes  | u32  | u32       | u32    | u32   | 8 bytes | 32 bytes   | u32  | u32    |
 ///      +----------+------+-----------+--------+-------+---------+------------+------+--------+-------
 ///
@@ -14,6 +14,10 @@ internal import World
 /// the second the header before it. Records are aligned to 4 KiB blocks and padded with zeros. Each
 /// header contains its own location, so that a volume stored inside a user's file isn't mistaken
 /// for records.
+///
+/// `original` is zero unless the content is compressed (`CompressedFrames`, from format version 7
+/// on). It then has the byte count and the CRC-32C of the original bytes. A new `kind` would be
+/// unsafe, because earlier releases haven't kept imitations of it out of their volumes.
 struct RecordHeader: Equatable {
     enum Kind: UInt32 {
         case chunk = 1
@@ -22,6 +26,12 @@ struct RecordHeader: Equatable {
         /// A placeholder record for a chunk that is being written in slices. The chunk's header
         /// overwrites it at the end.
         case reservation = 3
+    }
+
+    /// The bytes that a compressed record stands for.
+    struct Original: Equatable {
+        var byteCount: UInt32
+        var checksum: UInt32
     }
 
     static let byteCount = 72
@@ -34,6 +44,7 @@ struct RecordHeader: Equatable {
     /// The chunk's hash; zeros for a removal.
     var id: Digest
     var checksum: UInt32
+    var original: Original?
 
     init(kind: Kind, place: ChunkLocation, id: Digest, checksum: UInt32) {
         self.kind = kind
@@ -55,6 +66,8 @@ struct RecordHeader: Equatable {
         place = ChunkLocation(volume: volume, block: block, byteCount: bytes.uint32(at: 12))
         self.id = id
         checksum = bytes.uint32(at: 64)
+        guard bytes.uint32(at: 24) != 0 else { return }
+        original = Original(byteCount: bytes.uint32(at: 24), checksum: bytes.uint32(at: 28))
     }
 
     /// The range of the content within the record.
@@ -72,7 +85,8 @@ struct RecordHeader: Equatable {
         bytes.store(place.byteCount, at: 12)
         bytes.store(place.volume, at: 16)
         bytes.store(place.block, at: 20)
-        bytes.store(UInt64(0), at: 24)
+        bytes.store(original?.byteCount ?? 0, at: 24)
+        bytes.store(original?.checksum ?? 0, at: 28)
         bytes.store(id, at: 32)
         bytes.store(checksum, at: 64)
         bytes.store(CRC32C.checksum(of: bytes.bytes.extracting(0..<68)), at: 68)
@@ -84,7 +98,7 @@ struct ChunkLocation: Hashable {
     var volume: UInt32
     /// The offset in the volume, in blocks of 4 KiB.
     var block: UInt32
-    /// The size of the chunk, without header and padding.
+    /// The size of the record's content, without header and padding.
     var byteCount: UInt32
 
     /// The byte range of the whole record in its volume.
