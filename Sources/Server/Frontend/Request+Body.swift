@@ -1,3 +1,4 @@
+package import Coding
 internal import Files
 package import HTTP
 package import Identity
@@ -48,14 +49,19 @@ extension Request {
         }
     }
 
+    /// Nil unless the body has exactly one encoding, which the server supports.
+    package var contentEncoding: ContentEncoding? {
+        list("Content-Encoding").flatMap { ContentEncoding(rawValue: $0.lowercased()) }
+    }
+
     /// Rejects an encoded or partial body, which would be mistaken for the content.
-    package func requirePlainBody() throws {
+    package func requirePlainBody(orCompressed mayBeCompressed: Bool = false) throws {
         let codings = list("Content-Encoding")?.split { $0 == "," || $0 == " " } ?? []
-        if let coding = codings.first(where: { $0.lowercased() != "identity" }) {
+        if let coding = codings.first(where: { $0.lowercased() != "identity" }), !mayBeCompressed || contentEncoding == nil {
             var error = HTTPError(
                 status: 415, code: "unsupported_encoding",
                 message: "the body is encoded as \(coding); send it without `Content-Encoding`")
-            error.headers = [HeaderField("Accept-Encoding", "identity")]
+            error.headers = [HeaderField("Accept-Encoding", mayBeCompressed ? "zstd, gzip" : "identity")]
             throw error
         }
         guard header("Content-Range") != nil else { return }

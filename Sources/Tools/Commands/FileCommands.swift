@@ -71,6 +71,9 @@ package enum FileCommands {
     static let sendsAll = Key(
         flag: "force",
         help: "Upload unchanged files too. Restores data that the cluster's disks have lost.")
+    static let compresses = Key(
+        flag: "compress",
+        help: "Compress files over 64 KiB on their way. Faster for text on a slow connection.")
     static let overwrites = Key(
         flag: "overwrite",
         help: "Let `get` replace local files that differ, and `put` newer files in the cluster.")
@@ -134,8 +137,8 @@ package enum FileCommands {
                 HelpSection(
                     "Options",
                     [
-                        dryRun, quiet, exclude, checksum, overwrites, sendsAll, connections,
-                        alwaysRecursive,
+                        dryRun, quiet, exclude, checksum, overwrites, sendsAll, compresses,
+                        connections, alwaysRecursive,
                     ]),
                 connectionOrLink,
             ],

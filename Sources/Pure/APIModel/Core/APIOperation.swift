@@ -20,13 +20,17 @@ package struct OperationDefinition: Sendable {
     package struct RawBody: Sendable {
         let mediaType: String
         let schema: ValueSchema
+        /// Whether the handler accepts a `Content-Encoding`.
+        package let mayBeCompressed: Bool
 
-        package init(_ mediaType: String, _ schema: ValueSchema) {
+        package init(_ mediaType: String, _ schema: ValueSchema, mayBeCompressed: Bool = false) {
             self.mediaType = mediaType
             self.schema = schema
+            self.mayBeCompressed = mayBeCompressed
         }
 
         package static let bytes = RawBody("*/*", .binary)
+        package static let chunks = RawBody("*/*", .binary, mayBeCompressed: true)
     }
 
     /// A response besides the usual one that isn't an error, such as 206 or 304.

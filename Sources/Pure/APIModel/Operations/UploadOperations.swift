@@ -97,8 +97,8 @@ extension API {
     package struct UploadChunk: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .put, "files/upload/{upload_id}/chunks/{hash}", "Send a missing chunk.",
-            access: .writeOrLink, rawBodies: [.bytes],
+            .put, "files/upload/{upload_id}/chunks/{hash}", "Send a missing chunk. `Content-Encoding` may be zstd or gzip.",
+            access: .writeOrLink, rawBodies: [.chunks],
             retryWithoutKey: "A chunk may be sent more than once.")
 
         package var upload = ""
@@ -115,7 +115,7 @@ extension API {
         package static let definition = OperationDefinition(
             .put, "files/upload/{upload_id}/pages/{page}/chunks",
             "Send consecutive chunks of a page in one body, which is faster for small chunks.",
-            access: .writeOrLink, rawBodies: [.bytes],
+            access: .writeOrLink, rawBodies: [.chunks],
             retryWithoutKey: "A chunk may be sent more than once.")
         package static let countMax = 16
 

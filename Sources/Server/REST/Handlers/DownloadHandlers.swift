@@ -41,12 +41,21 @@ extension RESTService {
             at: UInt64(input.offset), of: call.item(input.id),
             version: input.version.map { UInt64($0) }, for: call.caller)
         let headers =
-            [HeaderField.privateCaching]
+            [HeaderField.privateCaching, HeaderField("Vary", "Accept-Encoding")]
             + HeaderField.attachment("chunk", type: "application/octet-stream")
         guard call.request.method != "HEAD" else {
             return .stream(headers: headers, byteCount: range.count) { _ in }
         }
         let download = try await files.download(content, range, for: call.caller)
+        if let encoding = call.request.list("Accept-Encoding").flatMap(ContentEncoding.init(accepted:)),
+            let body = try await download.compressed(as: encoding)
+        {
+            let headers = headers + [HeaderField("Content-Encoding", encoding.rawValue)]
+            return .stream(headers: headers, byteCount: body.bytes.count) { writer in
+                try await writer.write(body.bytes)
+                withExtendedLifetime(body) {}
+            }
+        }
         return .stream(headers: headers, byteCount: range.count) { writer in
             try await download.read { try await writer.write($0, $1) }
         }

@@ -1,4 +1,5 @@
 internal import Cluster
+package import Coding
 internal import Crypto
 internal import Drive
 package import Identity
@@ -145,6 +146,22 @@ package final class Download {
     /// Passes the bytes to `receive`, in order.
     package func read(_ receive: Receiver) async throws {
         try await read(hasReserve: false, receive)
+    }
+
+    /// Takes the place of `read` for a range within one chunk. Returns nil, and leaves the download
+    /// unread, if compression saves little or the client has no memory to spare.
+    package func compressed(as encoding: ContentEncoding) async throws -> BufferedBody? {
+        guard reads.count == 1, position == range.upperBound,
+            let lease = memory.tryAcquire(2 * range.count, for: caller.client)
+        else { return nil }
+        let bytes = try await reads[0].bytes()
+        let body = try await files.hashing.run(range.count) {
+            bytes.buffer.withBytes { encoding.compress($0.extracting(bytes.range)) }
+        }
+        guard let body else { return nil }
+        count(range.count)
+        reads.removeFirst().memory?.release()
+        return BufferedBody(bytes: body, lease: lease)
     }
 
     fileprivate func read(hasReserve: Bool, _ receive: Receiver) async throws {

@@ -1,4 +1,5 @@
 internal import Chunks
+package import Coding
 package import Crypto
 internal import Drive
 package import Identity
@@ -17,12 +18,15 @@ extension Files {
 
     /// Stores a chunk of an upload.
     package func receive(
-        chunk hash: Digest, of id: UploadID, from source: some ByteSource, for caller: Caller
+        chunk hash: Digest, of id: UploadID, from source: some ByteSource, encoding: ContentEncoding? = nil, for caller: Caller
     ) async throws {
         let question = UploadQuery(upload: id.number, chunk: hash.fixed)
         guard let place = try await resumable(question, in: id.drive, caller).0.found else {
             throw ServiceError(
                 .notFound, "no_chunk", "the upload has no chunk \(hash); declare it first")
+        }
+        if let encoding {
+            return try await receive([(hash, place)], of: id, from: source, encoding, caller)
         }
         // One extra byte detects a body that is too long.
         let chunk = try await fillBuffer(
@@ -35,7 +39,7 @@ extension Files {
     /// error, the first of them may have been received.
     package func receive(
         chunks places: Range<Int>, onPage page: Int, of id: UploadID, from source: some ByteSource,
-        for caller: Caller
+        encoding: ContentEncoding? = nil, for caller: Caller
     ) async throws {
         let question = UploadQuery(upload: id.number, page: UInt32(clamping: page))
         let found = try await resumable(question, in: id.drive, caller).0
@@ -45,23 +49,37 @@ extension Files {
                 .notFound, "no_chunk",
                 "page \(page) has \(declared.count) chunks; declare them first")
         }
+        let expected: [(hash: Digest, place: ChunkPlace)] = places.map { index in
+            let (hash, byteCount) = declared[index]
+            let place = ChunkPlace(
+                page: UInt32(page), place: UInt32(index), byteCount: UInt32(byteCount),
+                isMissing: found.missing?.dropFirst(index).first == 1)
+            return (hash, place)
+        }
+        if let encoding { return try await receive(expected, of: id, from: source, encoding, caller) }
         let lease = try await admission.memory.acquire(
             settings.uploads.splitBufferByteCount, for: caller.client)
         defer { lease.release() }
         let body = SplitSource(source, bufferByteCount: settings.uploads.splitBufferByteCount)
         var held: [ArrivedChunk] = []
-        for index in places {
-            let (hash, byteCount) = declared[index]
-            let place = ChunkPlace(
-                page: UInt32(page), place: UInt32(index), byteCount: UInt32(byteCount),
-                isMissing: found.missing?.dropFirst(index).first == 1)
+        for (index, (hash, place)) in zip(places, expected) {
             // The last part is one byte longer, to detect a body that is too long.
-            body.byteCountLeft = byteCount + (index == places.last ? 1 : 0)
+            body.byteCountLeft = Int(place.byteCount) + (index == places.last ? 1 : 0)
             let chunk = try await read(body, after: &held, of: id, caller)
             try await verify(chunk, hash, at: place)
             held.append((chunk, place))
         }
         try await store(held, of: id, caller)
+    }
+
+    private func receive(
+        _ expected: [(hash: Digest, place: ChunkPlace)], of id: UploadID,
+        from source: some ByteSource, _ encoding: ContentEncoding, _ caller: Caller
+    ) async throws {
+        let chunks = try await expand(
+            source, encoding, into: expected.map { Int($0.place.byteCount) }, for: caller)
+        for (chunk, (hash, place)) in zip(chunks, expected) { try await verify(chunk, hash, at: place) }
+        try await store(zip(chunks, expected).map { ($0, $1.place) }, of: id, caller)
     }
 
     /// Reads the current part of the body. Unless memory is at hand, it first stores the chunks

@@ -26,7 +26,7 @@ package final class InMemoryByteSource: ByteSource, @unchecked Sendable {
     }
 }
 
-/// A request body that counts towards its client's memory for as long as this value lives.
+/// A body that counts towards its client's memory for as long as this value lives.
 package struct BufferedBody: Sendable {
     package let bytes: [UInt8]
     let lease: (any AnyObject & Sendable)?
@@ -97,7 +97,7 @@ extension Files {
 
     /// Allocates an upload buffer. The buffer pool only serves to avoid page faults here, so half
     /// of it is left for reads.
-    private func allocate(_ capacity: Int, _ lease: FairShare.Lease?) -> ChunkBuffer {
+    func allocate(_ capacity: Int, _ lease: FairShare.Lease?) -> ChunkBuffer {
         let pool = localStorage.pool
         let pooled = pool.buffer(capacity: capacity, sparing: pool.byteCountMax / 2)
         let chunk = ChunkBuffer(in: pooled ?? AlignedBuffer(capacity: capacity))

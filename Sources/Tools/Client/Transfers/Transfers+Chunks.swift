@@ -1,4 +1,5 @@
 internal import APIModel
+internal import Coding
 internal import Crypto
 internal import JSON
 internal import Synchronization
@@ -83,7 +84,9 @@ extension Transfers {
             guard self.nodes.accepts(job.url) else { return }
             let bytes = try source.read(job.range)
             try source.verifyUnchanged()
-            guard client.upload(bytes, to: job.url, self.nodes) else { return }
+            let (body, headers) = self.encoded(bytes)
+            guard client.upload(body, headers: headers, to: job.url, self.nodes) else { return }
+            self.pool.progress.sent.wrappingAdd(bytes.count - body.count, ordering: .relaxed)
             sentCount.add(1, ordering: .relaxed)
         }
         return sentCount.load(ordering: .relaxed)
@@ -128,12 +131,12 @@ extension Transfers {
             }
         }
         try await send(runs, byteCount: { $0.reduce(0) { $0 + $1.range.count } }) {
-            try Self.send($0, of: source, for: upload, $1)
+            try self.send($0, of: source, for: upload, $1)
         }
     }
 
     /// Sends consecutive chunks of one page in one request. Their indices are those in the file.
-    private static func send(
+    private func send(
         _ chunks: ArraySlice<ChunkedFile.Chunk>, of source: SourceFile, for upload: String,
         _ client: APIClient
     ) throws {
@@ -142,15 +145,15 @@ extension Transfers {
         try source.verifyUnchanged()
         guard chunks.count > 1 else {
             let request = API.UploadChunk { ($0.upload, $0.hash) = (upload, first.hash) }
-            try client.call(request, body: .bytes(bytes))
+            try send(bytes, with: request, client)
             return
         }
         let request = API.UploadChunks {
             ($0.upload, $0.count) = (upload, chunks.count)
-            $0.page = chunks.startIndex / chunkCountPerPage
-            $0.first = chunks.startIndex % chunkCountPerPage
+            $0.page = chunks.startIndex / Self.chunkCountPerPage
+            $0.first = chunks.startIndex % Self.chunkCountPerPage
         }
-        do { try client.call(request, body: .bytes(bytes)) } catch let refusal as APIClient.Refused
+        do { try send(bytes, with: request, client) } catch let refusal as APIClient.Refused
             where refusal.status == 404
         {
             // A gateway of an earlier release takes only single chunks.
@@ -158,6 +161,24 @@ extension Transfers {
                 try send(chunks[index...index], of: source, for: upload, client)
             }
         }
+    }
+
+    private func send(_ bytes: [UInt8], with request: some APIOperation, _ client: APIClient) throws {
+        let (body, headers) = encoded(bytes)
+        do {
+            try client.call(request, body: .bytes(body), headers: headers)
+        } catch let refusal as APIClient.Refused where refusal.status == 415 && !headers.isEmpty {
+            throw TransferError(
+                "the server doesn't accept compressed uploads; upgrade it, or omit --compress")
+        }
+        // The progress display counts the file's bytes.
+        pool.progress.sent.wrappingAdd(bytes.count - body.count, ordering: .relaxed)
+    }
+
+    private func encoded(_ bytes: [UInt8]) -> (body: [UInt8], headers: [String]) {
+        guard options.compresses, let body = unsafe ContentEncoding.zstd.compress(bytes.span.bytes)
+        else { return (bytes, []) }
+        return (body, ["Content-Encoding: zstd"])
     }
 
     /// Completes an upload. For a very large file this takes several requests, while the server

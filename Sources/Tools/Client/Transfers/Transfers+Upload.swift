@@ -20,6 +20,8 @@ extension Transfers {
     private static let smallByteCountMax = 16 << 10
     /// A new file up to this size is sent in one request, because there is little to resume.
     private static let newWholeByteCountMax = 8 << 20
+    /// Only chunks are compressed. Up to this size, that isn't worth two more requests.
+    private static let uncompressedByteCountMax = 64 << 10
     private static let verifiedByteCountMax = 1 << 30
     private static let batchCountMax = 128
     /// The maximum number of attempts to read a changing file, or to send a batch.
@@ -101,7 +103,7 @@ extension Transfers {
                 let slot = try await slot(for: file)
                 prepared = slot
                 let save =
-                    source.byteCount > limit
+                    source.byteCount > (options.compresses ? Self.uncompressedByteCountMax : limit)
                     ? try await saveInChunks(file, from: source, in: slot)
                     : try await saveWhole(file, from: source, in: slot)
                 return await finish(file, save, in: slot)

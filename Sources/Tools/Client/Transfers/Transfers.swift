@@ -16,6 +16,8 @@ package final class Transfers: Sendable {
         package var comparesContent = false
         /// Uploads files even if the cluster has the same content.
         package var uploadsAll = false
+        /// Compresses the chunks of uploads on their way to the server.
+        package var compresses = false
         /// Lets a download replace a local file that differs, and an upload a newer remote file.
         package var overwrites = false
         /// Lets a download create other people's symbolic links that lead out of its folder.
