@@ -30,3 +30,13 @@ extension ChunkReader {
         }
     }
 }
+
+extension ChunkBuffer {
+    var array: [UInt8] { withBytes { unsafe $0.withUnsafeBytes { unsafe Array($0) } } }
+}
+
+/// Random bytes. The fewer values they take, the better they compress.
+func noise(_ count: Int, valueCount: Int = 256, seed: UInt64 = 1) -> [UInt8] {
+    var draws = SeededRandom(seed: seed)
+    return (0..<count).map { _ in UInt8(draws.below(valueCount)) }
+}
