@@ -233,7 +233,7 @@ chaos: deps build ## Break a real cluster under load (MINUTES=1 NODES=3 SEED=…
 
 TRIAL = maintenance-latency
 
-trial: cairn ## Run a long trial with real nodes (TRIAL=maintenance-latency, full-cluster, losses, hostile, hot-folder, monitoring, proxy or schemathesis)
+trial: cairn ## Run a long trial with real nodes (TRIAL=maintenance-latency, erasure-coding, full-cluster, losses, hostile, hot-folder, monitoring, proxy or schemathesis)
 	Tests/Trials/$(TRIAL)
 
 bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some; BENCH=files measures the API, BENCH=clients WebDAV and S3, BENCH=sync syncing, BENCH=search search by content)

@@ -1,0 +1,96 @@
+"""Compression on the way to a node, and on its disk."""
+
+import gzip
+import hashlib
+import os
+import subprocess
+import time
+
+import pytest
+
+
+def text(byte_count):
+    return os.urandom(byte_count // 2).hex().encode()
+
+
+def declare(user, name, chunks):
+    hashes, sizes = [hashlib.sha256(chunk).hexdigest() for chunk in chunks], list(map(len, chunks))
+    fields = {"name": name, "size": sum(sizes), "chunk_hashes": hashes, "chunk_sizes": sizes}
+    return user.api("POST", "files/upload/init", fields)["upload_id"], hashes
+
+
+def stored_bytes(cluster, node):
+    """Counts the bytes of a node's volumes, without holes and preallocated space."""
+    contents = (path.read_bytes() for path in cluster.data(node).rglob("*.volume"))
+    return sum(len(content) - content.count(0) for content in contents)
+
+
+@pytest.mark.smoke
+def test_chunk_routes_take_and_give_compressed_bodies(start_cluster, tmp_path):
+    user = start_cluster().user("ben")
+    chunks = [text(2_000_000), os.urandom(700_000), text(70_000)]
+    upload, hashes = declare(user, "mixed", chunks)
+
+    def send(path, body, encoding="gzip"):
+        user.api("PUT", f"files/upload/{upload}/{path}", body, headers={"Content-Encoding": encoding})
+
+    last = f"chunks/{hashes[2]}"
+    wrong = [gzip.compress(content) for content in (chunks[2] + b"x", chunks[2][1:], bytes(30_000_000))]
+    for body in *wrong, gzip.compress(chunks[2])[:-1], chunks[2], b"":
+        with pytest.raises(AssertionError, match="400.*bad_encoding"):
+            send(last, body)
+    with pytest.raises(AssertionError, match="checksum_mismatch"):
+        send(last, gzip.compress(text(70_000)))
+    for encoding in "br", "gzip, gzip":
+        with pytest.raises(AssertionError, match="415"):
+            send(last, b"x", encoding)
+    send(last, gzip.compress(chunks[2]))
+    send("pages/0/chunks?count=2", gzip.compress(chunks[0] + chunks[1]))
+    file = user.api("POST", "files/upload/complete", {"upload_id": upload})["file_id"]
+    assert user.api("GET", f"files/{file}/download") == b"".join(chunks)
+
+    def fetch(offset, encodings):
+        return user.api("GET", f"files/{file}/chunks/{offset}", headers={"Accept-Encoding": encodings})
+
+    assert gzip.decompress(fetch(0, "gzip")) == chunks[0] == fetch(0, "gzip;q=0")
+    assert fetch(2_000_000, "zstd") == chunks[1]
+    frame = fetch(0, "gzip, zstd")
+    assert len(frame) < 1_200_000
+    upload, hashes = declare(user, "again", chunks[:1])
+    send(f"chunks/{hashes[0]}", frame, "zstd")
+
+    files = {"small": text(100), "medium": text(100_000), "large": text(9_000_000), "random": os.urandom(300_000)}
+    folder = user.create_folder("sent")
+    for name, content in files.items():
+        (tmp_path / name).write_bytes(content)
+    command = [os.environ["CAIRN"], "put", "--compress", *(tmp_path / name for name in files), "/sent"]
+    subprocess.run(command, check=True, env=os.environ | user.login | {"XDG_CONFIG_HOME": str(tmp_path)})
+    assert user.hashes(folder) == {name: hashlib.sha256(content).hexdigest() for name, content in files.items()}
+
+
+def test_the_scrub_compresses_replicas(start_cluster):
+    cluster = start_cluster()
+    user, content = cluster.user("ben"), text(12_000_000)
+    file = user.put("root", "log", content, "application/octet-stream")
+    cluster.admin("storage", "scrub", 1)
+    for _ in range(2):
+        assert stored_bytes(cluster, 1) < 0.6 * len(content)
+        part = user.api("GET", f"files/{file}/download", headers={"Range": "bytes=4100000-4299999"})
+        assert part == content[4_100_000:4_300_000]
+        assert user.api("GET", f"files/{file}/download") == content
+        cluster.run("kill", 1)
+        cluster.run("restart", 1)
+
+
+def test_data_fragments_are_compressed_when_written(start_cluster):
+    cluster = start_cluster(3)
+    user, content = cluster.user("ben"), text(12_000_000)
+    file = user.put("root", "log", content, "application/octet-stream")
+    cluster.admin("settings", "set", "tier.warm-after", "1s")
+    cluster.admin("storage", "coding", "4+2", "--accept-less")
+    end = time.monotonic() + 120
+    while sum(stored_bytes(cluster, node) for node in (1, 2, 3)) > 1.15 * len(content):
+        assert time.monotonic() < end
+        cluster.admin("storage", "tiers", "--now")
+    cluster.run("kill", 3)
+    assert user.api("GET", f"files/{file}/download") == content
