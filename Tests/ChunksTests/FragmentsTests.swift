@@ -48,7 +48,9 @@ import World
         var bytes = [UInt8](repeating: 0, count: 200)
         for index in 0..<4 { bytes[65 * index] = 1 }
         let fragments = Fragments.encode(chunk(bytes), .fourPlusTwo).map(\.array)
-        func padded(_ start: [UInt8]) -> [UInt8] { start + repeatElement(0, count: 64 - start.count) }
+        func padded(_ start: [UInt8]) -> [UInt8] {
+            start + repeatElement(0, count: 64 - start.count)
+        }
         #expect(fragments[3] == padded([200, 0, 0, 0, 0x43]) + padded([0, 0, 0, 1]))
         // These are the inverses of 4 to 7 in GF(256).
         #expect(fragments[4] == padded([200, 0, 0, 0, 0x44]) + padded([0x47, 0xA7, 0x7A, 0xBA]))

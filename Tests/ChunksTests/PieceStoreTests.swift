@@ -116,7 +116,9 @@ import World
         for range in [0..<1, 65_535..<65_537, 70_000..<196_608, 200_000..<200_001] {
             let found = store.reader().read(range, of: hash) { AlignedBuffer(capacity: $0) }
             let (buffer, place) = try #require(found)
-            #expect(buffer.withBytes { [UInt8](copying: $0.extracting(place)) }[...] == Self.text[range])
+            #expect(
+                buffer.withBytes { [UInt8](copying: $0.extracting(place)) }[...] == Self.text[range]
+            )
         }
         for store in [store, try open(), try open(losingIndex: true)] {
             #expect(try store.reader().content(of: hash) == Self.text)
@@ -158,7 +160,9 @@ import World
         #expect(store.byteCountToRetire == nil && store.byteCountSaved == saved)
         #expect(try lastUses(store) == [5])
         let reader = store.reader()
-        let found = try reader.read(id(of: deleted), evenIfDeleted: true) { AlignedBuffer(capacity: $0) }
+        let found = try reader.read(id(of: deleted), evenIfDeleted: true) {
+            AlignedBuffer(capacity: $0)
+        }
         #expect(found?.array == deleted)
         #expect(try reader.state(of: id(of: deleted)).byteCountDeleted == deleted.count)
     }

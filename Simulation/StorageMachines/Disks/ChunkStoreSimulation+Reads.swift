@@ -35,7 +35,9 @@ extension ChunkStoreSimulation {
         pendingRead = nil
         // The store may have freed the record meanwhile. A chunk that has moved is never missing.
         let current = rows.stored[chunks[number].id]?.place
-        _ = checkRead(of: number, at: current ?? place, isCertain: current != nil) { try reader.finish(read) }
+        _ = checkRead(of: number, at: current ?? place, isCertain: current != nil) {
+            try reader.finish(read)
+        }
     }
 
     private func checkRead(

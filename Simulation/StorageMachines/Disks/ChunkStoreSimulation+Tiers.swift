@@ -30,7 +30,8 @@ extension ChunkStoreSimulation {
         for number in valid { (chunks[number].promise, chunks[number].voidedNumber) = (.none, 0) }
         // The record of an earlier deletion needs a removal record of its own.
         let needsTwo = isSpaceLimited && valid.contains { rows.deleted[chunks[$0].id] != nil }
-        let after = change("remove marked", some, mayBeFull: needsTwo || isTooFull(toRemove: some)) {
+        let after = change("remove marked", some, mayBeFull: needsTwo || isTooFull(toRemove: some))
+        {
             try store.remove(requests, at: time)
         } effect: { number, state in
             if valid.contains(number) { state = State() }

@@ -300,7 +300,9 @@ final class ChunkStoreSimulation {
 
     /// Reads all volumes, and checks invariants 5 to 7.
     func checkSpace(isCheckpointed: Bool = true) {
-        let (rows, records) = (IndexRows(on: device, kind: settings.kind), VolumeRecords(on: machine))
+        let (rows, records) = (
+            IndexRows(on: device, kind: settings.kind), VolumeRecords(on: machine)
+        )
         (records.danglingRow(in: rows, damaged: damaged) ?? records.leak(beside: rows)).map(fail)
         if let place = records.forgery { fail("a chunk's content is a valid record: \(place)") }
         guard isCheckpointed else { return }

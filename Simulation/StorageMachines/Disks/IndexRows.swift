@@ -45,7 +45,9 @@ struct IndexRows {
         let rest = key.extracting((start + 1)...)
         switch (key.number(at: start, byteCount: 1), Digest(copying: rest)) {
         case (1, let id?):
-            stored[id] = Stored(place: RecordLocation(value), byteCount: value.number(at: value.byteCount - 8), lastUse: UInt32(value.number(at: value.byteCount - 4)))
+            stored[id] = Stored(
+                place: RecordLocation(value), byteCount: value.number(at: value.byteCount - 8),
+                lastUse: UInt32(value.number(at: value.byteCount - 4)))
             guard value.byteCount > 20 else { return }
             stored[id]?.mark = DeletionMark(number: value.uint64(at: 12), end: value.uint64(at: 20))
         case (2, _):

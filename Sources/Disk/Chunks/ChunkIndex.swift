@@ -177,7 +177,9 @@ struct ChunkIndex: Sendable {
         let range = keys(of: 1, after: after)
         try translated { () throws(StoreError) in
             try store.scan(range) { key, value in
-                guard let id = Digest(copying: key.extracting((prefix.count + 1)...)) else { return false }
+                guard let id = Digest(copying: key.extracting((prefix.count + 1)...)) else {
+                    return false
+                }
                 return body(id, Entry(value, defaultLastUse: defaultLastUse))
             }
         }
@@ -189,7 +191,8 @@ struct ChunkIndex: Sendable {
         var batch = WriteBatch()
         for (id, entry) in chunks {
             remove(id, in: &batch)
-            let chunk = DeletedChunk(id: id, place: entry.place, time: time, byteCount: entry.byteCount)
+            let chunk = DeletedChunk(
+                id: id, place: entry.place, time: time, byteCount: entry.byteCount)
             batch.put(deletedKey(id), chunk.bytes)
         }
         try write(batch)
@@ -211,7 +214,9 @@ struct ChunkIndex: Sendable {
         let range = keys(of: 4, after: after)
         try translated { () throws(StoreError) in
             try store.scan(range) { key, value in
-                guard let id = Digest(copying: key.extracting((prefix.count + 1)...)) else { return true }
+                guard let id = Digest(copying: key.extracting((prefix.count + 1)...)) else {
+                    return true
+                }
                 return body(DeletedChunk(id, value))
             }
         }

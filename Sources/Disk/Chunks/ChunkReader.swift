@@ -60,7 +60,10 @@ package final class ChunkReader: @unchecked Sendable {
         var found: [ListedPiece] = []
         try index.forEach(after: id) { id, entry in
             if let last, last < id { return false }
-            found.append(ListedPiece(id: id, byteCount: entry.byteCount, lastUse: entry.lastUse, isCondemned: entry.isCondemned(at: time)))
+            found.append(
+                ListedPiece(
+                    id: id, byteCount: entry.byteCount, lastUse: entry.lastUse,
+                    isCondemned: entry.isCondemned(at: time)))
             return found.count < countMax
         }
         return found
@@ -84,7 +87,9 @@ package final class ChunkReader: @unchecked Sendable {
     package func readCached(
         _ id: Digest, into makeBuffer: (_ capacity: Int) -> AlignedBuffer
     ) -> ChunkBuffer? {
-        guard let reading = try? begin(id, evenIfDeleted: false, into: makeBuffer) else { return nil }
+        guard let reading = try? begin(id, evenIfDeleted: false, into: makeBuffer) else {
+            return nil
+        }
         let (place, buffer) = (reading.place, reading.buffer)
         try? buffer.withCapacityLimit(place.range.count) { () throws(FileError) in
             try file(place.volume, isDirect: false).read(into: buffer, at: place.range.lowerBound)

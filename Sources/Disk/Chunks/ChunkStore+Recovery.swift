@@ -140,7 +140,8 @@ private final class VolumeScan {
     private let record = AlignedBuffer(
         capacity: ChunkBuffer.capacity(for: ChunkBuffer.byteCountMax))
 
-    init(_ file: any File, _ volume: UInt32, of kind: PieceKind, from block: Int) throws(FileError) {
+    init(_ file: any File, _ volume: UInt32, of kind: PieceKind, from block: Int) throws(FileError)
+    {
         self.file = file
         self.volume = volume
         self.kind = kind
@@ -190,7 +191,8 @@ private final class VolumeScan {
         guard header.kind == .chunk else {
             return record.withBytes { bytes -> Record? in
                 guard header.matches(bytes) else { return nil }
-                return .removals(ChunkRemovalRecord.removals(in: bytes.extracting(header.contentRange)))
+                return .removals(
+                    ChunkRemovalRecord.removals(in: bytes.extracting(header.contentRange)))
             }
         }
         let chunk = ChunkBuffer.parse(record, at: header.place) { AlignedBuffer(capacity: $0) }

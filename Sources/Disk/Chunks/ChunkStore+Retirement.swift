@@ -146,7 +146,9 @@ extension ChunkStore {
         let former = ChunkRemovalRecord.Removal(id: chunk.id, place: deleted.place)
         let volume = try currentVolume(
             for: chunk.recordByteCount, sparing: settings.reservedByteCount)
-        deleted.place = ChunkLocation(volume: volume.number, block: volume.position.blockCount, byteCount: UInt32(chunk.storedByteCount))
+        deleted.place = ChunkLocation(
+            volume: volume.number, block: volume.position.blockCount,
+            byteCount: UInt32(chunk.storedByteCount))
         // Invariant 5 matters more than the retention of garbage.
         guard !chunk.imitatesRecord(at: deleted.place) else { return try purge([chunk.id]) }
         var changes = ChunkIndex.Changes()

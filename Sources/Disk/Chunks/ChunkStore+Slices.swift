@@ -57,7 +57,8 @@ extension ChunkStore {
             try volume.append(first, ofByteCount: chunk.recordByteCount)
         }
         sliced = SlicedWrite(
-            id: chunk.id, entry: ChunkIndex.Entry(chunk, at: place, time: time), record: chunk.seal(at: place),
+            id: chunk.id, entry: ChunkIndex.Entry(chunk, at: place, time: time),
+            record: chunk.seal(at: place),
             blockChecksums: chunk.blockChecksums)
         return true
     }

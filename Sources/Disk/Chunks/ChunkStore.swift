@@ -194,7 +194,8 @@ package final class ChunkStore {
     /// wrong. Its ranges can then be read alone.
     package func restoreBlockChecksums(of chunk: ChunkBuffer) throws(ChunkError) {
         guard failure == nil, let entry = try index.entry(of: chunk.id),
-            try index.blockChecksums(of: chunk.id, byteCount: entry.byteCount) != chunk.blockChecksums
+            try index.blockChecksums(of: chunk.id, byteCount: entry.byteCount)
+                != chunk.blockChecksums
         else { return }
         try index.put(chunk.blockChecksums, of: chunk.id)
     }

@@ -34,7 +34,8 @@ package enum Fragments {
     /// Returns nil if the fragment is malformed.
     package static func kind(of fragment: ChunkBuffer) -> PieceKind? { header(of: fragment)?.kind }
 
-    private static func header(of fragment: ChunkBuffer) -> (chunkByteCount: Int, kind: PieceKind)? {
+    private static func header(of fragment: ChunkBuffer) -> (chunkByteCount: Int, kind: PieceKind)?
+    {
         guard fragment.byteCount >= headerByteCount else { return nil }
         let (byteCount, number) = fragment.withBytes { (Int($0.uint32(at: 0)), $0.uint32(at: 4)) }
         guard let kind = PieceKind(number: number), case .fragment(let code, _) = kind,

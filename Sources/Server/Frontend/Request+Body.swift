@@ -57,11 +57,15 @@ extension Request {
     /// Rejects an encoded or partial body, which would be mistaken for the content.
     package func requirePlainBody(orCompressed mayBeCompressed: Bool = false) throws {
         let codings = list("Content-Encoding")?.split { $0 == "," || $0 == " " } ?? []
-        if let coding = codings.first(where: { $0.lowercased() != "identity" }), !mayBeCompressed || contentEncoding == nil {
+        if let coding = codings.first(where: { $0.lowercased() != "identity" }),
+            !mayBeCompressed || contentEncoding == nil
+        {
             var error = HTTPError(
                 status: 415, code: "unsupported_encoding",
                 message: "the body is encoded as \(coding); send it without `Content-Encoding`")
-            error.headers = [HeaderField("Accept-Encoding", mayBeCompressed ? "zstd, gzip" : "identity")]
+            error.headers = [
+                HeaderField("Accept-Encoding", mayBeCompressed ? "zstd, gzip" : "identity")
+            ]
             throw error
         }
         guard header("Content-Range") != nil else { return }

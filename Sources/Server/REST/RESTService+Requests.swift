@@ -14,7 +14,8 @@ extension RESTService: ProtocolService {
         record.operation = route.name
         record.kind = route.definition.rawBodies.isEmpty ? .interactive : .upload
         record.item = (parameters["file_id"] ?? parameters["folder_id"]).flatMap { ItemID($0) }
-        try request.requirePlainBody(orCompressed: route.definition.rawBodies.contains(where: \.mayBeCompressed))
+        try request.requirePlainBody(
+            orCompressed: route.definition.rawBodies.contains(where: \.mayBeCompressed))
         try admitter.requireService()
         let credentials =
             try await signedCredentials(of: request, from: origin)

@@ -97,7 +97,8 @@ extension API {
     package struct UploadChunk: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .put, "files/upload/{upload_id}/chunks/{hash}", "Send a missing chunk. `Content-Encoding` may be zstd or gzip.",
+            .put, "files/upload/{upload_id}/chunks/{hash}",
+            "Send a missing chunk. `Content-Encoding` may be zstd or gzip.",
             access: .writeOrLink, rawBodies: [.chunks],
             retryWithoutKey: "A chunk may be sent more than once.")
 

@@ -47,7 +47,8 @@ extension RESTService {
             return .stream(headers: headers, byteCount: range.count) { _ in }
         }
         let download = try await files.download(content, range, for: call.caller)
-        if let encoding = call.request.list("Accept-Encoding").flatMap(ContentEncoding.init(accepted:)),
+        if let encoding = call.request.list("Accept-Encoding").flatMap(
+            ContentEncoding.init(accepted:)),
             let body = try await download.compressed(as: encoding)
         {
             let headers = headers + [HeaderField("Content-Encoding", encoding.rawValue)]

@@ -97,7 +97,8 @@ extension RESTService {
     {
         try await files.receive(
             chunk: input.hash, of: Self.upload(input.upload),
-            from: BodySource(request: call.request), encoding: call.request.contentEncoding, for: call.caller)
+            from: BodySource(request: call.request), encoding: call.request.contentEncoding,
+            for: call.caller)
         return API.NoContent()
     }
 
@@ -106,7 +107,8 @@ extension RESTService {
     {
         try await files.receive(
             chunks: input.first..<input.first + input.count, onPage: input.page,
-            of: Self.upload(input.upload), from: BodySource(request: call.request), encoding: call.request.contentEncoding, for: call.caller)
+            of: Self.upload(input.upload), from: BodySource(request: call.request),
+            encoding: call.request.contentEncoding, for: call.caller)
         return API.NoContent()
     }
 

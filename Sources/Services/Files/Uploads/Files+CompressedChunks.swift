@@ -15,7 +15,8 @@ extension Files {
         guard total <= ChunkBuffer.byteCountMax else {
             throw ServiceError(
                 .tooLarge, "body_too_large",
-                "a compressed body holds at most \(ChunkBuffer.byteCountMax) bytes; send fewer chunks")
+                "a compressed body holds at most \(ChunkBuffer.byteCountMax) bytes; send fewer chunks"
+            )
         }
         // Content that doesn't compress gets a little longer.
         let bodyByteCountMax = total + total / 64 + 1_024
@@ -42,7 +43,8 @@ extension Files {
             guard count == total, body.byteCountFree > 0 else {
                 throw ServiceError(
                     .invalid, "bad_encoding",
-                    "the body must be one \(encoding) stream of exactly the declared \(total) bytes")
+                    "the body must be one \(encoding) stream of exactly the declared \(total) bytes"
+                )
             }
             var start = 0
             for (chunk, count) in zip(chunks, byteCounts) where chunk !== content {

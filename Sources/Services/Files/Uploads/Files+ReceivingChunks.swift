@@ -18,7 +18,8 @@ extension Files {
 
     /// Stores a chunk of an upload.
     package func receive(
-        chunk hash: Digest, of id: UploadID, from source: some ByteSource, encoding: ContentEncoding? = nil, for caller: Caller
+        chunk hash: Digest, of id: UploadID, from source: some ByteSource,
+        encoding: ContentEncoding? = nil, for caller: Caller
     ) async throws {
         let question = UploadQuery(upload: id.number, chunk: hash.fixed)
         guard let place = try await resumable(question, in: id.drive, caller).0.found else {
@@ -56,7 +57,9 @@ extension Files {
                 isMissing: found.missing?.dropFirst(index).first == 1)
             return (hash, place)
         }
-        if let encoding { return try await receive(expected, of: id, from: source, encoding, caller) }
+        if let encoding {
+            return try await receive(expected, of: id, from: source, encoding, caller)
+        }
         let lease = try await admission.memory.acquire(
             settings.uploads.splitBufferByteCount, for: caller.client)
         defer { lease.release() }
@@ -78,7 +81,9 @@ extension Files {
     ) async throws {
         let chunks = try await expand(
             source, encoding, into: expected.map { Int($0.place.byteCount) }, for: caller)
-        for (chunk, (hash, place)) in zip(chunks, expected) { try await verify(chunk, hash, at: place) }
+        for (chunk, (hash, place)) in zip(chunks, expected) {
+            try await verify(chunk, hash, at: place)
+        }
         try await store(zip(chunks, expected).map { ($0, $1.place) }, of: id, caller)
     }
 

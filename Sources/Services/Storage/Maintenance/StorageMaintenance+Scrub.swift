@@ -74,7 +74,7 @@ extension StorageMaintenance {
     private func verify(_ id: Digest, _ kind: PieceKind) async {
         statistics.verifiedCount += 1
         do throws(StorageError) {
-            _ = try await node.read(id, revives: false, for: .maintenance, kind: kind)
+            try await node.scrub(id, kind)
         } catch {
             guard error.kind == .refused(.damaged), let view = await client.view else { return }
             statistics.damagedCount += 1

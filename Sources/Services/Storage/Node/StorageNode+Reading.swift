@@ -23,7 +23,7 @@ extension StorageNode {
         }
         let chunk = try await read(id, for: purpose, into: pool, kind: kind)
         guard range.upperBound <= chunk.byteCount else { throw .malformed }
-        if isPart, chunk.hasSeveralBlocks, !chunk.wasCompressed {
+        if isPart, chunk.hasSeveralBlocks {
             // If this fails, the next read of a range takes the whole piece again.
             _ = try? await withStores(kind) { store, _ in try store.restoreBlockChecksums(of: chunk)
             }

@@ -58,6 +58,7 @@ extension StorageNode {
         _ chunk: ChunkBuffer, _ kind: PieceKind, _ mode: WriteMode = .batched
     ) async throws(StorageError) {
         guard kind == .replica || Fragments.kind(of: chunk) == kind else { throw .malformed }
+        if kind != .replica { await compress(chunk) }
         guard disks.count > 1 else { return try await write(chunk, kind, mode, to: disks[0]) }
         let name = PieceName(id: chunk.id, kind: kind)
         await lock(name)

@@ -14,7 +14,9 @@ extension APIClient {
     }
 
     /// Returns whether the node claims to have stored the chunk. Only the gateway can confirm that.
-    package func upload(_ bytes: [UInt8], headers: [String] = [], to url: SignedURL, _ nodes: DirectNodes) -> Bool {
+    package func upload(
+        _ bytes: [UInt8], headers: [String] = [], to url: SignedURL, _ nodes: DirectNodes
+    ) -> Bool {
         var request = HTTPConnection.Request("PUT", url.text)
         (request.body, request.headers) = (.bytes(bytes), headers)
         return sendDirectly(request, to: url, nodes, byteCountMax: 0) { $0.status == 204 } != nil

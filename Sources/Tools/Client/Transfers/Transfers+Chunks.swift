@@ -163,7 +163,8 @@ extension Transfers {
         }
     }
 
-    private func send(_ bytes: [UInt8], with request: some APIOperation, _ client: APIClient) throws {
+    private func send(_ bytes: [UInt8], with request: some APIOperation, _ client: APIClient) throws
+    {
         let (body, headers) = encoded(bytes)
         do {
             try client.call(request, body: .bytes(body), headers: headers)

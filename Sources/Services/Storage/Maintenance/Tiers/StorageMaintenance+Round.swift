@@ -162,6 +162,8 @@ extension StorageMaintenance {
     /// Adds this node's fragments, and the result of their comparison.
     func addTiers(to report: inout StorageReport, _ view: PlacementView?) async {
         if tiers.servedCount != tiers.requestCount { report.isTierRoundPending = true }
+        let saved = await node.byteCountSaved
+        if saved > 0 { report.byteCountSaved = UInt64(saved) }
         for code in ErasureCode.allCases {
             var totals = FragmentTotals(dataCount: UInt32(code.dataCount), count: 0, byteCount: 0)
             for kind in node.kinds where ChunkForm(of: kind) == .fragments(code) {

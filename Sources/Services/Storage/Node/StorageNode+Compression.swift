@@ -1,0 +1,41 @@
+internal import Chunks
+internal import Crypto
+internal import Placement
+
+// Compressing records, from `FormatVersion.tiers` on. Fragments are compressed when they are
+// written. Replicas wait for the scrub, because compression is slower than an upload.
+extension StorageNode {
+    /// Reads and verifies a piece. Then compresses its record, if that saves enough space.
+    func scrub(_ id: Digest, _ kind: PieceKind) async throws(StorageError) {
+        let piece = try await read(id, revives: false, for: .maintenance, kind: kind)
+        guard !piece.wasCompressed, await compress(piece) else { return }
+        // After a failure, such as on a full disk, the old record stays until the next scrub.
+        _ = try? await withStores(kind) { try $0.shrink(piece, at: $1) }
+        byteCountUnsaved += piece.byteCount
+    }
+
+    /// Prepares a compressed record on the maintenance lane, where no upload waits for it.
+    @discardableResult func compress(_ piece: ChunkBuffer) async -> Bool {
+        let hasTiers = lastUseGranularity != nil
+        guard hasTiers, let reader = disksInService.first?.reader(of: .replica, for: .maintenance)
+        else { return false }
+        return await reader.compress(piece)
+    }
+
+    /// The disk space that compression saves.
+    var byteCountSaved: Int {
+        get async {
+            var byteCount = 0
+            for disk in disksInService where lastUseGranularity != nil {
+                byteCount += await disk.writer.look {
+                    $0.all.reduce(0) { $0 + $1.store.byteCountSaved }
+                }
+            }
+            return byteCount
+        }
+    }
+}
+
+extension AsyncChunkReader {
+    fileprivate func compress(_ piece: ChunkBuffer) -> Bool { piece.compress() }
+}
