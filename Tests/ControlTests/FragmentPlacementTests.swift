@@ -5,22 +5,28 @@ import Testing
 
 @Suite struct FragmentPlacementTests {
     /// A group whose first placement has these many nodes.
-    private func group(nodeCount: Int, version: UInt32 = FormatVersion.tiers) throws -> ControlGroup {
+    private func group(nodeCount: Int, version: UInt32 = FormatVersion.tiers) throws -> ControlGroup
+    {
         var group = try ControlGroup()
         for key in 2...nodeCount { _ = try group.node("n\(key)", key: key) }
         for node in 1...UInt64(nodeCount) {
-            try group.done(.reportNode(ReportNode(node: node, incarnation: node, versionMin: 1, versionMax: version)))
+            try group.done(
+                .reportNode(
+                    ReportNode(node: node, incarnation: node, versionMin: 1, versionMax: version)))
         }
         try group.done(.raiseVersion(RaiseVersion(version: version)))
         try group.done(group.placing(after: 0))
         return group
     }
 
-    private func choosing(_ code: ErasureCode?, _ group: ControlGroup) throws -> ControlCommandBody {
+    private func choosing(_ code: ErasureCode?, _ group: ControlGroup) throws -> ControlCommandBody
+    {
         let placement = try #require(try group.placement())
         let row = try #require(placement.choosing(code))
         return .beginPlacement(
-            BeginPlacement(epoch: placement.epochNext ?? placement.epoch, members: row.members, coding: row.coding, table: row.table))
+            BeginPlacement(
+                epoch: placement.epochNext ?? placement.epoch, members: row.members,
+                coding: row.coding, table: row.table))
     }
 
     @Test func `coding needs three nodes and format version 7`() throws {
@@ -49,7 +55,9 @@ import Testing
         let before = try #require(try group.placement())
         #expect(before.mayCode)
         try group.done(.state(4, .draining))
-        guard case .beginPlacement(var begin) = try group.placing(after: 2) else { preconditionFailure() }
+        guard case .beginPlacement(var begin) = try group.placing(after: 2) else {
+            preconditionFailure()
+        }
         begin.coding = before.coding(for: begin.members)
         try group.done(.beginPlacement(begin))
         #expect(try group.placement()?.mayCode == false)
@@ -57,7 +65,8 @@ import Testing
         let replicas = try #require(before.current?.replicaTable)
         let fragments = try #require(try group.placement()?.next?.fragmentTables?[.twoPlusTwo])
         let found = (0..<4096).first { partition in
-            replicas.owners(of: partition).contains(1) && fragments.holders(of: partition).count { $0 == 1 } == 2
+            replicas.owners(of: partition).contains(1)
+                && fragments.holders(of: partition).count { $0 == 1 } == 2
         }
         // Node 1 gains only a fragment in this partition.
         let last = try #require(found)
@@ -65,9 +74,12 @@ import Testing
         var most = all
         most[last / 8] ^= 1 << UInt8(last % 8)
         for node: UInt64 in 1...3 {
-            try group.done(.confirmPartitions(ConfirmPartitions(epoch: 3, node: node, partitions: node == 1 ? most : all)))
+            try group.done(
+                .confirmPartitions(
+                    ConfirmPartitions(epoch: 3, node: node, partitions: node == 1 ? most : all)))
         }
-        #expect(try group.refused(.finishPlacement(FinishPlacement(epoch: 3))) == .placementUnfinished)
+        #expect(
+            try group.refused(.finishPlacement(FinishPlacement(epoch: 3))) == .placementUnfinished)
         #expect(try group.problems() == [])
         try group.done(.confirmPartitions(ConfirmPartitions(epoch: 3, node: 1, partitions: all)))
         try group.done(.finishPlacement(FinishPlacement(epoch: 3)))
@@ -90,7 +102,8 @@ import Testing
     }
 
     @Test(arguments: [FormatVersion.teams, FormatVersion.tiers])
-    func `a node that is declared dead stays so until it returns to service`(version: UInt32) throws {
+    func `a node that is declared dead stays so until it returns to service`(version: UInt32) throws
+    {
         var group = try group(nodeCount: 2, version: version)
         let declare = SetNodeState(node: 2, state: .draining, isForced: false, isDead: true)
         try group.done(.state(2, .draining))

@@ -19,7 +19,9 @@ import Testing
     private func moveCount(from old: FragmentTable, to new: FragmentTable) -> Int {
         var (count, exchangeCount) = (0, 0)
         for partition in 0..<PlacementTable.partitionCount {
-            let moves = zip(old.holders(of: partition), new.holders(of: partition)).filter { $0 != $1 }
+            let moves = zip(old.holders(of: partition), new.holders(of: partition)).filter {
+                $0 != $1
+            }
             count += moves.count { $0.1 != nil }
             exchangeCount += moves.count { move in moves.contains { $0.0 == move.1 } }
         }
@@ -28,9 +30,12 @@ import Testing
     }
 
     static let clusters: [(ErasureCode, String, Int, Bool)] = [
-        (.fourPlusTwo, "--", 0, false), (.fourPlusTwo, "---", 1, true), (.fourPlusTwo, "-----", 1, true),
-        (.fourPlusTwo, "aabbcc", 2, true), (.fourPlusTwo, "aaabbc", 1, true), (.fourPlusTwo, "aaabbb", 2, false),
-        (.fourPlusTwo, "aabb", 1, false), (.twoPlusTwo, "----", 2, true), (.threePlusTwo, "-----", 2, true),
+        (.fourPlusTwo, "--", 0, false), (.fourPlusTwo, "---", 1, true),
+        (.fourPlusTwo, "-----", 1, true),
+        (.fourPlusTwo, "aabbcc", 2, true), (.fourPlusTwo, "aaabbc", 1, true),
+        (.fourPlusTwo, "aaabbb", 2, false),
+        (.fourPlusTwo, "aabb", 1, false), (.twoPlusTwo, "----", 2, true),
+        (.threePlusTwo, "-----", 2, true),
     ]
 
     @Test(arguments: clusters) func `a table survives the losses that are forecast for its members`(
@@ -46,7 +51,10 @@ import Testing
 
     @Test func `nodes hold their share by weight, up to one fragment of each partition`() {
         let members = members("------", weights: [900, 200, 100, 100, 100, 100])
-        #expect(FragmentTable(.twoPlusTwo, for: members, after: nil).loads == [4096, 4096, 2048, 2048, 2048, 2048])
+        #expect(
+            FragmentTable(.twoPlusTwo, for: members, after: nil).loads == [
+                4096, 4096, 2048, 2048, 2048, 2048,
+            ])
     }
 
     @Test func `only the share of a node that joins or leaves moves`() {
@@ -62,7 +70,8 @@ import Testing
 
     @Test func `a node that joins doesn't lower the accepted tolerance`() {
         let before = table("aaabbb")
-        let after = FragmentTable(.fourPlusTwo, for: members("aaabbb-"), after: before, accepted: before.tolerance())
+        let after = FragmentTable(
+            .fourPlusTwo, for: members("aaabbb-"), after: before, accepted: before.tolerance())
         #expect(after.tolerance().nodeCount == 2)
     }
 
@@ -76,17 +85,23 @@ import Testing
     @Test func `only valid tables are decoded`() {
         let table = table("---")
         func decodes(_ start: [UInt8]) -> Bool {
-            FragmentTable(.fourPlusTwo, members: table.members, encoded: start + table.encoded[6...]) != nil
+            FragmentTable(
+                .fourPlusTwo, members: table.members, encoded: start + table.encoded[6...]) != nil
         }
         #expect(decodes([0, 0, 1, 1, 2, 2]))
         for end in [[], [0], [3], [255]] as [[UInt8]] { #expect(!decodes([0, 0, 1, 1, 2] + end)) }
-        let isSame = FragmentTable(.fourPlusTwo, members: table.members, encoded: table.encoded) == table
+        let isSame =
+            FragmentTable(.fourPlusTwo, members: table.members, encoded: table.encoded) == table
         #expect(isSame)
     }
 
     @Test func `a group survives the losses that leave a majority`() {
-        #expect(LossTolerance(voters: members("aabbc")) == LossTolerance(nodeCount: 2, includesZone: true))
-        #expect(LossTolerance(voters: members("aab")) == LossTolerance(nodeCount: 1, includesZone: false))
+        #expect(
+            LossTolerance(voters: members("aabbc"))
+                == LossTolerance(nodeCount: 2, includesZone: true))
+        #expect(
+            LossTolerance(voters: members("aab"))
+                == LossTolerance(nodeCount: 1, includesZone: false))
         #expect(LossTolerance(voters: members("----"), without: [1]) == .zero)
         #expect(LossTolerance(voters: []) == .zero)
     }
