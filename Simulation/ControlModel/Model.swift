@@ -195,6 +195,7 @@ package struct Model {
         case .addShard(let command): try add(command)
         case .setShardState(let command): try setState(command)
         case .setShardMembers(let command): try setMembers(command)
+        case .preferZone: throw Refusal(.malformed)  // never sent here
         case .placeShard(let command): try place(command)
         case .removeShard(let command): try remove(command)
         case .planMoves(let command): try plan(command)

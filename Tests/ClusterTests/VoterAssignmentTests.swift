@@ -62,6 +62,21 @@ import Testing
         #expect(assignment.voters(of: 1) == [1, 2, 4])
     }
 
+    @Test func `a group gets a voter in its preferred zone, and keeps it`() {
+        var view = cluster(nodes(5, zones: ["a", "b", "c", "d"]), [0: [1, 2, 3], 1: [1, 2, 3]])
+        view.preferredZones = [0: "d", 1: "d"]
+        for _ in 0..<2 {
+            let assignment = VoterAssignment(view, controlGroup: 0)
+            view.members = [0: assignment.control, 1: assignment.voters(of: 1)]
+            #expect(view.members == [0: [1, 2, 4], 1: [1, 2, 4]])
+        }
+    }
+
+    @Test func `the control group spreads over zones that are assigned later`() {
+        let view = cluster(nodes(4, zones: ["a", "a", "b", "c"]), [0: [1, 2, 3]])
+        #expect(VoterAssignment(view, controlGroup: 0).control == [1, 3, 4])
+    }
+
     @Test func `pinned nodes vote in the group, regardless of zone and load`() {
         let members: [UInt64: NodeSet] = [
             0: [1, 2, 3], 1: [1, 2, 3], 2: [1, 2, 4], 3: [1, 2, 4],

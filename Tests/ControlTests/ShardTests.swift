@@ -339,6 +339,19 @@ import Testing
         #expect(try group.problems() == [])
     }
 
+    @Test func `a group prefers an existing zone, from format version 7 on`() throws {
+        let prefer = ControlCommandBody.preferZone(PreferZone(shard: 1, zone: "Bern"))
+        var group = try ControlGroup.at(version: FormatVersion.tiers - 1)
+        #expect(try group.refused(prefer) == .malformed)
+        group = try .at(version: FormatVersion.tiers)
+        #expect(try group.refused(prefer) == .noZone)
+        try group.done(.putZone(PutZone(name: "bern", notes: "")))
+        try group.done(prefer)
+        #expect(try group.shards().last?.row.preferredZone == "bern")
+        try group.done(.preferZone(PreferZone(shard: 1)))
+        #expect(try group.shards().last?.row.preferredZone == nil)
+    }
+
     @Test func `a shard stays pinned to its nodes until they are removed`() throws {
         var group = try ControlGroup()
         let other = try group.node("other", key: 7)

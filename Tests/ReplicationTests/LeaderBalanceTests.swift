@@ -30,6 +30,14 @@ import VirtualWorld
         }
     }
 
+    @Test func `a group leaves its preferred zone only if no node there can lead`() {
+        let candidate = LeaderBalancer.Candidate(group: 7, successors: [2, 3])
+        #expect(candidate.preferring([1], own: 1, unfit: []).successors == [])
+        #expect(candidate.preferring([1, 3], own: 1, unfit: [1]).successors == [3])
+        #expect(candidate.preferring([1], own: 1, unfit: [1]).successors == [2, 3])
+        #expect(candidate.preferring([], own: 1, unfit: []).successors == [2, 3])
+    }
+
     @Test func `leaders spread out, and then nothing moves`() {
         var draws = SeededGenerator(seed: 1)
         var nodes = Nodes(led: [1: Array(0..<30), 2: Array(30..<40), 3: [], 4: []])

@@ -146,6 +146,7 @@ extension Transaction {
         case .addShard(let command): try addShard(command)
         case .setShardState(let command): try setShardState(command)
         case .setShardMembers(let command): try setShardMembers(command)
+        case .preferZone(let command): try preferZone(command)
         case .placeShard(let command): try placeShard(command)
         case .removeShard(let command): try removeShard(command)
         case .planMoves(let command): try planMoves(command)

@@ -10,7 +10,7 @@ package enum AdminSubcommand: Sendable {
     case nodeList, nodeDescribe, nodeAdd, nodeSet, nodeRemove, nodeForget, nodeReplace
     case nodeDrain, nodeUndrain
     case regionAdd, regionList
-    case groupList, groupDescribe, groupTransfer, groupBalance, groupSkipEntry
+    case groupList, groupDescribe, groupTransfer, groupBalance, groupPreferZone, groupSkipEntry
     case shardList, shardAdd, shardRemove, shardSplit, shardMove, shardKeep, shardPlace
     case userList, userDescribe, userAdd, userSet, userDisable, userEnable, userRemove
     case userRevoke, userToken, userTokens, userPassword, userRecover
@@ -54,7 +54,7 @@ package enum AdminSubcommand: Sendable {
         case .nodeList, .nodeDescribe, .nodeAdd, .nodeSet, .nodeRemove, .nodeForget, .nodeReplace,
             .nodeDrain, .nodeUndrain:
             try await NodeCommands(admin: AdminCommands(settings)).run(self)
-        case .groupList, .groupDescribe, .groupTransfer, .groupBalance:
+        case .groupList, .groupDescribe, .groupTransfer, .groupBalance, .groupPreferZone:
             try await GroupCommands(admin: AdminCommands(settings)).run(self)
         case .regionAdd: try await RegionCommands(admin: AdminCommands(settings)).add()
         case .regionList: try await RegionCommands(admin: AdminCommands(settings)).list()

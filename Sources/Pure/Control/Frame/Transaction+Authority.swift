@@ -13,6 +13,8 @@ extension Transaction {
         switch command {
         case .addRegion:
             guard cluster.formatVersion >= FormatVersion.tiers else { throw refusal(.malformed) }
+        case .preferZone:
+            guard cluster.formatVersion >= FormatVersion.tiers else { throw refusal(.malformed) }
         case .changeHold, .eraseData:
             guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
         default: break

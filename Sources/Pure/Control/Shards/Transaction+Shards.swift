@@ -58,6 +58,14 @@ extension Transaction {
         return try record(.shardPlaced, place.shard, value: UInt64(shard.homes.count))
     }
 
+    /// The preference outlives its zone, which is removed with its last node and may come back.
+    func preferZone(_ prefer: PreferZone) throws(Failure) -> ControlAnswer {
+        var shard = try shard(prefer.shard)
+        shard.preferredZone = try prefer.zone.map(existingZone)
+        try put(shard, prefer.shard)
+        return try record(.zonePreferred, prefer.shard, name: shard.preferredZone)
+    }
+
     /// Drops a removed node from each shard's list of operator-chosen nodes (invariant 6).
     func unpinShards(_ node: UInt64) throws(Failure) {
         var left: [(number: UInt64, shard: ShardRow)] = []

@@ -83,6 +83,8 @@ package struct ClusterView: Equatable, Sendable {
     package var homes: [UInt64: NodeSet] = [:]
     /// The region of each shard outside the default region.
     package var regions: [UInt64: UInt32] = [:]
+    /// The zones from which groups should be led.
+    package var preferredZones: [UInt64: String] = [:]
     /// Members of groups that the control group doesn't list, from this node's replicas. They may
     /// include removed nodes. Nil if a replica is missing here.
     package var unlisted: NodeSet?

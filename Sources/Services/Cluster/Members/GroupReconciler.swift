@@ -304,6 +304,7 @@ package struct GroupReconciler: Sendable {
         cluster.membershipIndexes = map.shards.mapValues(\.membershipIndexNow)
         cluster.homes = map.shards.mapValues { NodeSet($0.homes.map { NodeID($0.node) }) }
         cluster.regions = map.shards.compactMapValues(\.region)
+        cluster.preferredZones = map.shards.compactMapValues(\.preferredZone)
         cluster.voterCountMax = settings.voterCountMax
         cluster.shardVoterCountMax = min(settings.voterCountMax, map.policy.replicaCount)
         return cluster

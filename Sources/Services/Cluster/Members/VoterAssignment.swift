@@ -13,6 +13,7 @@ package import Raft
 /// 5. Nodes that an operator has chosen for a group come first, as long as they are joining or
 ///    active, and not lost.
 /// 6. A shard's voters are in its region, even if it then has too few.
+/// 7. A group has a voter in its preferred zone, if rules 5 and 6 allow that.
 ///
 /// Only shards count as load: the control group, and groups that it doesn't list, are on every node
 /// or on the first few.
@@ -30,7 +31,8 @@ package struct VoterAssignment {
     package init(_ view: ClusterView, controlGroup: UInt64) {
         nodes = Dictionary(view.nodes.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
         control = voters(
-            from: view.members[controlGroup] ?? [], countMax: view.voterCountMax, isLoad: false)
+            from: view.members[controlGroup] ?? [], zone: view.preferredZones[controlGroup],
+            countMax: view.voterCountMax, isLoad: false)
         // Draining nodes become learners of the control group first, because they need its tables
         // most.
         let others = view.nodes.filter { $0.isHere && !control.contains($0.id) }
@@ -44,7 +46,7 @@ package struct VoterAssignment {
         for shard in shards {
             voters[shard] = voters(
                 from: view.members[shard] ?? [], homes: view.homes[shard] ?? [],
-                region: view.regions[shard],
+                region: view.regions[shard], zone: view.preferredZones[shard],
                 countMax: view.shardVoterCountMax, isLoad: true)
         }
     }
@@ -52,16 +54,23 @@ package struct VoterAssignment {
     package func voters(of group: UInt64) -> NodeSet { voters[group] ?? control }
 
     private mutating func voters(
-        from present: NodeSet, homes: NodeSet = [], region: UInt32? = nil, countMax: Int,
-        isLoad: Bool
+        from present: NodeSet, homes: NodeSet = [], region: UInt32? = nil, zone: String?,
+        countMax: Int, isLoad: Bool
     ) -> NodeSet {
         let fit = nodes.values.filter {
             $0.hostsGroups && $0.isFit && (!isLoad || $0.region == region)
         }
         let well = NodeSet(fit.filter { !$0.isLost }.map(\.id))
         // Invariant 5: the nodes that an operator has chosen for the group come first.
-        let chosen = NodeSet(homes.intersection(well).prefix(countMax))
+        var chosen = NodeSet(homes.intersection(well).prefix(countMax))
         var assigned = present.intersection(well)  // Invariant 1: current voters stay.
+        if let zone, chosen.count < countMax, !chosen.contains(where: { nodes[$0]?.zone == zone }) {
+            // Invariant 7: a voter stays in the preferred zone, or is added there.
+            let near = NodeSet(well.filter { nodes[$0]?.zone == zone })
+            if let node = near.intersection(assigned).min() ?? best(of: near, for: assigned) {
+                chosen.insert(node)
+            }
+        }
         for node in chosen.subtracting(assigned) { take(node, &assigned, isLoad) }
         while assigned.count > countMax, let worst = worst(of: assigned, except: chosen) {
             leave(worst, &assigned, isLoad)
@@ -71,7 +80,7 @@ package struct VoterAssignment {
         {
             take(best, &assigned, isLoad)
         }
-        if isLoad, assigned.count == countMax { exchange(&assigned, except: chosen, for: well) }
+        if assigned.count == countMax { exchange(&assigned, except: chosen, for: well, isLoad) }
         // Lost voters stay until they can be replaced (invariant 3).
         let lost = present.intersection(NodeSet(fit.map(\.id))).subtracting(well)
         return assigned.union(NodeSet(lost.prefix(countMax - assigned.count)))
@@ -79,7 +88,7 @@ package struct VoterAssignment {
 
     /// Exchanges one voter if that improves the spread over zones or the load (invariant 4).
     private mutating func exchange(
-        _ assigned: inout NodeSet, except chosen: NodeSet, for well: NodeSet
+        _ assigned: inout NodeSet, except chosen: NodeSet, for well: NodeSet, _ isLoad: Bool
     ) {
         guard let worst = worst(of: assigned, except: chosen) else { return }
         let rest = NodeSet(assigned.filter { $0 != worst })
@@ -89,8 +98,8 @@ package struct VoterAssignment {
             crowdBest < crowd
                 || crowdBest == crowd && load(of: best) + 2 <= load(of: worst)
         else { return }
-        leave(worst, &assigned, true)
-        take(best, &assigned, true)
+        leave(worst, &assigned, isLoad)
+        take(best, &assigned, isLoad)
     }
 
     private mutating func take(_ node: NodeID, _ assigned: inout NodeSet, _ isLoad: Bool) {

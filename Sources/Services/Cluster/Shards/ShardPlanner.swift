@@ -7,7 +7,7 @@ package import Schema
 ///    moves at most once, to its final shard.
 /// 2. A slot only leaves a shard that has more than its share, for one that has less.
 /// 3. The oldest shard is never removed, because a node that starts looks for drives there first.
-///    Nor is a shard that an operator has pinned to nodes.
+///    Nor is a shard that an operator has pinned to nodes, or given a preferred zone.
 package struct ShardPlanner {
     /// The limit for the slots in one command. The rest waits if the cluster is degraded by then.
     static let slotCountMax = 1024
@@ -50,6 +50,7 @@ package struct ShardPlanner {
         let oldest = shards.map(\.shard).min()
         func rank(_ item: ShardInfo) -> Int {
             if item.shard == oldest || !item.row.homes.isEmpty { return 0 }  // Invariant 3.
+            if item.row.preferredZone != nil { return 0 }
             return item.row.state == .serving && item.row.slotCount > 0 ? 1 : 2
         }
         let ranked = shards.sorted { (rank($0), $0.shard) < (rank($1), $1.shard) }

@@ -16,6 +16,14 @@ extension ClusterBackgroundTasks {
         assumeIsolated { $0.reconciler?.assignment?.voters(of: group) }
     }
 
+    package nonisolated func preferredLeaders(of group: UInt64) -> NodeSet {
+        assumeIsolated { tasks in
+            guard let map = tasks.reconciler?.map, let zone = map.shards[group]?.preferredZone
+            else { return [] }
+            return NodeSet(map.nodes.filter { $0.row.zone == zone }.map { NodeID($0.node) })
+        }
+    }
+
     func reconcile() {
         guard reconciler != nil else { return }
         step(.look(host.assumeIsolated { $0.view }))

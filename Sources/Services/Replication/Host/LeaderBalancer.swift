@@ -10,6 +10,9 @@ internal import World
 ///
 /// A node with a bad disk (`DiskFaultHistory`) gets no leadership, and hands over every group that it
 /// leads. Otherwise groups would return to it between two stalls.
+///
+/// A group returns to its preferred zone as soon as a member there has caught up, and is balanced
+/// only within that zone.
 package enum LeaderBalancer {
     /// A group that this node leads, and the other members that could lead it.
     package struct Candidate: Sendable {
@@ -19,6 +22,14 @@ package enum LeaderBalancer {
         package init(group: UInt64, successors: [NodeID]) {
             self.group = group
             self.successors = successors
+        }
+
+        /// Keeps only the successors in the preferred zone, unless no node there can lead.
+        package func preferring(_ zone: NodeSet, own: NodeID, unfit: NodeSet) -> Candidate {
+            let fit = zone.subtracting(unfit)
+            let near = successors.filter(fit.contains)
+            return near.isEmpty && !fit.contains(own)
+                ? self : Candidate(group: group, successors: near)
         }
     }
 
@@ -71,8 +82,13 @@ extension ReplicaHost {
                     && !member.isWitness && member.priority == own.priority
                     && other.keptUpTicks >= 2 * settings.raft.electionTicks
             }
-            candidates.append(
-                LeaderBalancer.Candidate(group: group, successors: successors.map(\.id)))
+            let zone = hooks?.preferredLeaders(of: group) ?? []
+            let candidate = LeaderBalancer.Candidate(group: group, successors: successors.map(\.id))
+                .preferring(zone, own: identity.node, unfit: unfitNodes)
+            let voters = zone.intersection(core.membership.configuration.incoming.voters)
+            if !returnLeadership(of: candidate, toOneOf: voters, &counts) {
+                candidates.append(candidate)
+            }
         }
         let handover = LeaderBalancer.handover(
             of: identity.node, counts: counts, unfit: unfitNodes, candidates: candidates,
@@ -80,5 +96,26 @@ extension ReplicaHost {
         guard let (group, target) = handover else { return }
         observer?.balanced(group, to: target)
         step(group, .transferLeadership(to: target))
+    }
+
+    /// Moves a group towards the voters of its preferred zone. Returns whether it was handed over.
+    private func returnLeadership(
+        of candidate: LeaderBalancer.Candidate, toOneOf voters: NodeSet,
+        _ counts: inout [NodeID: Int]
+    ) -> Bool {
+        guard !voters.isEmpty, !voters.contains(identity.node) else { return false }
+        let fit = voters.intersection(connectedPeers).subtracting(unfitNodes)
+        let target = candidate.successors.filter(fit.contains)
+            .min { (counts[$0] ?? 0, $0) < (counts[$1] ?? 0, $1) }
+        guard let target else {
+            // A quiescent leader doesn't count for how long a member has kept up.
+            if !fit.isEmpty { step(candidate.group, .wake) }
+            return false
+        }
+        counts[target]? += 1
+        counts[identity.node]? -= 1
+        observer?.balanced(candidate.group, to: target)
+        step(candidate.group, .transferLeadership(to: target))
+        return true
     }
 }

@@ -26,4 +26,7 @@ package protocol ReplicaHostHooks: AnyObject, Sendable {
     /// The nodes that should stay in a group. Leader balancing chooses only among them. Nil allows
     /// any member.
     func voters(wantedIn group: UInt64) -> NodeSet?
+
+    /// The nodes of the group's preferred zone. Empty if it has none.
+    func preferredLeaders(of group: UInt64) -> NodeSet
 }

@@ -11,6 +11,8 @@ struct GroupCommands {
     private static let to = Key(
         optional: "to", .string, help: "The new leader. Defaults to the best-suited voter.",
         reach: .flag)
+    private static let zone = Key(
+        required: "zone", .string, help: "The zone's name, or “none” to let any zone lead.")
 
     static let command = AdminCLICommand(
         group: "group", summary: "Manage Raft groups.",
@@ -35,6 +37,12 @@ struct GroupCommands {
                 discussion: "Nodes also do this automatically, but more slowly.",
                 sections: [AdminCommands.how, ClusterConnectionFlags.section],
                 action: .groupBalance),
+            Command(
+                "prefer-zone", summary: "Keep a group's leader in a zone.",
+                discussion: "Another zone leads while no member in this one can.",
+                arguments: [group, zone],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: .groupPreferZone),
             SkipEntryCommand.command,
         ])
 
@@ -46,6 +54,7 @@ struct GroupCommands {
         case .groupList: admin.say(look.groupTable, JSONValue(array(look.groups.map(\.json))))
         case .groupDescribe: try describe(look)
         case .groupTransfer: try await transfer(look)
+        case .groupPreferZone: try await preferZone(look)
         default: try await balance(look)
         }
     }
@@ -76,6 +85,7 @@ struct GroupCommands {
         let head =
             "group \(group.name): led by \(group.leader.map { "node \($0)" } ?? "nobody"), "
             + "\(group.spareCount) of its voters \(group.voters) may fail; \(state)"
+            + (group.preferredZone.map { "; it prefers zone \($0)" } ?? "")
         guard case .object(let own) = group.json.content else { return }
         let member = JSONMember("members", JSONValue(array(members)))
         admin.say("\(head)\n\n\(table.text)", JSONValue(.object(own + [member])))
@@ -123,17 +133,38 @@ struct GroupCommands {
             address, .transfer(ClientTransferLeadership(group: group, to: target)))
     }
 
+    private func preferZone(_ look: ClusterStatus) async throws {
+        try await admin.requireFinishedUpgrade(to: FormatVersion.tiers)
+        let group = try look.group(UInt64(admin.settings[Self.group])).number
+        let word = admin.settings[Self.zone].lowercased()
+        let zone = word == "none" ? nil : word
+        if let zone,
+            !look.nodes.contains(where: { $0.node.row.zone == zone && $0.node.row.roles.metadata })
+        {
+            throw AdminCommands.Refused(
+                description: "no node in zone \(zone) can lead group \(group); put a metadata node "
+                    + "there with `cairn admin node set NODE --zone \(zone)`")
+        }
+        let fact = "\(group) prefers " + (zone.map { "zone \($0)" } ?? "no zone")
+        let prefer = PreferZone(shard: group, zone: zone)
+        guard try await admin.change(.preferZone(prefer), "group \(fact)") != nil else { return }
+        admin.say(
+            "Group \(fact).",
+            object([("group", number(group)), ("preferred_zone", zone.map { .string($0) } ?? .null)])
+        )
+    }
+
     // MARK: Balance
 
     /// Moves leaderships from the node with the most to the node with the fewest, while that
-    /// improves the balance.
+    /// improves the balance. Groups with a preferred zone are left to the nodes.
     static func moves(
         _ groups: [ClusterStatus.Group], ready: [UInt64]
     ) -> [(group: UInt64, from: UInt64, to: UInt64)] {
         var counts = Dictionary(uniqueKeysWithValues: ready.map { ($0, 0) })
         for group in groups { if let leader = group.leader { counts[leader, default: 0] += 1 } }
         var moves: [(group: UInt64, from: UInt64, to: UInt64)] = []
-        for group in groups {
+        for group in groups where group.preferredZone == nil {
             guard let from = group.leader,
                 let to = group.voters.filter({ ready.contains($0) && $0 != from })
                     .min(by: { (counts[$0] ?? 0, $0) < (counts[$1] ?? 0, $1) }),

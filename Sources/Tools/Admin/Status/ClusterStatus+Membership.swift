@@ -33,6 +33,7 @@ extension ClusterStatus {
             members: [:], unlisted: nil, led: [])
         for item in shards {
             view.regions[item.shard] = item.row.region
+            view.preferredZones[item.shard] = item.row.preferredZone
             view.members[item.shard] = NodeSet(item.row.members.map { NodeID($0.node) })
             view.homes[item.shard] = NodeSet(item.row.homes.map { NodeID($0.node) })
         }

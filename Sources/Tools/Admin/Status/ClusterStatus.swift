@@ -52,6 +52,7 @@ struct ClusterStatus: Sendable {
         /// The lag of the slowest reachable voter, in log entries.
         var lag: UInt64 = 0
         var isSettled = true
+        var preferredZone: String?
         /// Whether the group is a new shard that has not served yet.
         var isStarting = false
         /// The reachable voters.
@@ -211,6 +212,7 @@ struct ClusterStatus: Sendable {
                 groups[replica.group]?.unreliable.append(status.node)
             }
         }
+        for item in shards { groups[item.shard]?.preferredZone = item.row.preferredZone }
         for item in shards where item.row.state == .starting {
             guard var group = groups[item.shard] else { continue }
             group.isStarting = true
@@ -487,6 +489,7 @@ extension ClusterStatus.Group {
         return object([
             ("group", JSON.number(number)), ("leader", leader.map { JSON.number($0) } ?? .null),
             ("term", JSON.number(term)),
+            ("preferred_zone", preferredZone.map { .string($0) } ?? .null),
             ("voters", array(voters.map { JSONValue(JSON.number($0)) })),
             ("learners", array(learners.map { JSONValue(JSON.number($0)) })),
             ("commit", JSON.number(commit)), ("lag", JSON.number(lag)),
