@@ -34,6 +34,13 @@ package enum Fragments {
     /// Returns nil if the fragment is malformed.
     package static func kind(of fragment: ChunkBuffer) -> PieceKind? { header(of: fragment)?.kind }
 
+    /// Reads only the header, with which `bytes` must begin. Returns nil if it is malformed.
+    package static func chunkByteCount(inHeader bytes: RawSpan) -> Int? {
+        guard bytes.byteCount >= headerByteCount else { return nil }
+        let byteCount = Int(bytes.uint32(at: 0))
+        return 1...ChunkBuffer.byteCountMax ~= byteCount ? byteCount : nil
+    }
+
     private static func header(of fragment: ChunkBuffer) -> (chunkByteCount: Int, kind: PieceKind)?
     {
         guard fragment.byteCount >= headerByteCount else { return nil }

@@ -34,6 +34,7 @@ package final class NodeServer: Sendable {
         package var software = "cairn"
         /// The size of the store's read cache.
         package var cacheByteCount = Replicas.cacheByteCount
+        package var edgeCache: EdgeCacheFolder?
 
         package init(
             nodeListen: Endpoint, adminListen: Endpoint, storageListen: Endpoint, host: String?
@@ -145,7 +146,8 @@ package final class NodeServer: Sendable {
             certificates, of: record.cluster, replicas, life: settings.certificateLife)
         let refusals = log.logger(for: "native")
         storage = try await NodeStorage.start(
-            folder, record, replicas, tls: nodeTLS, at: settings.storageListen
+            folder, record, replicas, tls: nodeTLS, at: settings.storageListen,
+            edgeCache: settings.edgeCache?.open(for: folder)
         ) {
             refusals.info(
                 "connection rejected", ["remote": .text("\($0)"), "reason": .text("\($1)")])
@@ -253,6 +255,8 @@ package final class NodeServer: Sendable {
             let failures = await storage.maintenance.failures
             look.maintenanceProblems = failures.problems(at: SystemClock.shared.now())
             look.maintenanceFailureCount = failures.count
+            look.edgeCache = storage.client.edgeCache?.statistics
+            look.zoneRoundTrips = await storage.client.zoneRoundTrips
             look.searchProblem = storage.searchIndexes.withLock { $0 }?.problem()
             look.certificateTime = try? folder.readCertificates().timeLeft(
                 at: SystemClock.shared.wallTime())

@@ -128,6 +128,9 @@ struct NodeProcess {
         }
         node.certificateLife = settings[ServerConfigKeys.certificateLife]
         node.versions = ServerConfigKeys.versions(settings)
+        node.edgeCache = settings[ServerConfigKeys.cacheDisk].map {
+            EdgeCacheFolder(path: $0, byteCountMax: settings[ServerConfigKeys.cacheSize])
+        }
         node.cacheByteCount = cacheByteCount
         return node
     }

@@ -33,6 +33,7 @@ enum ServerConfigKeys {
                 connectionsMax, requestHeaderMax, requestBodyMax, idleTimeout, uploadRateMin,
                 transferMemory, clientMemoryMax, clientRequestsMax, clientWatchersMax,
             ]),
+        HelpSection("Edge cache", [cacheDisk, cacheSize]),
         HelpSection("Virus scan", [clamd]),
         HelpSection("Web page", [web]),
         HelpSection("Logging", [logLevel, logLevels, accessLog, slowAfter]),
@@ -88,6 +89,13 @@ enum ServerConfigKeys {
     static let loops = Key(
         "loops", .integer(0...1024), default: 0,
         help: "Number of event loop threads; 0 means one per core.")
+
+    static let cacheDisk = Key(
+        optional: "cache-disk", .path,
+        help: "Folder in which to cache downloads from other zones and from the cold store.")
+    static let cacheSize = Key(
+        "cache-size", .byteCount((64 << 20)...(1 << 50)), default: 10 << 30,
+        help: "Maximum size of the files in --cache-disk.")
 
     static let cacheShare = Key(
         "cache-share",

@@ -2,6 +2,7 @@ internal import Replication
 internal import Journal
 internal import Platform
 internal import Raft
+internal import Storage
 internal import Schema
 internal import World
 
@@ -144,6 +145,9 @@ package struct Health: Sendable {
             for problem in look.maintenanceProblems { add("disk", .warning, problem) }
         }
         checkChunkDisks(look.disks)
+        if let failure = look.edgeCache?.failure {
+            add("disk", .warning, "the edge cache takes no new chunks: \(failure)")
+        }
         checkSpace(look.room, needed: 0, where: "data folder")
         if look.chunkSpace?.byteCount != look.room?.byteCount {
             // The last 512 MiB of the chunks' disk are reserved for metadata.
@@ -203,6 +207,13 @@ package struct Health: Sendable {
     }
 
     private mutating func checkConnections(_ look: NodeMetricsSnapshot) {
+        for (zone, time) in look.zoneRoundTrips.sorted(by: { $0.key < $1.key })
+        where time > .milliseconds(100) {
+            add(
+                "links", .warning,
+                "a round trip to zone \(zone) takes \(time.nanoseconds / 1_000_000) ms, and over "
+                    + "100 ms makes requests slow; check the network between the sites")
+        }
         for peer in look.host.peers {
             if let mismatch = peer.mismatch { add("links", .high, mismatch) }
         }

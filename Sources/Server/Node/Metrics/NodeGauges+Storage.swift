@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Schema
+internal import Storage
 
 extension GaugeList {
     /// Each partition is counted by one node, so sums over all nodes describe the cluster.
@@ -56,6 +57,13 @@ extension GaugeList {
         }
         counter("cairn_storage_maintenance_failures_total", "Failed steps of background tasks.") {
             Int(clamping: $0.maintenanceFailureCount)
+        }
+        gauge("cairn_edge_cache_bytes", "Size of the edge cache.") { $0.edgeCache?.byteCount ?? 0 }
+        counter("cairn_edge_cache_hits_total", "Chunk reads that the edge cache has served.") {
+            $0.edgeCache?.hitCount ?? 0
+        }
+        counter("cairn_edge_cache_misses_total", "Chunk reads that the edge cache has missed.") {
+            $0.edgeCache?.missCount ?? 0
         }
         gauge("cairn_encrypted", "1 if all of the node's files use its current data key.") {
             $0.encryption?.isConverting == false ? 1 : 0

@@ -4,6 +4,7 @@ internal import Raft
 package import Cluster
 package import Replication
 package import Schema
+internal import Storage
 internal import Telemetry
 internal import World
 
@@ -28,6 +29,8 @@ package struct NodeMetricsSnapshot: Sendable {
     /// The steps of the chunks' maintenance that keep failing, and the number of all failures.
     package var maintenanceProblems: [String] = []
     package var maintenanceFailureCount: UInt64 = 0
+    var edgeCache: EdgeCache.Statistics?
+    package var zoneRoundTrips: [String: Duration] = [:]
     /// Why a search index makes no progress.
     package var searchProblem: String?
     package var storage: StorageReport?

@@ -48,7 +48,8 @@ package final class NodeStorage: Sendable {
 
     static func start(
         _ folder: DataFolder, _ record: NodeRecord, _ replicas: Replicas, tls: TLS,
-        at endpoint: Endpoint, refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
+        at endpoint: Endpoint, edgeCache: EdgeCache?,
+        refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) async throws -> NodeStorage {
         let lane = try EventLoop(name: "storage")
         let network = FramedNetwork(over: TCPNetwork(tls: tls))
@@ -64,19 +65,21 @@ package final class NodeStorage: Sendable {
         @Sendable func peerName(_ node: UInt64) -> PeerName? {
             ClusterCertificateAuthority.peerName(of: NodeID(node), in: cluster)
         }
+        var limits = StorageClient.Limits()
+        limits.workers = globalConcurrentExecutor
         let client = StorageClient(
             node, local: disk, on: lane, over: network, byteCountMax: byteCountMax,
-            peerName: peerName)
+            limits: limits, edgeCache: edgeCache, peerName: peerName)
         // Chunk maintenance has its own thread and connections, so that users' chunks never queue
         // behind repairs.
         let maintenanceClient = StorageClient(
             node, local: disk, on: try EventLoop(name: "maintenance", isBackground: true),
             over: network,
             byteCountMax: byteCountMaxForMaintenance, isForMaintenance: true, peerName: peerName)
-        let regions = RegionalClients(local: client) {
+        let regions = RegionalClients(local: client) { [limits] in
             StorageClient(
                 node, local: nil, on: lane, over: network, byteCountMax: byteCountMax,
-                peerName: peerName)
+                limits: limits, peerName: peerName)
         }
         let control = LocalControlClient(replicas)
         let (shards, clock) = (replicas.client, SystemClock.shared)
@@ -107,7 +110,7 @@ package final class NodeStorage: Sendable {
             client, regions, listening, disk, maintenance, control, asked, node, members, cluster)
         await disk.serve(until: clock.now())
         Task { await maintenance.run() }
-        let pools = [disk.pool, maintenanceClient.pool]
+        let pools = [disk.pool, maintenanceClient.pool, maintenanceClient.downloadPool]
         Task { [weak storage] in
             var renewal: (index: UInt64?, due: Instant)?
             while let storage, !Task.isCancelled {
@@ -121,6 +124,7 @@ package final class NodeStorage: Sendable {
                 for pool in pools + regions.all.flatMap({ [$0.pool, $0.downloadPool] }) {
                     pool.releaseUnused()
                 }
+                edgeCache?.trim()
                 try? await Task.sleep(for: .seconds(5))
             }
         }

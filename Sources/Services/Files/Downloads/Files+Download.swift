@@ -44,12 +44,14 @@ extension Files {
 
     /// Passes the bytes of `range` to `receive`, in order, without counting against a link's
     /// download limit. If `reserve` holds `reserveByteCount(for:)` bytes, the read never waits for
-    /// memory.
+    /// memory. Thumbnails and jobs read like this, so it keeps no chunk in a faster tier.
     package func read(
         _ content: FileContent, _ range: Range<UInt64>, reserve: FairShare.Lease? = nil,
         for caller: Caller, _ receive: Download.Receiver
     ) async throws {
-        try await Download(content, range, self, caller).read(hasReserve: reserve != nil, receive)
+        let download = Download(content, range, self, caller)
+        download.isUse = false
+        try await download.read(hasReserve: reserve != nil, receive)
         withExtendedLifetime(reserve) {}
     }
 
@@ -117,6 +119,9 @@ package final class Download {
     private var earlyPages: [(page: ManifestAnswer, memory: FairShare.Lease)] = []
     private var reads: [ChunkRead] = []
     private var isCounted = false
+    fileprivate var isUse = true
+    /// Nil until a second chunk is in sight.
+    private var hint: TierHint?
 
     init(_ content: FileContent, _ range: Range<UInt64>, _ files: Files, _ caller: Caller) {
         self.content = content
@@ -240,8 +245,12 @@ package final class Download {
         let part = Int(position - chunk.offset)..<Int(end - chunk.offset)
         position = end
         chunks.removeFirst()
-        reads.append(
-            ChunkRead(source: source(of: part, chunk), memory: memory, cost: Self.cost(of: chunk)))
+        if hint == nil, end < range.upperBound { hint = TierHint() }
+        let source =
+            isUse
+            ? source(of: part, chunk)
+            : LastUse.$isRecorded.withValue(false) { self.source(of: part, chunk) }
+        reads.append(ChunkRead(source: source, memory: memory, cost: Self.cost(of: chunk)))
     }
 
     private func source(of part: Range<Int>, _ chunk: FileChunk) -> ChunkRead.Source {
@@ -251,7 +260,7 @@ package final class Download {
             part.count == chunk.byteCount && content.byteCount <= cache.fileByteCountMax
         return .storage(
             files.storage(of: content.id.drive).reading(
-                chunk.hash, part, fillsCache: fillsCache, until: deadline))
+                chunk.hash, part, of: chunk.byteCount, hint: hint, fillsCache: fillsCache, until: deadline))
     }
 
     /// A chunk read can't be interrupted. So after a failure, its buffer counts against the

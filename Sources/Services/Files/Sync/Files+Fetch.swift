@@ -154,7 +154,7 @@ extension Files {
                 }
                 waiting.removeFirst()
                 let pending = storage(of: ranges[part.index].file.drive).reading(
-                    part.chunk.hash, part.range, until: deadline)
+                    part.chunk.hash, part.range, of: part.chunk.byteCount, until: deadline)
                 running.append((part.index, pending, memory))
             }
             let (index, pending, memory) = running.removeFirst()

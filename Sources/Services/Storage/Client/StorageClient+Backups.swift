@@ -1,3 +1,4 @@
+internal import Chunks
 internal import Crypto
 internal import KeyValue
 internal import Placement
@@ -18,12 +19,21 @@ extension StorageClient {
         -> ChunkContents
     {
         let ids = [Digest](splitting: read.chunks) ?? []
-        let stored = try? await storedByteCounts(of: ids, until: now + duration)
+        let stored = try? await replicatedByteCounts(of: ids, until: now + duration)
         var reading: [(byteCount: Int, bytes: PendingChunkRead?)] = []
         var (offset, room) = (Int(read.offset), limits.answeredByteCountMax)
+        let hint = TierHint()
         for (place, id) in ids.enumerated() where room > 0 {
             var known = stored?[place]
-            if known == nil { known = await byteCountOfAnyCopy(id, until: now + duration) }
+            var whole: ChunkBuffer?
+            if known == nil, view?.hasTiers == true {
+                do throws(StorageError) {
+                    whole = try await wholeChunk(id, hint, until: now + duration)
+                    known = whole?.byteCount
+                } catch { known = error.kind == .refused(.missing) ? 0 : nil }
+            } else if known == nil {
+                known = await byteCountOfAnyCopy(id, until: now + duration)
+            }
             guard let byteCount = known else {
                 reading.append((Int(UInt32.max), nil))
                 offset = 0
@@ -31,7 +41,10 @@ extension StorageClient {
             }
             let range = min(offset, byteCount)..<min(byteCount, offset + room)
             let bytes =
-                range.isEmpty ? nil : self.reading(id, range, until: now + duration)
+                range.isEmpty
+                ? nil
+                : whole.map { take(range, of: $0) }
+                    ?? self.reading(id, range, of: byteCount, until: now + duration)
             reading.append((byteCount, bytes))
             room -= range.count
             offset = 0
@@ -44,6 +57,27 @@ extension StorageClient {
             contents.chunks.append(ChunkContent(byteCount: UInt32(byteCount), data: data ?? []))
         }
         return contents
+    }
+
+    private func wholeChunk(
+        _ id: Digest, _ hint: TierHint, until deadline: Instant
+    ) async throws(StorageError) -> ChunkBuffer {
+        if let chunk = partlyBackedUp.take(), chunk.id == id { return chunk }
+        return try await readChunk(id, hint: hint, until: deadline)
+    }
+
+    /// Keeps the chunk for the next request if the range leaves a rest.
+    private func take(_ range: Range<Int>, of chunk: ChunkBuffer) -> PendingChunkRead {
+        if range.upperBound < chunk.byteCount {
+            partlyBackedUp = chunk
+            ring(at: now + limits.cacheTime) { [self, id = chunk.id] in
+                if partlyBackedUp?.id == id { partlyBackedUp = nil }
+            }
+        }
+        let (read, start) = (PendingChunkRead(), chunk.storage.range.lowerBound + range.lowerBound)
+        read.end(
+            .success(ChunkBytes(buffer: chunk.storage.buffer, range: start..<start + range.count)))
+        return read
     }
 
     /// Returns a chunk's size even if its only replica is marked for deletion or deleted, because a
@@ -59,7 +93,7 @@ extension StorageClient {
         guard
             owners.count(where: { states[$0] == nil }) < PlacementView.writeQuorum(of: owners),
             // Query the owners again with a call that fails if the chunk placement has changed.
-            let stored = try? await storedByteCounts(of: [id], until: deadline),
+            let stored = try? await replicatedByteCounts(of: [id], until: deadline),
             self.view?.epoch == view.epoch
         else { return nil }
         return stored[0] ?? 0

@@ -12,6 +12,8 @@ package struct ChunkBytes: Sendable {
     package let range: Range<Int>
     /// The chunk's last use, in seconds since 1970. Only reads for maintenance have it.
     var lastUse: UInt32?
+    /// Whether the bytes came from another zone, or from the cold store.
+    var isFromAfar = false
 
     package var byteCount: Int { range.count }
 }
@@ -135,6 +137,7 @@ extension StorageClient {
         }
         var order = nodes.filter { $0 == own }
         for node in nodes.shuffled(by: id) where !order.contains(node) { order.append(node) }
+        if !view.zones.isEmpty || view.hasTiers { order = nearestFirst(order) }
         let read = ReadChunk(
             chunk: id.fixed, offset: UInt32(range.lowerBound), byteCount: UInt32(range.count),
             forMaintenance: isForMaintenance, isLastCopy: isLastCopy ? true : nil)
@@ -151,13 +154,9 @@ extension StorageClient {
         BufferPool.size(for: ChunkBuffer.capacity(for: byteCount))
     }
 
-    func readMarkingLoss(
-        _ id: Digest, _ range: Range<Int>, until deadline: Instant
-    ) async throws(StorageError) -> ChunkBytes {
-        do throws(StorageError) {
-            return try await read(id, range, until: deadline, forDownload: true)
-        } catch {
-            if error.isLoss { await local?.markLost(id) }
+    func readMarkingLoss(_ read: TierRead) async throws(StorageError) -> FoundChunk {
+        do throws(StorageError) { return try await readAnyTier(read) } catch {
+            if error.isLoss { await local?.markLost(read.id) }
             throw error
         }
     }
@@ -166,10 +165,14 @@ extension StorageClient {
     /// reads only a few under-replicated chunks, so success doesn't prove that all are readable.
     package func checkReadable(_ ids: [Digest], until deadline: Instant) async throws(StorageError)
     {
+        let ids = edgeCache.map { cache in ids.filter { !cache.contains($0) } } ?? ids
         let soon = min(deadline, now + .seconds(1))
-        guard let byteCounts = try? await storedByteCounts(of: ids, until: soon) else { return }
-        for (id, _) in zip(ids, byteCounts).filter({ $0.1 == nil }).prefix(4) {
-            _ = try await readMarkingLoss(id, 0..<1, until: deadline)
+        guard let byteCounts = try? await replicatedByteCounts(of: ids, until: soon) else { return }
+        let weak = zip(ids, byteCounts).filter { $0.1 == nil }.map(\.0)
+        for id in ((try? await lackingFragments(weak, until: soon)) ?? []).prefix(4) {
+            // One object shows that the cold store answers.
+            if view?.coldStore != nil, (try? await hasCold(id, until: deadline)) == true { return }
+            _ = try await readMarkingLoss(TierRead(id: id, range: 0..<1, deadline: deadline))
         }
     }
 
@@ -183,7 +186,8 @@ extension StorageClient {
         // purpose.
         ring(at: now + Self.hedgeDelay * (read.purpose == .maintenance && isBusy ? 8 : 1)) {
             [self] in
-            if attempt.isLast(node) { readNext(read, attempt, deadline) }
+            guard attempt.isLast(node) else { return }
+            LastUse.$isRecorded.withValue(attempt.isUse) { readNext(read, attempt, deadline) }
         }
     }
 
@@ -191,8 +195,10 @@ extension StorageClient {
         _ read: ReadChunk, at node: UInt64, _ attempt: ChunkReadAttempt, _ deadline: Instant
     ) async {
         do throws(StorageError) {
-            attempt.succeeded(
-                try await self.read(read, at: node, forDownload: attempt.isForDownload, deadline))
+            var bytes = try await self.read(
+                read, at: node, forDownload: attempt.isForDownload, deadline)
+            bytes.isFromAfar = !isInOwnZone(node)
+            attempt.succeeded(bytes)
         } catch {
             attempt.failed(error)
             readNext(read, attempt, deadline)
@@ -232,7 +238,11 @@ extension StorageClient {
         let counts = try await storedByteCounts(of: chunks.map(\.id), until: now + duration)
         for (chunk, count) in zip(chunks, counts) where count != chunk.byteCount {
             let deadline = now + duration
-            try await store(copy(of: chunk.id, chunk.byteCount, until: deadline), until: deadline)
+            // The length may come from a client, and fragments can't be read with a wrong one.
+            let byteCount = view?.hasTiers == true ? nil : chunk.byteCount
+            let found = try await readChunk(chunk.id, byteCount: byteCount, until: deadline)
+            guard found.byteCount == chunk.byteCount else { throw .malformed }
+            try await store(found, until: deadline)
         }
     }
 
@@ -349,6 +359,7 @@ private final class ChunkReadAttempt: @unchecked Sendable {
     var whenDecided: ((Result<ChunkBytes, StorageError>) -> Void)?
 
     let isForDownload: Bool
+    let isUse = LastUse.isRecorded
 
     init(_ nodes: [UInt64], forDownload: Bool) {
         self.nodes = nodes

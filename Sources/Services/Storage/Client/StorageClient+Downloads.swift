@@ -12,14 +12,22 @@ package import World
 // 3. If that read is slow, the other owners are asked too. One alarm watches all local reads.
 // 4. Only a local read that fills the gateway's cache uses the page cache too. Large files would
 //    evict the metadata from it, and repair and the scrub have to see the disk.
+// 5. Without a local replica, the edge cache takes its place in rules 1 to 3.
 extension StorageClient {
     struct FileChunkRead: Sendable {
         let id: Digest
         let range: Range<Int>
+        let chunkByteCount: Int?
+        let hint: TierHint?
+        let isUse: Bool
         let fillsCache: Bool
         let deadline: Instant
         let hedgeTime: Instant
         let pending = PendingChunkRead()
+
+        var tierRead: TierRead {
+            TierRead(id: id, range: range, byteCount: chunkByteCount, hint: hint, deadline: deadline)
+        }
     }
 
     struct LocalReads {
@@ -28,19 +36,21 @@ extension StorageClient {
         var isWatched = false
     }
 
-    /// Starts to read a chunk of a file. The caller limits the memory of such reads. If no owner has
-    /// a good replica, this node reports the chunk as lost from then on. With `fillsCache`, the range
-    /// must be the whole chunk.
+    /// Starts to read a chunk of a file. The caller limits the memory of such reads. If no tier has
+    /// the chunk, this node reports the chunk as lost from then on. With `fillsCache`, the range
+    /// must be the whole chunk. `chunkByteCount` must come from a saved file, not from a client.
     package nonisolated func reading(
-        _ id: Digest, _ range: Range<Int>, fillsCache: Bool = false, until deadline: Instant
+        _ id: Digest, _ range: Range<Int>, of chunkByteCount: Int? = nil, hint: TierHint? = nil,
+        fillsCache: Bool = false, until deadline: Instant
     ) -> PendingChunkRead {
         let read = FileChunkRead(
-            id: id, range: range, fillsCache: fillsCache, deadline: deadline,
+            id: id, range: range, chunkByteCount: chunkByteCount, hint: hint, isUse: isUse,
+            fillsCache: fillsCache, deadline: deadline,
             hedgeTime: lane.clock.now() + Self.hedgeDelay)
         guard !isForMaintenance, let local,
             let (reader, byteCount) = local.replica(of: id)
         else {
-            askOwners(for: read)
+            readWithoutReplica(read)
             return read.pending
         }
         watch(read)
@@ -54,13 +64,34 @@ extension StorageClient {
         return read.pending
     }
 
+    private nonisolated func readWithoutReplica(_ read: FileChunkRead) {
+        guard let edgeCache, edgeCache.contains(read.id) else { return askOwners(for: read) }
+        watch(read)
+        edgeCache.read(read.range, of: read.id, downloadPool) { bytes in
+            self.unwatch(read)
+            if let bytes { self.deliver(bytes, to: read) } else { self.askOwners(for: read) }
+        }
+    }
+
     private nonisolated func askOwners(for read: FileChunkRead) {
+        // A reader's lane doesn't have the task-local values of the caller.
+        guard read.isUse == isUse else {
+            return LastUse.$isRecorded.withValue(read.isUse) { askOwners(for: read) }
+        }
         Task(executorPreference: lane) { await self.readFromOwners(read) }
     }
 
     private func readFromOwners(_ read: FileChunkRead) async {
         do throws(StorageError) {
-            deliver(try await readMarkingLoss(read.id, read.range, until: read.deadline), to: read)
+            let found = try await readMarkingLoss(read.tierRead)
+            if let edgeCache, read.isUse, found.bytes.isFromAfar {
+                let whole = found.whole.map {
+                    ChunkBytes(buffer: $0.storage.buffer, range: $0.storage.range)
+                }
+                edgeCache.missed(
+                    read.id, whole: read.range.count == read.chunkByteCount ? found.bytes : whole)
+            }
+            deliver(found.bytes, to: read)
         } catch { read.pending.end(.failure(error)) }
     }
 
@@ -112,8 +143,13 @@ extension StorageClient {
 
     /// A failure decides nothing, because the local read is still to end.
     private func hedge(_ slow: FileChunkRead) async {
-        let bytes = try? await read(
-            slow.id, slow.range, until: slow.deadline, fromOthers: true, forDownload: true)
+        let bytes = await LastUse.$isRecorded.withValue(slow.isUse) { () async -> ChunkBytes? in
+            if edgeCache?.contains(slow.id) == true {
+                return try? await readAnyTier(slow.tierRead).bytes
+            }
+            return try? await read(
+                slow.id, slow.range, until: slow.deadline, fromOthers: true, forDownload: true)
+        }
         if let bytes { deliver(bytes, to: slow) }
     }
 }

@@ -1,11 +1,11 @@
 internal import Chunks
-package import Crypto
+internal import Crypto
 internal import KeyValue
 internal import Placement
 internal import Schema
-package import World
+internal import World
 
-// Checking whether chunks are stored.
+// Checking whether chunks have enough replicas.
 //
 // 1. Only a write quorum of owners is queried first. The others are queried if one of these lacks a
 //    chunk, fails or is slow.
@@ -13,7 +13,7 @@ package import World
 extension StorageClient {
     /// Returns each chunk's length if it has enough replicas, and nil otherwise. Throws if too few
     /// owners answer to decide.
-    package func storedByteCounts(
+    func replicatedByteCounts(
         of ids: [Digest], until deadline: Instant
     ) async throws(StorageError) -> [Int?] {
         guard !ids.isEmpty else { return [] }
@@ -115,6 +115,7 @@ private final class ChunkReplicaTally: @unchecked Sendable {
         var owners = [6 of UInt64](repeating: 0)
         var asked: UInt8 = 0
         var holders: UInt8 = 0
+        var answered: UInt8 = 0
         var byteCount = 0
 
         func bits(of node: UInt64) -> UInt8 {
@@ -134,9 +135,12 @@ private final class ChunkReplicaTally: @unchecked Sendable {
     private var failures: [UInt64: StorageError] = [:]
     private var answerCountMissing = 0
     private var hasAskedAll = false
+    /// With other tiers, chunks without replicas are common, and must not wait for a silent owner.
+    private let endsWhenRefuted: Bool
 
     init(_ ids: [Digest], by view: PlacementView, nearest: UInt64) {
         self.ids = ids
+        endsWhenRefuted = view.hasTiers
         let counts = view.owners(of: 0).map(PlacementView.writeQuorum) + [0]
         needed = (counts[0], counts[1])
         var chunks = [Chunk](repeating: Chunk(), count: ids.count)
@@ -187,6 +191,7 @@ private final class ChunkReplicaTally: @unchecked Sendable {
     }
 
     func add(_ byteCounts: [Int?], _ places: [Int], of node: UInt64) {
+        for place in places { chunks[place].answered |= chunks[place].bits(of: node) }
         for case (let place, let byteCount?) in zip(places, byteCounts) {
             chunks[place].holders |= chunks[place].bits(of: node)
             chunks[place].byteCount = byteCount
@@ -204,9 +209,15 @@ private final class ChunkReplicaTally: @unchecked Sendable {
         endIfKnown()
     }
 
+    private func isDecided(_ chunk: Chunk) -> Bool {
+        if isEnough(chunk.holders) { return true }
+        let open = ~(chunk.answered | chunk.bits(of: 0)) & 0b111_111
+        return endsWhenRefuted && !isEnough(chunk.holders | open)
+    }
+
     private func endIfKnown() {
         guard
-            (hasAskedAll && answerCountMissing == 0) || chunks.allSatisfy({ isEnough($0.holders) })
+            (hasAskedAll && answerCountMissing == 0) || chunks.allSatisfy(isDecided)
         else { return }
         whenDone?()
         whenDone = nil

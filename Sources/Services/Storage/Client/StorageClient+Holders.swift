@@ -20,7 +20,10 @@ extension StorageClient {
     }
 
     private func candidates(for id: Digest, among nodes: Set<UInt64>) -> [UInt64] {
-        let owners = view?.owners(of: id).filter(nodes.contains) ?? []
+        var owners = view?.owners(of: id).filter(nodes.contains) ?? []
+        // A client is probably in its gateway's site, and must not bypass the cache there.
+        let near = owners.filter { edgeCache == nil ? !isInOtherSite($0) : isInOwnZone($0) }
+        if !near.isEmpty || edgeCache != nil { owners = near }
         guard !owners.isEmpty else { return [] }
         let first = Int(id.bytes[Digest.byteCount - 1]) % owners.count
         return Array(owners[first...] + owners[..<first])

@@ -102,8 +102,9 @@ extension StorageClient {
             do throws(StorageError) {
                 // Send an empty query, which is answered from memory and fails only if the disk is
                 // out of service.
-                let deadline = client.now + .seconds(2)
+                let (began, deadline) = (client.now, client.now + .seconds(2))
                 _ = try await client.byteCounts(of: [], at: node, view.epoch, deadline)
+                client.noteRoundTrip(client.now - began, to: node)
                 return false
             } catch { return error.kind == .refused(.disk) ? true : nil }
         }

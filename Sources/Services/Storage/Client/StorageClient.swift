@@ -21,6 +21,8 @@ package actor StorageClient {
         package var cacheByteCountMax = 32 << 20
         /// How long a chunk stays in that cache at most.
         package var cacheTime = Duration.seconds(20)
+        /// The threads that decode chunks. Without them, the client's own lane does.
+        package var workers: (any TaskExecutor)?
 
         package init() {}
     }
@@ -36,6 +38,7 @@ package actor StorageClient {
     /// doesn't.
     package nonisolated let downloadPool = BufferPool(byteCountMax: 64 << 20)
     package nonisolated let cache: ChunkCache
+    package nonisolated let edgeCache: EdgeCache?
     nonisolated let localReads = Mutex(LocalReads())
     /// Whether this client's requests are background work, which yields to user requests.
     let isForMaintenance: Bool
@@ -45,6 +48,12 @@ package actor StorageClient {
     private var viewWaiters: [CheckedContinuation<Void, Never>] = []
     private var peers: [UInt64: Peer] = [:]
     private var requests: [UInt64: Request] = [:]
+    /// The nodes that have sent nothing since a request to them went unanswered.
+    private(set) var silentNodes: Set<UInt64> = []
+    /// The durations of the latest probes of each node that has a zone.
+    var roundTrips: [UInt64: [Duration]] = [:]
+    /// A chunk without replicas, of which a backup has yet to request the rest.
+    var partlyBackedUp: ChunkBuffer?
     private var peersBusyUntil = Instant(nanoseconds: 0)
     private var ticketLast: UInt64 = 0
     private var frame = StorageFrame()
@@ -111,9 +120,11 @@ package actor StorageClient {
     package init(
         _ own: UInt64, local: StorageNode?, on lane: any Lane, over network: any MessageNetwork,
         byteCountMax: Int, isForMaintenance: Bool = false, limits: Limits = Limits(),
+        edgeCache: EdgeCache? = nil,
         peerName: @escaping @Sendable (UInt64) -> PeerName?
     ) {
         self.limits = limits
+        self.edgeCache = edgeCache
         self.own = own
         self.local = local
         self.lane = lane
@@ -203,7 +214,8 @@ package actor StorageClient {
     }
 
     private func noAnswer(of node: UInt64, _ reason: String) -> StorageError {
-        StorageError(.noAnswer, "storage node \(node) doesn't answer (\(reason))")
+        silentNodes.insert(node)
+        return StorageError(.noAnswer, "storage node \(node) doesn't answer (\(reason))")
     }
 
     // MARK: Connections
@@ -258,6 +270,7 @@ package actor StorageClient {
             return link.abort()
         }
         let bytes = message.extracting(start...)
+        if isSilent(node) { silentNodes.remove(node) }
         guard let request = requests[reply.ticket], request.node == node else { return }
         if reply.isBusy == true { peersBusyUntil = now + ForegroundLoad.busyTime }
         switch reply.reply {
