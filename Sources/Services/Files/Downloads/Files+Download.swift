@@ -260,7 +260,8 @@ package final class Download {
             part.count == chunk.byteCount && content.byteCount <= cache.fileByteCountMax
         return .storage(
             files.storage(of: content.id.drive).reading(
-                chunk.hash, part, of: chunk.byteCount, hint: hint, fillsCache: fillsCache, until: deadline))
+                chunk.hash, part, of: chunk.byteCount, hint: hint, fillsCache: fillsCache,
+                until: deadline))
     }
 
     /// A chunk read can't be interrupted. So after a failure, its buffer counts against the

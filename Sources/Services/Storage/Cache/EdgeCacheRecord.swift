@@ -75,7 +75,8 @@ struct EdgeCacheRecord {
             buffer.withBytes({ Self.checksums(of: $0.extracting(0..<count)) })[...]
                 == checksums[blocks]
         else { return nil }
-        return ChunkBytes(buffer: buffer, range: range.lowerBound - start..<range.upperBound - start)
+        return ChunkBytes(
+            buffer: buffer, range: range.lowerBound - start..<range.upperBound - start)
     }
 
     private static func padded(_ byteCount: Int) -> Int {
@@ -84,7 +85,8 @@ struct EdgeCacheRecord {
 
     private static func checksums(of content: RawSpan) -> [UInt32] {
         stride(from: 0, to: content.byteCount, by: blockByteCount).map {
-            CRC32C.checksum(of: content.extracting($0..<min($0 + blockByteCount, content.byteCount)))
+            CRC32C.checksum(
+                of: content.extracting($0..<min($0 + blockByteCount, content.byteCount)))
         }
     }
 }

@@ -38,7 +38,8 @@ extension StorageClient {
 
     func noteRoundTrip(_ time: Duration, to node: UInt64) {
         guard view?.zones[node] != nil else { return }
-        roundTrips[node] = (roundTrips[node] ?? []).suffix(Self.sampleCounts.upperBound - 1) + [time]
+        roundTrips[node] =
+            (roundTrips[node] ?? []).suffix(Self.sampleCounts.upperBound - 1) + [time]
     }
 
     private func roundTrip(to node: UInt64) -> Duration? {

@@ -26,7 +26,8 @@ extension StorageClient {
         let pending = PendingChunkRead()
 
         var tierRead: TierRead {
-            TierRead(id: id, range: range, byteCount: chunkByteCount, hint: hint, deadline: deadline)
+            TierRead(
+                id: id, range: range, byteCount: chunkByteCount, hint: hint, deadline: deadline)
         }
     }
 

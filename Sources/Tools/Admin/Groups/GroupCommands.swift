@@ -150,7 +150,9 @@ struct GroupCommands {
         guard try await admin.change(.preferZone(prefer), "group \(fact)") != nil else { return }
         admin.say(
             "Group \(fact).",
-            object([("group", number(group)), ("preferred_zone", zone.map { .string($0) } ?? .null)])
+            object([
+                ("group", number(group)), ("preferred_zone", zone.map { .string($0) } ?? .null),
+            ])
         )
     }
 
