@@ -1,0 +1,136 @@
+"""Chunks move between replicas and fragments, and fragments are repaired and rebalanced."""
+
+import hashlib
+import json
+import os
+import shutil
+import subprocess
+import time
+
+import pytest
+from local_cluster import ROOT
+
+SIZE = 400_000
+
+
+class Coded:
+    """A cluster with files of one chunk each, which are old enough to be coded after a second."""
+
+    def __init__(self, cluster, file_count):
+        self.cluster, self.user = cluster, cluster.user("anna")
+        cluster.admin("settings", "set", "tier.warm-after", "1s")
+        self.files = {}
+        for _ in range(file_count):
+            self.upload(os.urandom(SIZE))
+
+    def upload(self, content):
+        self.files[self.user.put("root", os.urandom(8).hex(), content, "application/octet-stream")] = content
+
+    def check_files(self, node=1):
+        for file, content in self.files.items():
+            assert self.user.api("GET", f"files/{file}/download", node=node) == content
+
+    def storage(self, *words):
+        """The output of a command that may report problems with its exit code."""
+        command = [f"{ROOT}/cluster/local", "cairn", "admin", "storage", *map(str, words), "--json"]
+        run = subprocess.run(command, capture_output=True, text=True, env=os.environ | self.cluster.variables)
+        return json.loads(run.stdout or "{}")
+
+    def total(self, field):
+        return sum(node.get(field, 0) for node in self.storage("list"))
+
+    def wait(self, condition, seconds=120):
+        end = time.monotonic() + seconds
+        while not condition():
+            assert time.monotonic() < end, [self.storage(word) for word in ("tiers", "status", "list")]
+            time.sleep(0.3)
+
+    def convert(self, code, piece_count):
+        self.cluster.admin("storage", "coding", code, "--accept-less")
+        self.wait_for_pieces(piece_count)
+
+    def wait_for_pieces(self, count):
+        self.wait(lambda: self.storage("tiers", "--now").get("obstacles") == [] and self.total("chunks") == count)
+
+    def erase_fragments(self, node):
+        """Empties the chunk store of a stopped node."""
+        shutil.rmtree(next(self.cluster.data(node).rglob("fragments-*")).parent)
+
+
+@pytest.mark.smoke
+def test_large_chunks_become_fragments_and_survive_a_node(start_cluster):
+    coded = Coded(start_cluster(3), 4)
+    coded.upload(os.urandom(100_000))
+    coded.convert("4+2", 4 * 6 + 3)
+    assert coded.total("bytes") < 1.51 * 4 * SIZE + 3 * 100_000
+    assert coded.total("deleted") == 0
+    coded.cluster.run("kill", 3)
+    coded.check_files()
+
+
+def test_chunks_follow_the_code(start_cluster):
+    coded = Coded(start_cluster(3), 12)
+    for node, (code, piece_count) in enumerate([("4+2", 6), ("2+2", 4), ("off", 3)], 1):
+        coded.convert(code, 12 * piece_count)
+        coded.check_files(node)
+    coded.cluster.admin("storage", "repair")
+
+
+def test_a_chunk_in_use_stays_hot(start_cluster):
+    coded = Coded(start_cluster(3), 1)
+    coded.cluster.admin("settings", "set", "tier.warm-after", "1h")
+    coded.convert("4+2", 3)
+    assert coded.storage("tiers", "--now")["warm_bytes"] == 0
+
+
+def test_conversions_that_are_killed_halfway_are_finished(start_cluster):
+    coded = Coded(start_cluster(3), 30)
+    coded.cluster.admin("settings", "set", "repair.rate", 1 << 20)
+    for victim, code, piece_count in (2, "4+2", 6), (3, "off", 3):
+        before = coded.total("chunks")
+        coded.cluster.admin("storage", "coding", code, "--accept-less")
+        coded.wait(lambda: coded.total("chunks") != before)
+        coded.cluster.run("kill", victim)
+        coded.check_files()
+        coded.cluster.run("restart", victim)
+        coded.wait_for_pieces(30 * piece_count)
+        coded.check_files(victim)
+
+
+def test_damaged_and_erased_fragments_are_rebuilt_and_losses_reported(start_cluster):
+    coded = Coded(start_cluster(3), 8)
+    cluster = coded.cluster
+    coded.convert("4+2", 48)
+    with open(next(cluster.data(1).rglob("fragments-*/*.volume")), "r+b") as volume:
+        volume.seek(20_000)
+        volume.write(bytes(100))
+    assert coded.storage("scrub", 1)["damaged"] == 1
+    assert coded.storage("scrub", 1)["damaged"] == 0
+
+    cluster.run("kill", 2)
+    coded.erase_fragments(2)
+    cluster.run("restart", 2)
+    cluster.admin("storage", "repair")
+    assert coded.total("chunks") == 48
+    cluster.run("kill", 3)
+    coded.check_files()
+
+    cluster.run("kill", 2)
+    for node in 2, 3:
+        coded.erase_fragments(node)
+    cluster.run("up", 3)
+    hashes = sorted(hashlib.sha256(content).hexdigest() for content in coded.files.values())
+    coded.wait(lambda: sorted(coded.storage("status").get("lost", [])) == hashes)
+    assert coded.total("chunks") == 16
+
+
+def test_fragments_move_to_a_new_node_and_leave_a_drained_one(start_cluster):
+    coded = Coded(start_cluster(3), 12)
+    coded.upload(os.urandom(100_000))
+    coded.convert("4+2", 12 * 6 + 3)
+    coded.cluster.run("add", 4)
+    coded.cluster.admin("storage", "drain", 1)
+    coded.wait(lambda: [node.get("chunks") for node in coded.storage("list")] == [0, 25, 25, 25])
+    coded.cluster.admin("storage", "repair")
+    coded.cluster.run("kill", 2)
+    coded.check_files()
