@@ -1,0 +1,261 @@
+"""Nodes with several disks, which are added, filled, unmounted, broken and removed."""
+
+import fcntl
+import hashlib
+import json
+import os
+import random
+import struct
+import subprocess
+import time
+import urllib.request
+
+import pytest
+
+from local_cluster import ROOT
+
+CAIRN = os.environ.get("CAIRN", f"{ROOT}/.build/release/cairn")
+SECRET = b"ZebrafinchOnEachDisk"
+EXT4_IOC_SHUTDOWN, WITHOUT_FLUSH = 0x8004587D, 2
+
+
+def eventually(look, seconds=120):
+    end = time.monotonic() + seconds
+    while not look():
+        assert time.monotonic() < end, "the expected state was not reached"
+        time.sleep(0.3)
+
+
+class Node:
+    """The first node of a cluster, and the files that a user has uploaded through it."""
+
+    def __init__(self, cluster):
+        self.cluster, self.data, self.user, self.hashes = cluster, cluster.data(1), cluster.user("anna"), {}
+        self.own = self.data / "chunks"
+
+    def cairn(self, *words, fails=False):
+        key = self.cluster.variables.get("LOCAL_KEY_FILE", os.environ.get("LOCAL_KEY_FILE"))
+        run = subprocess.run([CAIRN, *map(str, words), "--data", self.data], capture_output=True, text=True,
+                             stdin=subprocess.DEVNULL, env=os.environ | ({"CAIRN_KEY_FILE": key} if key else {}))
+        assert fails is None or fails == (run.returncode != 0), run.stdout + run.stderr
+        return run.stderr if fails else run.stdout
+
+    def stop(self):
+        self.cluster.run("kill", 1)
+        with open(self.data / "LOCK") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+
+    def start(self):
+        self.cluster.run("restart", 1)
+
+    def use(self, hot, warm):
+        """Replaces the node's own chunk folder with two disks."""
+        self.stop()
+        for folder, tier in (hot, "hot"), (warm, "warm"):
+            folder.mkdir(exist_ok=True)
+            self.cairn("disk", "add", folder, "--for", tier)
+        self.cairn("disk", "remove", self.own)
+        self.start()
+
+    def upload(self, count, size=300_000):
+        for _ in range(count):
+            content = b"".join(SECRET + random.randbytes(10_000) for _ in range(size // 10_000))
+            file = self.user.put("root", f"{len(self.hashes)}.bin", content, "application/octet-stream")
+            self.hashes[file] = hashlib.sha256(content).digest()
+        return file
+
+    def check_files(self):
+        for file, expected in self.hashes.items():
+            assert hashlib.sha256(self.user.api("GET", f"files/{file}/download")).digest() == expected
+
+    def disks(self, field):
+        report = json.loads(self.cairn("admin", "storage", "list", "--json"))[0]
+        return [disk[field] for disk in report.get("disks", [])]
+
+    def storage(self):
+        return json.loads(self.cairn("admin", "storage", "status", "--json", fails=None))
+
+    def metric(self, name):
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.user.port + 14}/metrics") as response:
+            return next(float(line.split()[-1]) for line in response if line.startswith(f"{name} ".encode()))
+
+
+def unplug(disk):
+    """Leaves an empty mount point."""
+    disk.rename(disk.with_suffix(".away"))
+    disk.mkdir()
+
+
+def plug(disk):
+    disk.rmdir()  # This fails if the node has written into the mount point.
+    disk.with_suffix(".away").rename(disk)
+
+
+@pytest.fixture
+def mount():
+    mounted = []
+
+    def mount(folder, *words):
+        folder.mkdir()
+        if subprocess.run(["mount", *words, folder], capture_output=True).returncode:
+            pytest.skip("this test must be able to mount file systems")
+        mounted.append(folder)
+
+    yield mount
+    for folder in mounted:
+        subprocess.run(["umount", "--lazy", folder], check=True)
+
+
+@pytest.mark.smoke
+def test_a_single_node_loses_nothing_while_a_disk_is_away(start_cluster, tmp_path):
+    node, a, b = Node(start_cluster()), tmp_path / "a", tmp_path / "b"
+    file = node.upload(3)
+    assert "stop the node" in node.cairn("disk", "add", a, fails=True)
+    node.use(a, b)
+    assert node.disks("pieces") == [3, 0] and not list(node.own.iterdir())
+
+    node.stop()
+    unplug(a)
+    assert "--dead" in node.cairn("disk", "remove", a, fails=True)
+    node.start()
+    node.upload(2)
+    with pytest.raises(AssertionError, match="503"):
+        node.user.api("GET", f"files/{file}/download")
+    assert node.disks("state") == ["out of service", "in service"]
+    assert f"{a} is out of service" in node.cairn("admin", "status", fails=None)
+    assert node.metric(f'cairn_storage_disk_in_service{{disk="{a}"}}') == 0
+    assert (node.metric("cairn_storage_disk_failed"), node.metric("cairn_storage_chunks_lost")) == (1, 0)
+
+    node.stop()
+    plug(a)
+    node.start()
+    assert node.disks("pieces") == [3, 2]
+    node.check_files()
+
+
+def test_the_commands_refuse_mistakes_and_take_a_forgotten_disk_back(start_cluster, tmp_path):
+    node, a, b, c = Node(start_cluster()), tmp_path / "a", tmp_path / "b", tmp_path / "c"
+    assert "only disk" in node.cairn("disk", "remove", node.own, "--dead", "--yes", fails=True)
+    node.use(a, b)
+    node.upload(3)
+    node.stop()
+    c.mkdir()
+    for words in ("add", c), ("remove", a), ("remove", a, "--dead"):
+        node.cairn("disk", *words, "--dry-run")
+    assert not list(c.iterdir()) and len(json.loads(node.cairn("disk", "list", "--json"))) == 2
+    (c / "photo").touch()
+    assert "not empty" in node.cairn("disk", "add", c, fails=True)
+    (c / "cairn-disk").write_text((a / "cairn-disk").read_text().replace("node 1", "node 2"))
+    assert "another node" in node.cairn("disk", "add", c, fails=True)
+    (c / "cairn-disk").write_text((a / "cairn-disk").read_text())
+    assert "is a copy" in node.cairn("disk", "add", c, fails=True)
+    assert "already has" in node.cairn("disk", "add", a / "volumes", fails=True)
+    assert "data folder" in node.cairn("disk", "add", node.data / "replicas", fails=True)
+    assert "--yes" in node.cairn("disk", "remove", a, "--dead", fails=True)
+
+    node.cairn("disk", "remove", a, "--dead", "--yes")
+    node.start()
+    eventually(lambda: len(node.storage()["lost"]) == 3)
+    node.stop()
+    node.cairn("disk", "add", a)
+    node.cairn("disk", "add", a.rename(tmp_path / "a2"))
+    node.start()
+    assert node.disks("pieces") == [3, 0]
+    node.check_files()
+
+
+def test_disks_wait_for_the_format_version(tmp_path):
+    data = ["--data", tmp_path / "data"]
+    subprocess.run([CAIRN, "init", *data, "--format-version-max", "6"], check=True, capture_output=True)
+    run = subprocess.run([CAIRN, "disk", "add", tmp_path / "a", *data], capture_output=True, text=True)
+    assert run.returncode and "format version 7" in run.stderr
+
+
+def test_a_full_disk_is_passed_over_and_cannot_take_the_chunks_of_another(mount, start_cluster, tmp_path):
+    a, b = tmp_path / "a", tmp_path / "b"
+    mount(a, "-t", "tmpfs", "-o", "size=400m", "tmpfs")
+    node = Node(start_cluster())
+    node.use(a, b)
+    node.upload(3)
+    assert subprocess.run(["dd", "if=/dev/zero", f"of={a}/filler", "bs=1M"], capture_output=True).returncode
+    node.upload(3)
+    assert node.disks("pieces") == [3, 3] and node.disks("state") == ["full", "in service"]
+    node.check_files()
+    node.stop()
+    os.truncate(a / "filler", 200 << 20)
+    assert "are full" in node.cairn("disk", "remove", b, fails=True)
+    node.cairn("disk", "remove", a)
+    assert os.listdir(a) == ["filler"]
+    node.start()
+    node.check_files()
+
+
+def test_repair_replaces_a_failing_disk_which_later_returns(mount, start_cluster, tmp_path):
+    a, b, image = tmp_path / "a", tmp_path / "b", tmp_path / "image"
+    subprocess.run(["/sbin/mkfs.ext4", "-q", image, "600M"], check=True, capture_output=True)
+    mount(a, "-o", "loop", image)
+    node = Node(start_cluster(3))
+    node.use(a, b)
+    node.upload(8)
+    eventually(lambda: node.disks("pieces") == [8, 0])
+    assert a.is_mount()
+    with open(a / "cairn-disk") as file:
+        fcntl.ioctl(file, EXT4_IOC_SHUTDOWN, struct.pack("I", WITHOUT_FLUSH))
+    node.check_files()
+    node.upload(2)
+    eventually(lambda: node.disks("state")[0] == "out of service" and node.disks("pieces") == [0, 10])
+    assert node.storage()["disks_failed"] == [1] and not node.storage()["lost"]
+
+    node.stop()
+    eventually(lambda: subprocess.run(["umount", a]).returncode == 0)
+    subprocess.run(["mount", "-o", "loop", image, a], check=True)
+    node.start()
+    eventually(lambda: node.disks("pieces") == [8, 2] and node.storage()["healthy"])
+    node.check_files()
+
+
+def test_encryption_covers_fragments_and_waits_for_a_disk_that_is_away(start_cluster, tmp_path):
+    node, a, b = Node(start_cluster(3, LOCAL_KEY_FILE="")), tmp_path / "a", tmp_path / "b"
+    node.use(a, b)
+    node.upload(4)
+    node.upload(3, size=50_000)
+    node.cluster.admin("storage", "coding", "4+2", "--accept-less")
+    for setting in "tier.warm-after", "tier.interval":
+        node.cluster.admin("settings", "set", setting, "2s")
+    eventually(lambda: node.disks("pieces") == [3, 8])
+
+    def volumes(*disks):
+        return {path for disk in disks for path in disk.rglob("*.volume")}
+
+    def is_plain(disk):
+        return any(SECRET in path.read_bytes() for path in volumes(disk))
+
+    node.stop()
+    assert is_plain(a) and is_plain(b)
+    (a / "notes").write_text("The operator's file.")
+    before = volumes(a)
+    unplug(b)
+    node.cluster.variables["LOCAL_KEY_FILE"] = str(tmp_path / "key")
+    node.start()
+    eventually(lambda: node.disks("pieces") == [11, 0] and not before & volumes(a))
+    assert node.metric("cairn_encrypted") == 0
+    node.stop()
+    plug(b)
+    node.start()
+    eventually(lambda: node.metric("cairn_encrypted") == 1 and node.disks("pieces") == [3, 8])
+    assert not is_plain(a) and not is_plain(b) and (a / "notes").read_text() == "The operator's file."
+
+    node.cairn("key", "renew")
+    node.stop()
+    before = volumes(a, b)
+    node.start()
+    eventually(lambda: node.metric("cairn_encrypted") == 1)
+    assert not before & volumes(a, b)
+
+    node.cairn("key", "renew")
+    node.stop()
+    assert json.loads(node.cairn("disk", "remove", b, "--json"))["pieces_moved"] == 8
+    assert not is_plain(a)
+    node.start()
+    node.cluster.run("kill", 3)
+    node.check_files()
