@@ -518,7 +518,10 @@ let package = Package(
             ]),
         tests(
             of: "Storage",
-            uses: ["Chunks", "Crypto", "KeyValue", "Placement", "Platform", "Schema", "StorageMachines", "VirtualWorld", "World"]),
+            uses: [
+                "Chunks", "Crypto", "KeyValue", "Placement", "Platform", "Schema",
+                "StorageMachines", "VirtualWorld", "World",
+            ]),
         tests(of: "SyncDisk", uses: ["CLinuxFiles", "Reconcile", "Sync", "World"]),
         tests(of: "Sync", uses: ["Chunking", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
         tests(of: "Telemetry", uses: ["World"]),

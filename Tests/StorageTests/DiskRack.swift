@@ -32,7 +32,9 @@ final class TestDisk: FileSystem {
 
     var place: StorageNode.Disk {
         var place = StorageNode.Disk(self) { [self] () throws(StoreError) in
-            guard condition.withLock({ $0.isMounted }) else { throw StoreError(.failed, "unmounted") }
+            guard condition.withLock({ $0.isMounted }) else {
+                throw StoreError(.failed, "unmounted")
+            }
             return MemoryStore(on: index)
         }
         place.isForFragments = condition.withLock { $0.isForFragments }

@@ -23,7 +23,9 @@ import World
     // MARK: Choosing a disk
 
     @Test(arguments: DiskRack.kinds)
-    func `a new piece goes to the emptiest disk, and a known one stays`(kind: PieceKind) async throws {
+    func `a new piece goes to the emptiest disk, and a known one stays`(kind: PieceKind)
+        async throws
+    {
         let node = try await rack.start()
         for number in 0..<4 as Range<UInt8> { try await node.put(number, kind) }
         rack.second.set { $0.byteCountFree *= 4 }
@@ -83,7 +85,8 @@ import World
     // MARK: Disks out of service
 
     @Test(arguments: DiskRack.kinds)
-    func `a piece on an unmounted disk is neither stored nor missing`(kind: PieceKind) async throws {
+    func `a piece on an unmounted disk is neither stored nor missing`(kind: PieceKind) async throws
+    {
         let id = try await rack.start().put(1, kind)
         rack.first.set { $0.isMounted = false }
         let node = try await rack.start()
@@ -94,7 +97,8 @@ import World
     }
 
     @Test(arguments: DiskRack.kinds)
-    func `a failed disk is still read, but confirms and loses nothing`(kind: PieceKind) async throws {
+    func `a failed disk is still read, but confirms and loses nothing`(kind: PieceKind) async throws
+    {
         let node = try await rack.start()
         let (id, other) = (try await node.put(1, kind), try await node.put(2, kind))
         let number = try await node.condemn([other], 1, kind: kind)[0]
@@ -115,7 +119,9 @@ import World
     }
 
     @Test(arguments: DiskRack.kinds)
-    func `the old marks and damage of a disk that returns destroy nothing`(kind: PieceKind) async throws {
+    func `the old marks and damage of a disk that returns destroy nothing`(kind: PieceKind)
+        async throws
+    {
         var node = try await rack.start()
         var ids: [Digest] = []
         for number in 0..<7 as Range<UInt8> { ids.append(try await node.put(number, kind)) }
@@ -134,7 +140,9 @@ import World
     }
 
     @Test(arguments: DiskRack.kinds)
-    func `copying a disk keeps deleted pieces, and counts damaged ones`(kind: PieceKind) async throws {
+    func `copying a disk keeps deleted pieces, and counts damaged ones`(kind: PieceKind)
+        async throws
+    {
         var node = try await rack.start()
         var ids: [Digest] = []
         for number in 0..<20 as Range<UInt8> { ids.append(try await node.put(number, kind)) }
@@ -165,11 +173,14 @@ import World
         #expect(try await node.confirm(ids, 1, kind: kind) == [false, false, false, true])
         #expect(await node.takeDamaged(kind: kind) == [ids[0]])
         #expect(await node.pieceCounts() == [3, 0])
-        #expect(await refusal { try await node.read(ids[2], for: .request, kind: kind) } == .missing)
+        #expect(
+            await refusal { try await node.read(ids[2], for: .request, kind: kind) } == .missing)
     }
 
     @Test(arguments: DiskRack.kinds)
-    func `each step is refused under an older epoch, even if it has begun`(kind: PieceKind) async throws {
+    func `each step is refused under an older epoch, even if it has begun`(kind: PieceKind)
+        async throws
+    {
         let node = try await rack.start()
         let (id, other) = (try await node.put(1, kind), try await node.put(2, kind))
         let number = try await node.condemn([other], 1, kind: kind)[0]
@@ -188,7 +199,9 @@ import World
         #expect(await refusal { try await node.condemn([id], 1, kind: kind) } == .stale)
         #expect(await refusal { try await node.remove([(other, number)], 1, kind: kind) } == .stale)
         #expect(await refusal { try await node.byteCounts(of: [id], 1, kind: kind) } == .stale)
-        #expect(await refusal { try await node.listPieces(kind, after: nil, through: nil, 3) } == .behind)
+        #expect(
+            await refusal { try await node.listPieces(kind, after: nil, through: nil, 3) }
+                == .behind)
         #expect(await node.pieceCounts() == [2, 0])
         #expect(try await node.confirm([id], 2, kind: kind) == [true])
     }

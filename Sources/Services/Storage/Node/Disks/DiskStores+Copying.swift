@@ -51,7 +51,9 @@ private struct PieceCopier {
         var batch: [ChunkBuffer] = []
         for id in ids {
             let holder = try target(with: id) { $0.byteCount != nil }
-            guard let piece = try read(id, from: source) ?? read(id, from: holder?.reader()) else {
+            var piece = try read(id, from: source)
+            if piece == nil { piece = try read(id, from: holder?.reader()) }
+            guard let piece else {
                 progress.unreadableCount += 1
                 continue
             }
