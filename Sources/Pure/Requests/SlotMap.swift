@@ -11,8 +11,8 @@ package struct SlotMap: Sendable {
 
     /// Finds a drive's region in a table of regions. If nil, regions are ignored.
     package var findRegion: (@Sendable (RegionTable, _ drive: UInt64) -> UInt32?)?
-    /// The latest answer that had regions, and the highest shard that it knew.
-    private var regional: (table: SlotsAnswer, shardMax: UInt64)?
+    /// The latest answer that had regions, and the default region's shards at that time.
+    private var regional: (table: SlotsAnswer, defaultShards: Set<UInt64>)?
 
     package init(_ shard: (_ slot: UInt32) -> UInt64) {
         shards = (0..<HashSlots.count).map(shard)
@@ -34,10 +34,9 @@ package struct SlotMap: Sendable {
     /// not only for changes.
     package mutating func learn(_ drive: UInt64, isIn shard: UInt64) {
         // A slot never leaves its region, so a shard outside it can only be a former one.
-        if let (table, shardMax) = regional,
-            let region = table.region(ofShard: self.shard(of: drive)),
-            shard <= shardMax, table.region(ofShard: shard) != region
-        {
+        if let regional, regional.defaultShards.contains(shard),
+ regional.table.region(ofShard: self.shard(of: drive)) != nil
+ {
             return
         }
         shards[Int(HashSlots.slot(of: drive))] = shard
@@ -57,6 +56,6 @@ package struct SlotMap: Sendable {
             shards[Int(change.slot)] = change.shard
         }
         epoch = answer.epoch
-        if answer.regions != nil { regional = (answer, shards.max() ?? 0) }
+        if answer.regions != nil { regional = (answer, Set(shards).subtracting(answer.shardRegions.map(\.shard))) }
     }
 }
