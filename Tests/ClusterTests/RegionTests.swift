@@ -8,13 +8,19 @@ import Testing
     /// Shard 3 has the last slot, which belongs to region 1.
     private let table = SlotsAnswer(
         epoch: 9,
-        runs: [SlotRun(slotCount: 4_000, shard: 1), SlotRun(slotCount: 95, shard: 2), SlotRun(slotCount: 1, shard: 3)],
+        runs: [
+            SlotRun(slotCount: 4_000, shard: 1), SlotRun(slotCount: 95, shard: 2),
+            SlotRun(slotCount: 1, shard: 3),
+        ],
         regions: .empty, shardRegions: [ShardRegion(shard: 3, region: 1)])
 
     @Test func `a shard has too few voters rather than one in another region`() {
-        let nodes = (1...5 as ClosedRange<UInt64>).map { ClusterView.Node(NodeID($0), .active, region: $0 > 3 ? 1 : nil) }
+        let nodes = (1...5 as ClosedRange<UInt64>).map {
+            ClusterView.Node(NodeID($0), .active, region: $0 > 3 ? 1 : nil)
+        }
         var view = ClusterView(
-            of: NodeID(1), nodes: nodes, members: [0: [NodeID(1)], 1: [NodeID(1)], 2: [NodeID(4)]], unlisted: nil, led: [])
+            of: NodeID(1), nodes: nodes, members: [0: [NodeID(1)], 1: [NodeID(1)], 2: [NodeID(4)]],
+            unlisted: nil, led: [])
         view.regions = [2: 1]
         let assignment = VoterAssignment(view, controlGroup: 0)
         #expect(assignment.voters(of: 1).map(\.rawValue) == [1, 2, 3])

@@ -13,7 +13,8 @@ import Testing
         var group = try ControlGroup()
         #expect(try group.refused(Self.add("eu")) == .malformed)
         let version = FormatVersion.tiers
-        try group.done(.reportNode(ReportNode(node: 1, incarnation: 1, versionMin: 1, versionMax: version)))
+        try group.done(
+            .reportNode(ReportNode(node: 1, incarnation: 1, versionMin: 1, versionMax: version)))
         try group.done(.raiseVersion(RaiseVersion(version: version)))
         for number in 0..<50 { _ = try group.account("early\(number)") }
         try group.done(group.placing(after: 0))
@@ -24,27 +25,35 @@ import Testing
         try group.done(.createToken(token))
         var identity = ControlGroup.identity("paris", key: 2)
         identity.versionMax = version
-        let answer = try group.done(.registerNode(RegisterNode(tokenHash: token.hash, node: identity)))
+        let answer = try group.done(
+            .registerNode(RegisterNode(tokenHash: token.hash, node: identity)))
         node = answer.number ?? 0
         try group.done(.state(node, .active))
         shard = try group.shard(on: [node])
         self.group = group
     }
 
-    private static func add(_ name: String) -> ControlCommandBody { .addRegion(AddRegion(name: name)) }
+    private static func add(_ name: String) -> ControlCommandBody {
+        .addRegion(AddRegion(name: name))
+    }
 
     private static func user(_ name: String, in region: UInt32?) -> ControlCommandBody {
-        .createAccount(CreateAccount(name: name, displayName: name, isAdministrator: false, region: region))
+        .createAccount(
+            CreateAccount(name: name, displayName: name, isAdministrator: false, region: region))
     }
 
     private static func move(_ slot: UInt32, to shard: UInt64) -> ControlCommandBody {
         .planMoves(PlanMoves(slots: [SlotRange(first: slot, slotCount: 1)], to: shard))
     }
 
-    private static func place(on nodes: [UInt64], after epoch: UInt64, in region: UInt32?) -> ControlCommandBody {
+    private static func place(on nodes: [UInt64], after epoch: UInt64, in region: UInt32?)
+        -> ControlCommandBody
+    {
         let members = nodes.map { PlacementMember(node: $0, weight: 100) }
         return .beginPlacement(
-            BeginPlacement(epoch: epoch, members: members, table: InitialClusterState.table(of: members), region: region))
+            BeginPlacement(
+                epoch: epoch, members: members, table: InitialClusterState.table(of: members),
+                region: region))
     }
 
     private func regions() throws -> RegionTable { try group.slots()?.regions ?? .empty }
@@ -61,12 +70,15 @@ import Testing
             .setShardMembers(SetShardMembers(shard: 1, members: members)),
             .setShardMembers(SetShardMembers(shard: shard, members: members)),
             .placeShard(PlaceShard(shard: shard, nodes: [ChosenNode(node: 1)])),
-            Self.move(try slots(of: nil)[0], to: shard), .splitShard(SplitShard(shard: 1, to: shard)),
+            Self.move(try slots(of: nil)[0], to: shard),
+            .splitShard(SplitShard(shard: 1, to: shard)),
         ]
         for command in commands { #expect(try group.refused(command) == .otherRegion) }
         try group.done(.setShardMembers(SetShardMembers(shard: 0, members: members)))
-        #expect(try group.refused(Self.place(on: [1, node], after: 0, in: 1)) == .placementOutdated)
-        #expect(try group.refused(Self.place(on: [1, node], after: 1, in: nil)) == .placementOutdated)
+        #expect(
+            try group.refused(Self.place(on: [1, node], after: 0, in: 1)) == .placementOutdated)
+        #expect(
+            try group.refused(Self.place(on: [1, node], after: 1, in: nil)) == .placementOutdated)
         #expect(try group.refused(Self.place(on: [node], after: 0, in: 2)) == .noRegion)
         try group.done(Self.place(on: [node], after: 0, in: 1))
         #expect(try group.placement()?.current?.members.map(\.node) == [1])
@@ -83,11 +95,15 @@ import Testing
         let left = try slots(of: nil)
         #expect(left.count == 256)
         for item in try group.accounts() {
-            #expect(left.contains(HashSlots.slot(of: SharedWithMeDrives.drive(ofAccount: item.account))))
+            #expect(
+                left.contains(HashSlots.slot(of: SharedWithMeDrives.drive(ofAccount: item.account)))
+            )
         }
     }
 
-    @Test mutating func `drives wait for all slots, and stay in their region until a restore`() throws {
+    @Test mutating func `drives wait for all slots, and stay in their region until a restore`()
+        throws
+    {
         try group.done(Self.place(on: [node], after: 0, in: 1))
         for slot in try slots(of: 1) {
             let move = try group.done(Self.move(slot, to: shard)).number ?? 0
@@ -108,7 +124,9 @@ import Testing
 
         var identity = ControlGroup.identity("restored", key: 77)
         identity.versionMax = FormatVersion.tiers
-        try group.done(.restoreCluster(RestoreCluster(cluster: FixedBytes { _ in 9 }, node: identity, region: 1)))
+        try group.done(
+            .restoreCluster(
+                RestoreCluster(cluster: FixedBytes { _ in 9 }, node: identity, region: 1)))
         let active = try group.accounts().filter { $0.row.status == .active && $0.account != 1 }
         #expect(active.map(\.row.name) == ["u0", "u1", "u2", "u3", "u4"])
         #expect(try group.done(Self.add("eu")).number == 2)

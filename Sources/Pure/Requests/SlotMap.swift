@@ -35,8 +35,8 @@ package struct SlotMap: Sendable {
     package mutating func learn(_ drive: UInt64, isIn shard: UInt64) {
         // A slot never leaves its region, so a shard outside it can only be a former one.
         if let regional, regional.defaultShards.contains(shard),
- regional.table.region(ofShard: self.shard(of: drive)) != nil
- {
+            regional.table.region(ofShard: self.shard(of: drive)) != nil
+        {
             return
         }
         shards[Int(HashSlots.slot(of: drive))] = shard
@@ -56,6 +56,8 @@ package struct SlotMap: Sendable {
             shards[Int(change.slot)] = change.shard
         }
         epoch = answer.epoch
-        if answer.regions != nil { regional = (answer, Set(shards).subtracting(answer.shardRegions.map(\.shard))) }
+        if answer.regions != nil {
+            regional = (answer, Set(shards).subtracting(answer.shardRegions.map(\.shard)))
+        }
     }
 }

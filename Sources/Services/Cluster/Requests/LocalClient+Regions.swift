@@ -6,7 +6,7 @@ internal import World
 extension LocalClient {
     /// Reads the slot table, unless the drive's commands already go to a shard of its region. If the
     /// latest table names another region's shard, the drive doesn't exist.
-    func findRegion(of drive: UInt64, until deadline: Instant) async throws(Failure) {
+    func findRegion(of drive: UInt64, until deadline: Instant) async throws(Schema.Failure) {
         if await withSlots({ $0.staysInRegion(drive) }) { return }
         let answer = try await query(control: .slots(SlotsQuery()), by: 0, until: deadline)
         guard case .slots(let table) = answer else {

@@ -26,9 +26,12 @@ enum RegionFlag {
         let all = try await cluster.nodes().filter { $0.row.state != .removed }
         if all.allSatisfy({ $0.row.region == region }) { return try await cluster.ask(body) }
         let addresses = all.inRegion(region).compactMap(\.row.addressForClients)
-        guard !addresses.isEmpty else { throw ControlError(code: .regionNotReady, name: settings[key]) }
+        guard !addresses.isEmpty else {
+            throw ControlError(code: .regionNotReady, name: settings[key])
+        }
         let timeout = settings[ClusterConnectionFlags.timeout]
-        return try await cluster.ask(addresses, body, isAlone: false, timeout: timeout, silenceMax: timeout)
+        return try await cluster.ask(
+            addresses, body, isAlone: false, timeout: timeout, silenceMax: timeout)
     }
 
     /// Warns that a backup leaves out other regions, unless the operator has named a region.

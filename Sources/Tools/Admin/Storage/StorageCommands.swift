@@ -72,7 +72,10 @@ struct StorageCommands {
                 Command(
                     "locate",
                     summary: "Show which nodes have a chunk, and whether files refer to it.",
-                    arguments: [chunk], sections: [HelpSection("Options", [RegionFlag.key]), ClusterConnectionFlags.section],
+                    arguments: [chunk],
+                    sections: [
+                        HelpSection("Options", [RegionFlag.key]), ClusterConnectionFlags.section,
+                    ],
                     action: .chunkLocate)
             ]),
     ]
@@ -315,7 +318,10 @@ struct StorageCommands {
             throw UsageError(description: "a chunk's hash must be 64 hex digits")
         }
         let question = ClientRequestBody.locate(ClientLocate(chunk: FixedBytes(bytes: id.bytes)))
-        guard case .located(let found) = try await RegionFlag.ask(question, admin.settings, admin.cluster) else {
+        guard
+            case .located(let found) = try await RegionFlag.ask(
+                question, admin.settings, admin.cluster)
+        else {
             throw AdminCommands.Refused(description: "the node doesn't know where chunks are")
         }
         var table = Table(["node", "owner", "replica"])
