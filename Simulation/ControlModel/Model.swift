@@ -173,7 +173,7 @@ package struct Model {
         switch body {
         case .initCluster: throw Refusal(.clusterExists)
         case .restoreCluster: throw Refusal(.forbidden)  // never sent here
-        case .changeAlerts, .changeBackupSchedule, .changeLogins, .containAccount, .createTeam,
+        case .changeAlerts, .changeBackupSchedule, .changeColdStore, .changeLogins, .containAccount, .createTeam,
             .addRegion, .provision, .recordReview, .recordUsage, .updateTeam:
             throw Refusal(.malformed)  // never sent here
         case .createClusterKey(let command): create(command)

@@ -96,6 +96,7 @@ import Testing
             .isTeam,  // `TeamTests` covers it.
             .onHold, .noHold, .tooManyHolds,  // `HoldTests` covers them.
             .noRegion, .otherRegion, .regionNotReady, .noEmptySlots,  // See `RegionTests`.
+            .noColdStore, .coldStoreExists,  // See `ColdStoreTests`.
             .accountContained, .administratorProtected,
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
             .shardTooSmall, .tokenUsedUp, .tooManyNodes, .requestReused, .readLimit,

@@ -159,6 +159,8 @@ extension Transaction {
             try inRegion(command.region) { () throws(Failure) in try confirmPartitions(command) }
         case .finishPlacement(let command):
             try inRegion(command.region) { () throws(Failure) in try finishPlacement(command) }
+        case .changeColdStore(let command):
+            try inRegion(command.region) { () throws(Failure) in try changeColdStore(command) }
         case .createAccount(let command): try createAccount(command)
         case .updateAccount(let command): try updateAccount(command)
         case .setAccountStatus(let command): try setAccountStatus(command)
@@ -218,7 +220,7 @@ extension Transaction {
         case .slots(let query): .slots(try slots(query))
         case .moves(let query): .moves(try moves(query))
         case .placement(let query):
-            .placement(try inRegion(query.region) { () throws(Failure) in try placementAnswer() })
+            .placement(try inRegion(query.region) { () throws(Failure) in try placementAnswer(query) })
         case .usage(let query): .usage(try usage(query))
         case .clusterUsage(let query): .clusterUsage(try clusterUsage(query))
         case .accounts(let query): .accounts(try accounts(query))

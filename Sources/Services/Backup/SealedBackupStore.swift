@@ -1,27 +1,21 @@
 internal import Coding
 package import Crypto
+internal import Encryption
 internal import KeyValue
 package import World
 
 /// Compresses and encrypts the objects of another store, and encrypts their names.
 ///
-///     name     FOLDER/[xx/]base64url(AES-SIV(the rest of the name))[.damaged]
-///     object   version (1) | salt (32) | tag (16) | AES-256-GCM(zstd frame)
+///     FOLDER/[xx/]base64url(AES-SIV(the rest of the name))[.damaged]
 ///
-/// Each object has its own key, HKDF(the archive's key, salt), so its nonce is zero. Its name is the
-/// associated data, so objects can't be swapped. The suffix of a damaged blob stays outside of both,
-/// and setting a blob aside rewrites nothing. Names that don't decrypt are left alone.
+/// The suffix of a damaged blob is neither encrypted nor authenticated, so setting a blob aside
+/// rewrites nothing. Names that don't decrypt are left alone.
 package struct SealedBackupStore: BackupStore {
     /// The limit for an object's content, and so for decompression.
     package static let byteCountMax = 256 << 20
 
-    private static let version: UInt8 = 1
-    private static let saltByteCount = 32
-    private static let tagOffset = 1 + saltByteCount
-    private static let headerByteCount = tagOffset + Tag.byteCount
-
     private let store: any BackupStore
-    private let key: SecretBytes
+    private let sealer: ObjectSealer
     private let nameCipher: AESSIV
     private let random: @Sendable (Int) throws -> [UInt8]
 
@@ -31,7 +25,7 @@ package struct SealedBackupStore: BackupStore {
         random: @escaping @Sendable (Int) throws -> [UInt8] = { try Random.bytes(count: $0) }
     ) throws(CryptoError) {
         self.store = store
-        self.key = key
+        sealer = ObjectSealer(key: key, purpose: "cairn backup object")
         self.random = random
         nameCipher = try AESSIV(
             key: HKDF.deriveKey(
@@ -50,7 +44,7 @@ package struct SealedBackupStore: BackupStore {
 
     package func read(_ name: String) throws(FileError) -> [UInt8] {
         let path = sealedName(name)
-        guard let content = open(try store.read(path), as: name) else {
+        guard let content = sealer.open(try store.read(path), as: Self.split(name).base, byteCountMax: Self.byteCountMax) else {
             throw FileError(
                 kind: .corrupt, operation: "decrypt", path: path,
                 reason: "it is damaged, or was modified")
@@ -64,7 +58,7 @@ package struct SealedBackupStore: BackupStore {
         }
         guard bytes.count <= Self.byteCountMax else { throw failure("it is too large") }
         let sealed: [UInt8]
-        do { sealed = try seal(bytes, as: name) } catch { throw failure("\(error)") }
+        do { sealed = try sealer.seal(RawSpan(_elements: bytes.span), as: Self.split(name).base, salt: random(ObjectSealer.saltByteCount)) } catch { throw failure("\(error)") }
         try store.write(sealedName(name), sealed)
     }
 
@@ -108,43 +102,5 @@ package struct SealedBackupStore: BackupStore {
         let name = folder + String(decoding: rest, as: UTF8.self) + suffix
         // An object in the wrong subfolder can't be read, so it must not count as stored.
         return sealedName(name) == path ? name : nil
-    }
-
-    // MARK: Contents
-
-    private func cipher(salt: [UInt8]) throws(CryptoError) -> AESGCM {
-        try AESGCM(
-            key: HKDF.deriveKey(from: key, salt: salt, info: Array("cairn backup object".utf8)))
-    }
-
-    private func seal(_ content: [UInt8], as name: String) throws -> [UInt8] {
-        var compressor = try Compressor(level: 1)
-        var frame = compressor.compress(RawSpan(_elements: content.span))
-        let salt = try random(Self.saltByteCount)
-        var cipher = try cipher(salt: salt)
-        let header = Array(Self.split(name).base.utf8)
-        var span = frame.mutableSpan
-        var bytes = unsafe span.mutableBytes
-        let tag = cipher.seal(
-            &bytes, nonce: Nonce(prefix: 0, counter: 0), header: RawSpan(_elements: header.span))
-        let start = [Self.version] + salt + tag.withBytes { [UInt8](copying: $0) }
-        return start + frame
-    }
-
-    private func open(_ sealed: [UInt8], as name: String) -> [UInt8]? {
-        guard sealed.count > Self.headerByteCount, sealed[0] == Self.version else { return nil }
-        var frame = Array(sealed[Self.headerByteCount...])
-        let header = Array(Self.split(name).base.utf8)
-        do {
-            var cipher = try cipher(salt: Array(sealed[1..<Self.tagOffset]))
-            var span = frame.mutableSpan
-            var bytes = unsafe span.mutableBytes
-            try cipher.open(
-                &bytes, tag: Tag(bytes: .init { sealed[Self.tagOffset + $0] }),
-                nonce: Nonce(prefix: 0, counter: 0), header: RawSpan(_elements: header.span))
-        } catch { return nil }
-        var decompressor = Decompressor()
-        return try? decompressor.decompress(
-            RawSpan(_elements: frame.span), byteCountMax: Self.byteCountMax)
     }
 }

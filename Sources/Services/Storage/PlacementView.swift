@@ -22,6 +22,7 @@ package struct PlacementView: Sendable {
     package var mayCode = true
     /// The zones of the nodes that have one.
     package var zones: [UInt64: String] = [:]
+    package var coldStore: ColdStore?
 
     package init(
         epoch: UInt64, current: PlacementTable, next: PlacementTable?,

@@ -11,6 +11,8 @@ package struct StorageError: Error, Equatable, Sendable, CustomStringConvertible
         case noPlacement
         /// Too few storage nodes answered.
         case tooFewCopies
+        /// The cold store didn't answer, or refused the request.
+        case coldStoreUnavailable
     }
 
     package let kind: Kind

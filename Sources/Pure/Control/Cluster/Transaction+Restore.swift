@@ -9,7 +9,7 @@ internal import Schema
 // 3. All earlier tokens are revoked: those of users, administrators and joining nodes. Passwords
 //    stay.
 // 4. It has no placement, because the backup has no chunks.
-// 5. It has no backup schedule, because the archive belongs to the original cluster.
+// 5. It has no backup schedule and no cold store, because both belong to the original cluster.
 // 6. It is writable, even if the original cluster was fenced.
 extension Transaction {
     func restoreCluster(_ restore: RestoreCluster) throws(Failure) -> ControlAnswer {
@@ -33,6 +33,7 @@ extension Transaction {
         cluster.placementEpoch = 0
         cluster.placementNext = nil
         if try bytes(at: ControlKeys.backupSchedule) != nil { remove(ControlKeys.backupSchedule) }
+        if try bytes(at: ControlKeys.coldStore) != nil { remove(ControlKeys.coldStore) }
         remove(ControlKeys.setting(Setting.readOnlyReason.name))
         try revokeAllTokens()
         try mergeRegions(keeping: restore.region)

@@ -45,6 +45,8 @@ extension ControlErrorCode {
         case .otherRegion: "other_region"
         case .regionNotReady: "region_not_ready"
         case .noEmptySlots: "no_empty_slots"
+        case .noColdStore: "no_cold_store"
+        case .coldStoreExists: "cold_store_exists"
         case .noZone: "no_zone"
         case .zoneInUse: "zone_in_use"
         case .tooManyZones: "too_many_zones"
@@ -200,6 +202,8 @@ extension ControlError: CustomStringConvertible {
         case .noEmptySlots:
             "a region needs \(limit) slots without drives, and only \(value) can be spared; use a "
                 + "separate cluster"
+        case .noColdStore: "there is no cold store; add one with `cairn admin cold add`"
+        case .coldStoreExists: "there is a cold store already; remove it first"
         case .noZone: "no zone \(name); create it first, or list the zones"
         case .zoneInUse: "\(value) nodes are in zone \(name); move them to another zone first"
         case .tooManyZones: "there are \(limit) zones, the most allowed; remove some"

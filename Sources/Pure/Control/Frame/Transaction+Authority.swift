@@ -11,7 +11,7 @@ internal import Schema
 extension Transaction {
     func authorise(_ command: ControlCommandBody) throws(Failure) {
         switch command {
-        case .addRegion:
+        case .addRegion, .changeColdStore:
             guard cluster.formatVersion >= FormatVersion.tiers else { throw refusal(.malformed) }
         case .preferZone:
             guard cluster.formatVersion >= FormatVersion.tiers else { throw refusal(.malformed) }
@@ -32,6 +32,7 @@ extension Transaction {
             case .set where account.isAdministrator, .request where account.isAdministrator: return
             default: throw refusal(.forbidden, actor)
             }
+        case .changeColdStore(let change) where change.isFromNode: throw refusal(.forbidden, actor)
         case .changeHold: guard account.isAuditor == true else { throw refusal(.forbidden, actor) }
         case .eraseData(let erase) where erase.step == .advance: throw refusal(.forbidden, actor)
         case .setPassword(let set) where set.account == actor: return

@@ -22,6 +22,7 @@ internal import Schema
 ///    13  moving           | slot              → move
 ///    14  placement        | epoch             → PlacementRow
 ///    15  placement change                     → PlacementChangeRow
+///   140  cold store                           → ColdStoreRow
 ///    16  account          | account           → AccountRow
 ///    17  account name     | name              → account
 ///    18  account e-mail   | folded address    → account
@@ -75,6 +76,7 @@ enum ControlKeys {
         case moving = 13
         case placement = 14
         case placementChange = 15
+        case coldStore = 140
         case account = 16
         case accountName = 17
         case accountEmail = 18
@@ -113,6 +115,7 @@ enum ControlKeys {
     static let cluster = table(.cluster)
     static let clusterKey = table(.clusterKey)
     static let backupSchedule = table(.backupSchedule)
+    static let coldStore = table(.coldStore)
     static let slots = table(.slots)
     static let regions = table(.regions)
     static let placementChange = table(.placementChange)

@@ -107,8 +107,9 @@ extension Transaction {
         return MovesAnswer(moves: page.items, hasMore: page.hasMore)
     }
 
-    func placementAnswer() throws(Failure) -> PlacementAnswer {
+    func placementAnswer(_ query: PlacementQuery) throws(Failure) -> PlacementAnswer {
         var answer = PlacementAnswer(epoch: cluster.placementEpoch)
+        answer.coldStore = try coldStoreAnswer(query)
         if cluster.placementEpoch > 0 { answer.current = try placement(cluster.placementEpoch) }
         if let next = cluster.placementNext {
             answer.epochNext = next

@@ -65,6 +65,7 @@ package actor StorageClient {
     /// The callers that wait for this node's own search indexes.
     var indexWaiters: [UInt64: CheckedContinuation<[UInt8]?, Never>] = [:]
     var indexTicketLast: UInt64 = 0
+    var warming = WarmingState()
 
     /// The minimum interval between deadline checks.
     private static let tick = Duration.milliseconds(50)

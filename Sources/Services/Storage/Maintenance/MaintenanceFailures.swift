@@ -20,11 +20,12 @@ package struct MaintenanceFailures: Sendable {
         case dropping = "dropping replicas that have moved"
         case converting = "moving a chunk between tiers"
         case repair = "repairing a replica"
+        case coldStore = "using the cold store"
         case retirement = "encrypting older volumes"
 
         /// Whether the step fails when another node is down, which has a report of its own.
         fileprivate var needsPeers: Bool {
-            [.condemning, .deleting, .converting, .repair].contains(self)
+            [.coldStore, .condemning, .deleting, .converting, .repair].contains(self)
         }
     }
 

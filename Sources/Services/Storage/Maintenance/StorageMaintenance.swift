@@ -109,6 +109,7 @@ package actor StorageMaintenance {
     var searchedTable: PlacementTable?
     var backlogs: (comparison: Backlog?, placement: Backlog?)
     var garbage = GarbageCollectorState()
+    var cold = ColdState()
     var tiers = TierState()
     var checkpointed = Instant(nanoseconds: 0)
     var scrubPace = ScrubPace.usual
@@ -204,6 +205,7 @@ package actor StorageMaintenance {
                 (now - backlog.began) / .seconds(1) * Double(leftCount) / Double(doneCount)
             report.secondsLeft = (report.secondsLeft ?? 0) + UInt64(seconds.rounded(.up))
         }
+        addColdStore(to: &report)
         return report
     }
 

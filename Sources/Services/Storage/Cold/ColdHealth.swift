@@ -1,0 +1,28 @@
+internal import World
+
+/// How a node's recent requests to the cold store have ended.
+struct ColdHealth {
+    enum Operation: CaseIterable {
+        case probe, list, get, put, delete
+    }
+
+    /// A failure is reported for this long, unless the same operation succeeds earlier.
+    private static let reportTime = Duration.seconds(300)
+
+    /// The duration of the last successful probe.
+    var latency: Duration?
+    private var failures: [Operation: (error: StorageError, time: Instant)] = [:]
+
+    mutating func record(_ error: StorageError, of operation: Operation, at now: Instant) {
+        failures[operation] = (error, now)
+    }
+
+    mutating func recordSuccess(of operation: Operation) {
+        // The end of an outage explains the other failures too.
+        if failures.removeValue(forKey: operation) != nil, operation == .probe { failures = [:] }
+    }
+
+    func failure(at now: Instant) -> StorageError? {
+        Operation.allCases.compactMap { failures[$0] }.first { now - $0.time < Self.reportTime }?.error
+    }
+}

@@ -1,0 +1,77 @@
+internal import Chunks
+internal import Crypto
+internal import Placement
+internal import Schema
+internal import World
+
+// Removing the cold store.
+//
+// 1. Each collector moves the objects of its partitions back to the disks.
+// 2. One node has the store forgotten, after it has listed it empty. All holders must know the
+//    removal's epoch before that listing, so that no late move can remove their pieces.
+// 3. The store's key is forgotten with it. So the listing isn't trusted alone: the disks must have
+//    every chunk that files need.
+extension StorageMaintenance {
+    func emptyColdStore() async -> Next {
+        guard let view = latestView, let store = view.coldStore, store.isRemoving, mayConvert(view) else {
+            cold.removalObstacle = nil
+            return .every(Self.interval)
+        }
+        do {
+            try await moveAllFromCold(store.bucket, view)
+            if view.collector(of: 0) == client.own { try await forgetIfEmpty(store, view) }
+            cold.removalObstacle = nil
+        } catch {
+            // Nodes learn of a new epoch at slightly different times.
+            let isEarly = (error as? StorageError)?.kind == .refused(.behind) && countedView?.epoch != view.epoch
+            cold.removalObstacle = isUnchanged(view) && !isEarly ? "\(error)" : nil
+        }
+        // A late request may still add an object.
+        return .retry(within: min(Self.retryTimeMax, settings.tierInterval))
+    }
+
+    /// A lost chunk doesn't hold up the others.
+    private func moveAllFromCold(_ bucket: ColdBucket, _ view: PlacementView) async throws {
+        var loss: StorageError?
+        try await listOwnObjects(in: bucket, view) { page in
+            for group in requestGroups(page.objects, byteCount: \.byteCount) {
+                let results = await concurrently(group) { try await $0.moveFromCold($1, in: bucket, view) }
+                for case (_, .failure(let error)) in results {
+                    guard error.isLoss else { throw error }
+                    loss = error
+                }
+                cold.removalObstacle = loss?.description
+            }
+        }
+        if let loss { throw loss }
+    }
+
+    private func forgetIfEmpty(_ store: ColdStore, _ view: PlacementView) async throws {
+        // Rule 2: a node refuses to list its pieces until it knows the epoch.
+        for member in view.current.members {
+            _ = try await client.listPieces(.replica, after: nil, through: Digest.last(before: 1), at: member.node, view.epoch)
+        }
+        var cursor = ColdBucket.Cursor()
+        while !cursor.isAtEnd {
+            guard try await store.bucket.nextPage(&cursor).objects.isEmpty else { return }
+        }
+        try await store.bucket.probe()
+        try await requireAllChunksOnDisks(view)
+        guard await store.submit(.forget(ForgetColdStore(epoch: view.epoch))) else { return }
+        await attempt(.coldStore) { try await store.bucket.delete([ColdBucket.marker]) }
+    }
+
+    /// Rule 3.
+    private func requireAllChunksOnDisks(_ view: PlacementView) async throws {
+        try await listUnstoredChunks(view, where: { _ in true }) { ids in
+            for id in ids {
+                let deadline = await client.now + Self.answerTime
+                guard (try? await client.readChunk(id, until: deadline)) != nil,
+                    try await !client.hasCold(id, until: deadline)
+                else {
+                    throw StorageError(.noAnswer, "chunk \(id) isn't on the disks; run `cairn admin cold verify`")
+                }
+            }
+        }
+    }
+}
