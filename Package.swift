@@ -137,8 +137,11 @@ let package = Package(
         module(
             "Node", in: "Server",
             uses: [
-"Accounts", "Archives", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive", "Encryption", "Journal", "JSON", "KeyValue", "NativeClient", "Placement", "Platform", "Raft", "Replication", "Requests", "RocksDB", "Schema", "Storage", "Telemetry", "Usage", "World",
-]),
+                "Accounts", "Archives", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive",
+                "Encryption", "Journal", "JSON", "KeyValue", "NativeClient", "Placement",
+                "Platform", "Raft", "Replication", "Requests", "RocksDB", "Schema", "Storage",
+                "Telemetry", "Usage", "World",
+            ]),
 
         module(
             "Gateway", in: "Server",
@@ -173,8 +176,9 @@ let package = Package(
         module(
             "Archives", in: "Server",
             uses: [
-"Backup", "Coding", "Crypto", "Encryption", "Outbound", "Platform", "Schema", "Storage", "World", "XML",
-]),
+                "Backup", "Coding", "Crypto", "Encryption", "Outbound", "Platform", "Schema",
+                "Storage", "World", "XML",
+            ]),
         module(
             "Embeddings", in: "Server", uses: ["Control", "JSON", "Outbound", "Schema", "World"]),
         module("Frontend", in: "Server", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
@@ -209,8 +213,9 @@ let package = Package(
         module(
             "Backup", in: "Services",
             uses: [
-"Cluster", "Coding", "Crypto", "Encryption", "JSON", "KeyValue", "Raft", "Replication", "Schema", "World",
-]),
+                "Cluster", "Coding", "Crypto", "Encryption", "JSON", "KeyValue", "Raft",
+                "Replication", "Schema", "World",
+            ]),
         module(
             "Cluster", in: "Services",
             uses: [
@@ -245,8 +250,9 @@ let package = Package(
         module(
             "Storage", in: "Services",
             uses: [
-"Chunks", "Coding", "Crypto", "Encryption", "KeyValue", "Placement", "Schema", "World",
-]),
+                "Chunks", "Coding", "Crypto", "Encryption", "KeyValue", "Placement", "Schema",
+                "World",
+            ]),
 
         module("Chunks", in: "Disk", uses: ["Coding", "Crypto", "KeyValue", "Placement", "World"]),
         module("Encryption", in: "Disk", uses: ["Coding", "COpenSSL", "Crypto", "World"]),

@@ -173,7 +173,8 @@ package struct Model {
         switch body {
         case .initCluster: throw Refusal(.clusterExists)
         case .restoreCluster: throw Refusal(.forbidden)  // never sent here
-        case .changeAlerts, .changeBackupSchedule, .changeColdStore, .changeLogins, .containAccount, .createTeam,
+        case .changeAlerts, .changeBackupSchedule, .changeColdStore, .changeLogins, .containAccount,
+            .createTeam,
             .addRegion, .provision, .recordReview, .recordUsage, .updateTeam:
             throw Refusal(.malformed)  // never sent here
         case .createClusterKey(let command): create(command)

@@ -51,7 +51,8 @@ package struct ObjectSealer: Sendable {
                 nonce: Nonce(prefix: 0, counter: 0), header: RawSpan(_elements: header.span))
         } catch { return nil }
         var decompressor = Decompressor()
-        return try? decompressor.decompress(RawSpan(_elements: frame.span), byteCountMax: byteCountMax)
+        return try? decompressor.decompress(
+            RawSpan(_elements: frame.span), byteCountMax: byteCountMax)
     }
 
     private func cipher(salt: [UInt8]) throws(CryptoError) -> AESGCM {

@@ -220,7 +220,8 @@ extension Transaction {
         case .slots(let query): .slots(try slots(query))
         case .moves(let query): .moves(try moves(query))
         case .placement(let query):
-            .placement(try inRegion(query.region) { () throws(Failure) in try placementAnswer(query) })
+            .placement(
+                try inRegion(query.region) { () throws(Failure) in try placementAnswer(query) })
         case .usage(let query): .usage(try usage(query))
         case .clusterUsage(let query): .clusterUsage(try clusterUsage(query))
         case .accounts(let query): .accounts(try accounts(query))

@@ -60,7 +60,7 @@ package struct S3Bucket: Sendable {
             parts.allSatisfy({ $0.isAlphanumeric(or: "._-") && $0 != "." && $0 != ".." })
         else {
             throw .invalid(
-                "write the archive as s3://BUCKET/PREFIX, with letters, digits, dots, hyphens and "
+                "write the location as s3://BUCKET/PREFIX, with letters, digits, dots, hyphens and "
                     + "underscores")
         }
         let address = endpoint.split(separator: "/")

@@ -27,8 +27,10 @@ final class BlockingThread {
         }
     }
 
-    /// Waits for the thread's end. It must be called exactly once.
+    /// Waits for the thread's end. Either this or `detach` must be called, exactly once.
     func join() { pthread_join(thread, nil) }
+
+    func detach() { pthread_detach(thread) }
 
     /// Blocks for the duration, or until `isStopped` returns true.
     static func sleep(for duration: Duration, until isStopped: () -> Bool) {

@@ -4,18 +4,19 @@ internal import Crypto
 internal import Glibc
 internal import Outbound
 internal import Platform
+internal import Storage
 internal import Synchronization
 internal import World
 internal import XML
 
-/// The S3 requests that an archive needs, with retries. Its calls block.
+/// The S3 requests that an archive and the cold store need, with retries. Its calls block.
 ///
 /// Only the store's own `NoSuchKey` becomes `notFound`. No failure becomes an error of a disk,
 /// because the archive would take that for damage.
 ///
 /// A node runs many requests at once, so a store's answers must not be able to fill its memory.
 final class S3Client: Sendable {
-    /// Ties a request to the archive's lock.
+    /// Ties a request to the archive's lock, or to a deadline.
     protocol Fence: Sendable {
         /// Throws if the request must not begin or continue.
         func check() throws(FileError)
@@ -41,7 +42,7 @@ final class S3Client: Sendable {
     private static let attemptCountMax = 4
     private static let pageCountMax = 100_000
     /// This has room for the largest chunk. The rare larger objects are read one at a time.
-    private static let objectByteCountMax = 17 << 20
+    static let objectByteCountMax = 17 << 20
     private static let largeObjectLock = Mutex(())
     /// Estimates what a caller needs to keep a listed name, beyond its bytes.
     private static let nameOverhead = 64
@@ -59,17 +60,20 @@ final class S3Client: Sendable {
     func cancel() { isCancelled.store(true, ordering: .relaxed) }
 
     func get(_ name: String) throws(FileError) -> [UInt8] {
-        func get(upTo limit: Int) throws(FileError) -> [UInt8] {
-            let request = Request(method: "GET", name: name, responseByteCountMax: limit)
-            return try send(request, "read") { $0.status == 200 ? $0.body : nil }
-        }
-        do throws(FileError) { return try get(upTo: Self.objectByteCountMax) } catch {
+        do throws(FileError) { return try get(name, upTo: Self.objectByteCountMax) } catch {
             // Only manifests and blobs grow with the cluster, and they are in folders.
             guard error.kind == Self.tooLarge, name.contains("/") else { throw error }
         }
         return try Self.largeObjectLock.withLock { _ throws(FileError) in
-            try get(upTo: SealedBackupStore.byteCountMax + 2 << 20)
+            try get(name, upTo: SealedBackupStore.byteCountMax + 2 << 20)
         }
+    }
+
+    func get(_ name: String, upTo limit: Int, fence: (any Fence)? = nil) throws(FileError)
+        -> [UInt8]
+    {
+        let request = Request(method: "GET", name: name, fence: fence, responseByteCountMax: limit)
+        return try send(request, "read") { $0.status == 200 ? $0.body : nil }
     }
 
     /// Returns nil if the object isn't there. The answer has no body that says why, so nothing may
@@ -82,8 +86,12 @@ final class S3Client: Sendable {
         }
     }
 
-    func put(_ name: String, _ bytes: [UInt8], fence: (any Fence)? = nil) throws(FileError) {
-        try send(Request(method: "PUT", name: name, body: bytes, fence: fence), "write") {
+    func put(_ name: String, _ bytes: [UInt8], headers: [String] = [], fence: (any Fence)? = nil)
+        throws(FileError)
+    {
+        try send(
+            Request(method: "PUT", name: name, headers: headers, body: bytes, fence: fence), "write"
+        ) {
             $0.status == 200 && $0.body.isEmpty ? () : nil
         }
     }
@@ -128,7 +136,7 @@ final class S3Client: Sendable {
                     "the store's listing is too large for this machine's memory; check the store, "
                         + "or keep fewer backups")
             }
-            for (key, time) in page.objects {
+            for (key, time, _) in page.objects {
                 body(String(key.dropFirst(bucket.prefix.count)), time)
             }
             guard let token = page.next else { return }
@@ -138,8 +146,31 @@ final class S3Client: Sendable {
         throw failure("list", folder, "the store's listing doesn't end")
     }
 
+    /// Lists one page of objects. It passes over the empty pages that a store may send.
+    func page(prefix: String, after: String?, fence: any Fence) throws(FileError) -> ObjectPage {
+        let query = [
+            (name: "list-type", value: "2"), (name: "prefix", value: bucket.prefix + prefix),
+        ]
+        var request = Request(
+            method: "GET", name: prefix, query: query, fence: fence,
+            responseByteCountMax: Self.listLimits.byteCountMax)
+        if let after { request.query.append((name: "start-after", value: bucket.prefix + after)) }
+        while true {
+            let page = try send(request, "list") {
+                $0.status == 200 ? Page($0.body, prefix: bucket.prefix + prefix) : nil
+            }
+            let objects = page.objects.filter { !$0.key.hasSuffix("/") }.map {
+                (name: String($0.key.dropFirst(bucket.prefix.count)), byteCount: $0.byteCount ?? 0)
+            }
+            guard objects.isEmpty, let token = page.next else {
+                return ObjectPage(objects: objects, hasMore: page.next != nil)
+            }
+            request.query = [(name: "continuation-token", value: token)] + query
+        }
+    }
+
     private struct Page {
-        var objects: [(key: String, time: String)] = []
+        var objects: [(key: String, time: String, byteCount: Int?)] = []
         var next: String?
 
         /// Returns nil unless the page is whole, and says whether another follows.
@@ -151,7 +182,9 @@ final class S3Client: Sendable {
                 guard let key = object.child(local: "Key")?.text, key.hasPrefix(prefix) else {
                     return nil
                 }
-                objects.append((key, object.child(local: "LastModified")?.trimmedText ?? ""))
+                let time = object.child(local: "LastModified")?.trimmedText ?? ""
+                let size = object.child(local: "Size").flatMap { UInt32($0.trimmedText) }
+                objects.append((key, time, size.map { Int($0) }))
             }
             if let count = root.child(local: "KeyCount"), Int(count.trimmedText) != objects.count {
                 return nil

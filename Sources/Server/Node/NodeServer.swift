@@ -255,6 +255,7 @@ package final class NodeServer: Sendable {
             let failures = await storage.maintenance.failures
             look.maintenanceProblems = failures.problems(at: SystemClock.shared.now())
             look.maintenanceFailureCount = failures.count
+            look.coldProblems = await storage.maintenance.coldProblems
             look.edgeCache = storage.client.edgeCache?.statistics
             look.zoneRoundTrips = await storage.client.zoneRoundTrips
             look.searchProblem = storage.searchIndexes.withLock { $0 }?.problem()

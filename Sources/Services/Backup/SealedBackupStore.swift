@@ -44,7 +44,10 @@ package struct SealedBackupStore: BackupStore {
 
     package func read(_ name: String) throws(FileError) -> [UInt8] {
         let path = sealedName(name)
-        guard let content = sealer.open(try store.read(path), as: Self.split(name).base, byteCountMax: Self.byteCountMax) else {
+        guard
+            let content = sealer.open(
+                try store.read(path), as: Self.split(name).base, byteCountMax: Self.byteCountMax)
+        else {
             throw FileError(
                 kind: .corrupt, operation: "decrypt", path: path,
                 reason: "it is damaged, or was modified")
@@ -58,7 +61,11 @@ package struct SealedBackupStore: BackupStore {
         }
         guard bytes.count <= Self.byteCountMax else { throw failure("it is too large") }
         let sealed: [UInt8]
-        do { sealed = try sealer.seal(RawSpan(_elements: bytes.span), as: Self.split(name).base, salt: random(ObjectSealer.saltByteCount)) } catch { throw failure("\(error)") }
+        do {
+            sealed = try sealer.seal(
+                RawSpan(_elements: bytes.span), as: Self.split(name).base,
+                salt: random(ObjectSealer.saltByteCount))
+        } catch { throw failure("\(error)") }
         try store.write(sealedName(name), sealed)
     }
 

@@ -11,9 +11,15 @@ extension ServiceError {
 
 extension StorageError: ServiceErrorConvertible {
     package var serviceError: ServiceError {
-        kind == .refused(.full)
-            ? ServiceError(.storageFull, "storage_full", description)
-            : ServiceError(.unavailable, "storage_unavailable", description)
+        switch kind {
+        case .refused(.full): ServiceError(.storageFull, "storage_full", description)
+        case .coldStoreUnavailable:
+            // The description names the store's address, which only administrators may see.
+            ServiceError(
+                .unavailable, "cold_store_unavailable",
+                "the cold store, which holds older files, is unavailable; try again later")
+        default: ServiceError(.unavailable, "storage_unavailable", description)
+        }
     }
 }
 

@@ -50,6 +50,36 @@ extension API {
         ]
     }
 
+    package struct WarmFile: APIOperation {
+        package typealias Output = WarmedFile
+        package static let definition = OperationDefinition(
+            .post, "files/{file_id}/warm",
+            "Bring a file back from the cold store. A request works for a few seconds. 507 if the "
+                + "disks are over 80% full.", access: .read)
+
+        package var id = ""
+        package var version: Int?
+        package var offset: Int?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .path("file_id", \.id),
+            .optional("version", \.version, in: .query, "Defaults to the current version."),
+            .optional("offset", \.offset, in: .query, "The previous answer's `next_offset`."),
+        ]
+    }
+
+    package struct WarmedFile: APIObject {
+        package var byteCount = 0
+        package var nextOffset: Int?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("warmed_bytes", \.byteCount, "The bytes that this request has brought back."),
+            .nullable("next_offset", \.nextOffset, "Where to continue. Null at the file's end."),
+        ]
+    }
+
     package struct DownloadZip: APIOperation {
         package typealias Output = Bytes
         package static let definition = OperationDefinition(

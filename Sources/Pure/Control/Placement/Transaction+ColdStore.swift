@@ -33,7 +33,8 @@ extension Transaction {
             if row.loss == nil { (row.loss, kind) = (loss.text, .coldLossFound) }
         case .verify(let verify):
             guard verify.percent <= 100 else { throw refusal(.malformed) }
-            row.verification = ColdVerification(number: (row.verification?.number ?? 0) &+ 1, percent: verify.percent)
+            row.verification = ColdVerification(
+                number: (row.verification?.number ?? 0) &+ 1, percent: verify.percent)
             kind = .coldVerificationBegun
         case .verdict(let verdict):
             if try add(verdict, to: &row) { kind = .coldVerificationFinished }
@@ -52,13 +53,16 @@ extension Transaction {
     private func addColdStore(_ add: AddColdStore) throws(Failure) -> ControlAnswer {
         guard cluster.placementEpoch > 0 else { throw refusal(.placementEmpty) }
         let row = ColdStoreRow(
-            number: try beginEpoch(), location: add.location, secrets: add.secrets, isRemoving: false,
+            number: try beginEpoch(), location: add.location, secrets: add.secrets,
+            isRemoving: false,
             folder: add.folder)
         try put(row, at: regional(ControlKeys.coldStore))
         return try record(.coldStoreAdded, of: row)
     }
 
-    private func forget(_ row: ColdStoreRow, emptyIn epoch: UInt64?) throws(Failure) -> ControlAnswer {
+    private func forget(_ row: ColdStoreRow, emptyIn epoch: UInt64?) throws(Failure)
+        -> ControlAnswer
+    {
         guard row.isRemoving, epoch.map(isSettled) ?? true else { throw refusal(.changed) }
         remove(regional(ControlKeys.coldStore))
         try beginEpoch()
@@ -83,7 +87,9 @@ extension Transaction {
         return verification.finished != nil
     }
 
-    private func isSettled(_ epoch: UInt64) -> Bool { epoch == cluster.placementEpoch && cluster.placementNext == nil }
+    private func isSettled(_ epoch: UInt64) -> Bool {
+        epoch == cluster.placementEpoch && cluster.placementNext == nil
+    }
 
     @discardableResult
     private func beginEpoch() throws(Failure) -> UInt64 {
@@ -91,11 +97,14 @@ extension Transaction {
     }
 
     private func record(_ kind: AuditKind, of row: ColdStoreRow) throws(Failure) -> ControlAnswer {
-        try record(kind, row.number, name: String(decoding: row.location.url.utf8.prefix(240), as: UTF8.self))
+        try record(
+            kind, row.number,
+            name: String(decoding: row.location.url.utf8.prefix(240), as: UTF8.self))
     }
 
     private func coldStore() throws(Failure) -> ColdStoreRow? {
-        cluster.formatVersion >= FormatVersion.tiers ? try row(at: regional(ControlKeys.coldStore)) : nil
+        cluster.formatVersion >= FormatVersion.tiers
+            ? try row(at: regional(ControlKeys.coldStore)) : nil
     }
 }
 

@@ -148,6 +148,7 @@ package struct Health: Sendable {
         if let failure = look.edgeCache?.failure {
             add("disk", .warning, "the edge cache takes no new chunks: \(failure)")
         }
+        for problem in look.coldProblems { add("cold_store", .warning, problem) }
         checkSpace(look.room, needed: 0, where: "data folder")
         if look.chunkSpace?.byteCount != look.room?.byteCount {
             // The last 512 MiB of the chunks' disk are reserved for metadata.

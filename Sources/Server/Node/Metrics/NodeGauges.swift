@@ -29,6 +29,7 @@ package struct NodeMetricsSnapshot: Sendable {
     /// The steps of the chunks' maintenance that keep failing, and the number of all failures.
     package var maintenanceProblems: [String] = []
     package var maintenanceFailureCount: UInt64 = 0
+    package var coldProblems: [String] = []
     var edgeCache: EdgeCache.Statistics?
     package var zoneRoundTrips: [String: Duration] = [:]
     /// Why a search index makes no progress.

@@ -27,6 +27,7 @@ package final class NodeStorage: Sendable {
     /// The public keys of the cluster's nodes. No other peer may request chunks.
     private let members: MemberPublicKeys
     let searchIndexes = Mutex<SearchIndexAccess?>(nil)
+    private let coldStores = ColdStores()
     private let knownFailedDisks = Mutex<Set<UInt64>>([])
 
     /// Creates the only disk of a folder that is to become a node.
@@ -272,9 +273,11 @@ package final class NodeStorage: Sendable {
     {
         guard
             case .placement(let placement) = try await control.ask(
-                .placement(PlacementQuery(region: region)))
+                .placement(PlacementQuery(hasSecrets: true, region: region)))
         else { return nil }
-        return PlacementView(placement, present, known: await regions.client(of: region).view)
+        var view = PlacementView(placement, present, known: await regions.client(of: region).view)
+        view?.coldStore = coldStores.store(placement.coldStore, of: region, control)
+        return view
     }
 
     /// Plans a new placement whenever storage nodes join, leave or change. Runs on the leader of

@@ -13,6 +13,7 @@ extension RESTService {
     static let downloadRoutes = [
         Route(responding: downloadFile), Route(responding: downloadZip),
         Route(responding: getThumbnail), Route(listFileChunks), Route(responding: downloadChunk),
+        Route(warmFile),
     ]
 
     private func downloadFile(_ input: API.DownloadFile, _ call: APICall) async throws -> Response {
@@ -33,6 +34,13 @@ extension RESTService {
         }
         return try await .content(
             content, tag: tag, headers: headers, for: call.request, from: files, call.caller)
+    }
+
+    private func warmFile(_ input: API.WarmFile, _ call: APICall) async throws -> API.WarmedFile {
+        let (byteCount, next) = try await files.warm(
+            call.item(input.id), version: input.version.map { UInt64($0) },
+            from: UInt64(input.offset ?? 0), for: call.caller)
+        return API.WarmedFile { ($0.byteCount, $0.nextOffset) = (byteCount, next.map { Int($0) }) }
     }
 
     private func downloadChunk(_ input: API.DownloadChunk, _ call: APICall) async throws -> Response

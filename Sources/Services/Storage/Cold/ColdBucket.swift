@@ -19,30 +19,34 @@ package final class ColdBucket: Sendable {
     let health = Mutex(ColdHealth())
     private let store: any ObjectStore
     private let sealer: ObjectSealer
-    private let clock: any Clock
-    private let random: @Sendable (Int) -> [UInt8]
+    let clock: any Clock
+    let random: @Sendable (Int) -> [UInt8]
 
     private static let probeTime = Duration.seconds(10)
-    private static let answerTime = Duration.seconds(30)
+    static let answerTime = Duration.seconds(30)
     static let transferTime = Duration.seconds(300)
 
-    /// `random` returns that many unpredictable bytes.
+    /// `random` returns that many unpredictable bytes. Only a simulation replaces it.
     package init(
         _ store: any ObjectStore, key: [UInt8], clock: any Clock,
-        random: @escaping @Sendable (Int) -> [UInt8]
+        random: @escaping @Sendable (Int) -> [UInt8] = { count in
+            (0..<count).map { _ in UInt8.random(in: 0...255) }
+        }
     ) {
         self.store = store
         self.clock = clock
         self.random = random
         names = ColdNames(key: key)
-        sealer = ObjectSealer(key: SecretBytes(copying: RawSpan(_elements: key.span)), purpose: "cairn cold object")
+        sealer = ObjectSealer(
+            key: SecretBytes(copying: RawSpan(_elements: key.span)), purpose: "cairn cold object")
     }
 
     // MARK: Objects
 
     /// Writes a verified chunk under a new name (rule 1), and finds it in a listing.
     func put(_ chunk: ChunkBuffer) async throws(StorageError) -> ColdObject {
-        var object = names.newObject(chunk.id, byteCount: chunk.byteCount, random: random(ColdNames.randomByteCount))
+        var object = names.newObject(
+            chunk.id, byteCount: chunk.byteCount, random: random(ColdNames.randomByteCount))
         let (name, salt) = (object.name, random(ObjectSealer.saltByteCount))
         guard let sealed = chunk.withBytes({ try? sealer.seal($0, as: name, salt: salt) }),
             open(sealed, object) != nil
@@ -64,8 +68,10 @@ package final class ColdBucket: Sendable {
 
     /// Decrypts an object and checks its hash. Returns nil if it is damaged.
     func open(_ sealed: [UInt8], _ object: ColdObject) -> ChunkBuffer? {
-        guard let bytes = sealer.open(sealed, as: object.name, byteCountMax: object.byteCount) else { return nil }
-        let chunk = ChunkBuffer(object.id, in: AlignedBuffer(capacity: ChunkBuffer.capacity(for: bytes.count)))
+        guard let bytes = sealer.open(sealed, as: object.name, byteCountMax: object.byteCount)
+        else { return nil }
+        let chunk = ChunkBuffer(
+            object.id, in: AlignedBuffer(capacity: ChunkBuffer.capacity(for: bytes.count)))
         _ = chunk.append(RawSpan(_elements: bytes.span))
         chunk.freeze()
         return chunk.matchesHash ? chunk : nil
@@ -73,7 +79,9 @@ package final class ColdBucket: Sendable {
 
     func mark(_ object: ColdObject, at time: UInt64) async throws(StorageError) {
         let name = names.markName(for: object, time: time)
-        try await request(.put) { try await store.put(name, [], until: clock.now() + Self.answerTime) }
+        try await request(.put) {
+            try await store.put(name, [], until: clock.now() + Self.answerTime)
+        }
     }
 
     func delete(_ object: ColdObject) async throws(StorageError) {
@@ -82,7 +90,9 @@ package final class ColdBucket: Sendable {
 
     func delete(_ names: [String]) async throws(StorageError) {
         for name in names {
-            try await request(.delete) { try await store.delete(name, until: clock.now() + Self.answerTime) }
+            try await request(.delete) {
+                try await store.delete(name, until: clock.now() + Self.answerTime)
+            }
         }
     }
 
@@ -96,7 +106,9 @@ package final class ColdBucket: Sendable {
         /// The last object that was listed. Its marks may be on the next page.
         private var last: ColdObject?
 
-        init(prefix: String = "") { self.prefix = prefix }
+        init(prefix: String = "", after: String? = nil) {
+            (self.prefix, self.after) = (prefix, after)
+        }
 
         /// Skips to the next of these sorted folders, unless the cursor is inside one.
         mutating func skip(to folders: [String]) {
@@ -134,12 +146,18 @@ package final class ColdBucket: Sendable {
         var strayMarks: [ColdMark] = []
     }
 
-    func nextPage(_ cursor: inout Cursor, until deadline: Instant? = nil) async throws(StorageError) -> Page {
+    func nextPage(_ cursor: inout Cursor, until deadline: Instant? = nil) async throws(StorageError)
+        -> Page
+    {
         let (prefix, after) = (cursor.prefix, cursor.after)
         let page = try await request(.list) {
-            let page = try await store.list(prefix: prefix, after: after, until: deadline ?? clock.now() + Self.answerTime)
+            let page = try await store.list(
+                prefix: prefix, after: after, until: deadline ?? clock.now() + Self.answerTime)
             let listed = page.objects.map(\.name)
-            guard zip([after ?? ""] + listed, listed).allSatisfy({ $0.utf8.lexicographicallyPrecedes($1.utf8) && $1.utf8.starts(with: prefix.utf8) }),
+            guard
+                zip([after ?? ""] + listed, listed).allSatisfy({
+                    $0.utf8.lexicographicallyPrecedes($1.utf8) && $1.utf8.starts(with: prefix.utf8)
+                }),
                 !(page.hasMore && listed.isEmpty)
             else { throw Self.unavailable("its listing is out of order") }
             return page
@@ -147,11 +165,15 @@ package final class ColdBucket: Sendable {
         return cursor.advance(over: page, names)
     }
 
-    func objects(of id: Digest, until deadline: Instant? = nil) async throws(StorageError) -> [ColdObject] {
+    func objects(of id: Digest, until deadline: Instant? = nil) async throws(StorageError)
+        -> [ColdObject]
+    {
         try await objects(prefix: names.prefix(of: id), until: deadline)
     }
 
-    func objects(prefix: String, until deadline: Instant?) async throws(StorageError) -> [ColdObject] {
+    func objects(prefix: String, until deadline: Instant?) async throws(StorageError)
+        -> [ColdObject]
+    {
         var (cursor, objects) = (Cursor(prefix: prefix), [ColdObject]())
         while !cursor.isAtEnd { objects += try await nextPage(&cursor, until: deadline).objects }
         return objects
@@ -160,13 +182,15 @@ package final class ColdBucket: Sendable {
     // MARK: Health
 
     /// Throws unless the store lists the marker (rule 2).
-    func probe() async throws(StorageError) {
+    package func probe() async throws(StorageError) {
         let began = clock.now()
         try await request(.probe) {
-            let page = try await store.list(prefix: Self.marker, after: nil, until: began + Self.probeTime)
+            let page = try await store.list(
+                prefix: Self.marker, after: nil, until: began + Self.probeTime)
             guard page.objects.contains(where: { $0.name == Self.marker }) else {
                 throw Self.unavailable(
-                    "it lacks the object `\(Self.marker)`, so it is another store or has lost its data")
+                    "it lacks the object `\(Self.marker)`, so it is another store or has lost its data"
+                )
             }
         }
         health.withLock { $0.latency = clock.now() - began }
@@ -180,14 +204,20 @@ package final class ColdBucket: Sendable {
             health.withLock { $0.recordSuccess(of: operation) }
             return value
         } catch {
-            let known = (error as? StorageError).flatMap { $0.kind == .coldStoreUnavailable ? $0 : nil }
+            let known = (error as? StorageError).flatMap {
+                $0.kind == .coldStoreUnavailable ? $0 : nil
+            }
             let failure = known ?? Self.unavailable("\(error)")
             health.withLock { $0.record(failure, of: operation, at: clock.now()) }
             throw failure
         }
     }
 
+    static let readBackFailed = unavailable("it has accepted an object, but doesn't return it")
+
     static func unavailable(_ reason: String) -> StorageError {
-        StorageError(.coldStoreUnavailable, "the cold store is unavailable: " + String(reason.unicodeScalars.prefix(220)))
+        StorageError(
+            .coldStoreUnavailable,
+            "the cold store is unavailable: " + String(reason.unicodeScalars.prefix(220)))
     }
 }

@@ -23,6 +23,7 @@ struct ColdHealth {
     }
 
     func failure(at now: Instant) -> StorageError? {
-        Operation.allCases.compactMap { failures[$0] }.first { now - $0.time < Self.reportTime }?.error
+        Operation.allCases.compactMap { failures[$0] }.first { now - $0.time < Self.reportTime }?
+            .error
     }
 }

@@ -1,5 +1,4 @@
 internal import Chunks
-internal import Coding
 package import Crypto
 internal import Placement
 internal import World
@@ -31,6 +30,7 @@ struct ColdMark: Sendable {
 /// All parts are hexadecimal, because some stores ignore the case of letters.
 package struct ColdNames: Sendable {
     static let randomByteCount = 12
+    private static let digits = Array("0123456789abcdef".utf8)
 
     private let folderKey: SecretBytes
     private let cipher: AESSIV
@@ -41,7 +41,8 @@ package struct ColdNames: Sendable {
             folderKey = try HKDF.deriveKey(from: key, info: Array("cairn cold folders".utf8))
             cipher = try AESSIV(
                 key: HKDF.deriveKey(
-                    from: key, info: Array("cairn cold names".utf8), byteCount: AESSIV.keyByteCount))
+                    from: key, info: Array("cairn cold names".utf8), byteCount: AESSIV.keyByteCount)
+            )
         } catch { preconditionFailure("the keys have valid lengths: \(error)") }
     }
 
@@ -51,7 +52,7 @@ package struct ColdNames: Sendable {
     func folder(of partition: Int) -> String {
         var hmac = HMAC(key: folderKey)
         let number = Self.bytes(UInt64(partition))
-        return hex(Array(hmac.code(of: RawSpan(_elements: number.span)).array.prefix(8))) + "/"
+        return hmac.code(of: RawSpan(_elements: number.span)).hex.prefix(16) + "/"
     }
 
     /// The beginning of the names of all the chunk's objects.
@@ -70,24 +71,35 @@ package struct ColdNames: Sendable {
         guard let (start, suffix) = split(name, at: "-"), let (_, hash) = split(start, at: "/"),
             hash.count == Digest.byteCount
         else { return nil }
-        return ColdObject(name: name, id: Digest(array: hash), byteCount: Int(Self.number(suffix.prefix(4))))
+        return ColdObject(
+            name: name, id: Digest(array: hash), byteCount: Int(Self.number(suffix.prefix(4))))
     }
 
     func mark(named name: String) -> ColdMark? {
-        guard let (start, time) = split(name, at: "."), let id = chunk(of: start) else { return nil }
+        guard let (start, time) = split(name, at: "."), let id = chunk(of: start) else {
+            return nil
+        }
         return ColdMark(name: name, object: start, id: id, time: Self.number(time[...]))
     }
 
     /// Each encrypted part authenticates all that precedes it.
     private func appending(_ part: [UInt8], to start: String) -> String {
-        start + hex(cipher.seal(part, associatedData: [Array(start.utf8)]))
+        let digits = cipher.seal(part, associatedData: [Array(start.utf8)]).flatMap {
+            [Self.digits[Int($0 >> 4)], Self.digits[Int($0 & 15)]]
+        }
+        return start + String(decoding: digits, as: UTF8.self)
     }
 
-    private func split(_ name: String, at separator: Unicode.Scalar) -> (start: String, part: [UInt8])? {
+    private func split(_ name: String, at separator: Unicode.Scalar) -> (
+        start: String, part: [UInt8]
+    )? {
         let text = Array(name.utf8)
         guard let place = text.lastIndex(of: UInt8(ascii: separator)) else { return nil }
-        let digits = String(decoding: text[(place + 1)...], as: UTF8.self)
-        guard let sealed = [UInt8](hex: digits), hex(sealed) == digits,
+        let digits = text[(place + 1)...].compactMap { Self.digits.firstIndex(of: $0) }
+        let sealed = stride(from: 1, to: digits.count, by: 2).map {
+            UInt8(digits[$0 - 1] << 4 | digits[$0])
+        }
+        guard place + 1 + 2 * sealed.count == text.count,
             let part = try? cipher.open(sealed, associatedData: [Array(text[...place])])
         else { return nil }
         return (String(decoding: text[..<place], as: UTF8.self), part)

@@ -29,9 +29,13 @@ extension StorageClient {
             let objects = try await coldObjects(of: id, until: deadline)
             guard !objects.isEmpty else { throw missing }
             for object in objects {
-                if let chunk = try await read(object, in: store.bucket, until: deadline) { return chunk }
+                if let chunk = try await read(object, in: store.bucket, until: deadline) {
+                    return chunk
+                }
             }
-            if objects.map(\.name) == tried, try await coldObjects(of: id, until: deadline).map(\.name) == tried {
+            if objects.map(\.name) == tried,
+                try await coldObjects(of: id, until: deadline).map(\.name) == tried
+            {
                 let text = "the object of chunk \(id) is damaged"
                 await store.noteLoss(text)
                 throw StorageError(.refused(.damaged), text)
@@ -53,7 +57,9 @@ extension StorageClient {
         try await !coldObjects(of: id, until: deadline).isEmpty
     }
 
-    func coldObjects(of id: Digest, until deadline: Instant) async throws(StorageError) -> [ColdObject] {
+    func coldObjects(of id: Digest, until deadline: Instant) async throws(StorageError)
+        -> [ColdObject]
+    {
         guard let bucket = view?.coldStore?.bucket else { return [] }
         let objects = try await bucket.objects(of: id, until: deadline)
         if objects.isEmpty { try await bucket.probe() }
@@ -82,7 +88,8 @@ extension StorageClient {
         guard view?.coldStore != nil, try await storedByteCounts(of: [id], until: deadline) == [nil]
         else { return false }
         guard await hasSpace(for: id) else {
-            throw StorageError(.refused(.full), "the disks are over 80% full, so the file stays in the cold store")
+            throw StorageError(
+                .refused(.full), "the disks are over 80% full, so the file stays in the cold store")
         }
         let chunk = try await readChunk(id, until: deadline)
         chunk.lastUse = nil

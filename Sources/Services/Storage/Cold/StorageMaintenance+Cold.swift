@@ -52,8 +52,12 @@ extension StorageMaintenance {
         cold.noted = lost
         let isHealthy = coldStoreFault == nil
         return .after(
-            min(settings.tierInterval, isHealthy ? Self.probeInterval : settings.comparisonIntervalShort),
-            until: { $0.coldStore?.bucket !== store.bucket || isHealthy && self.coldStoreFault != nil })
+            min(
+                settings.tierInterval,
+                isHealthy ? Self.probeInterval : settings.comparisonIntervalShort),
+            until: {
+                $0.coldStore?.bucket !== store.bucket || isHealthy && self.coldStoreFault != nil
+            })
     }
 
     private var coldHealth: ColdHealth? { latestView?.coldStore?.bucket.health.withLock { $0 } }
@@ -79,13 +83,16 @@ extension StorageMaintenance {
         var part = ColdReport(number: store.number)
         part.failure = coldHealth?.failure(at: client.lane.clock.now())?.description
         part.milliseconds = coldHealth?.latency.map { UInt64($0 / .milliseconds(1)) }
-        part.obstacle = (cold.verificationObstacle ?? cold.removalObstacle).map { String($0.unicodeScalars.prefix(250)) }
+        part.obstacle = (cold.verificationObstacle ?? cold.removalObstacle).map {
+            String($0.unicodeScalars.prefix(250))
+        }
         if let counted = cold.countedView, counted.coldStore?.number == store.number {
             report.coldCount = UInt64(clamping: cold.totals.count)
             report.coldByteCount = UInt64(clamping: cold.totals.byteCount)
             if counted.hasSameTables(as: view) {
                 part.storedByteCount = UInt64(clamping: cold.totals.storedByteCount)
-                part.garbageCount = UInt64(clamping: min(cold.totals.count, cold.totals.garbageCount))
+                part.garbageCount = UInt64(
+                    clamping: min(cold.totals.count, cold.totals.garbageCount))
             }
         }
         report.cold = part
@@ -93,17 +100,24 @@ extension StorageMaintenance {
 
     // MARK: Listing
 
-    func coldChunks(in partition: Int, _ view: PlacementView) async throws(StorageError) -> Set<Digest> {
+    func coldChunks(in partition: Int, _ view: PlacementView) async throws(StorageError) -> Set<
+        Digest
+    > {
         guard let bucket = view.coldStore?.bucket else { return [] }
-        return Set(try await bucket.objects(prefix: bucket.names.folder(of: partition), until: nil).map(\.id))
+        return Set(
+            try await bucket.objects(prefix: bucket.names.folder(of: partition), until: nil).map(
+                \.id))
     }
 
-    func collects(_ id: Digest, _ view: PlacementView) -> Bool { view.collector(of: id.partition) == client.own }
+    func collects(_ id: Digest, _ view: PlacementView) -> Bool {
+        view.collector(of: id.partition) == client.own
+    }
 
     /// Lists the partitions that this node collects. A small store takes one request, and in a large
     /// one the other nodes' folders are skipped.
     func listOwnObjects(
-        in bucket: ColdBucket, _ view: PlacementView, _ visit: (ColdBucket.Page) async throws -> Void
+        in bucket: ColdBucket, _ view: PlacementView,
+        _ visit: (ColdBucket.Page) async throws -> Void
     ) async throws {
         guard view.current.members.contains(where: { $0.node == client.own }) else { return }
         try await bucket.probe()
@@ -117,8 +131,10 @@ extension StorageMaintenance {
             try await visit(page)
             if cursor.isAtEnd { break }
             if folders.isEmpty {
-                folders = (0..<PlacementTable.partitionCount).filter { view.collector(of: $0) == client.own }
-                    .map(bucket.names.folder).sorted()
+                folders = (0..<PlacementTable.partitionCount).filter {
+                    view.collector(of: $0) == client.own
+                }
+                .map(bucket.names.folder).sorted()
             }
             cursor.skip(to: folders)
         }
@@ -126,7 +142,8 @@ extension StorageMaintenance {
 
     /// Visits the wanted chunks that files need, and that don't count as stored on the disks.
     func listUnstoredChunks(
-        _ view: PlacementView, where isWanted: (Digest) -> Bool, _ visit: ([Digest]) async throws -> Void
+        _ view: PlacementView, where isWanted: (Digest) -> Bool,
+        _ visit: ([Digest]) async throws -> Void
     ) async throws {
         var last: Digest?
         repeat {
@@ -134,10 +151,13 @@ extension StorageMaintenance {
             guard let page = await groups.referencedChunks(last) else { throw Self.shardIsSilent }
             last = page.last
             for ids in page.filter(isWanted).batches(countMax: limits.searchedCountMax) {
-                let counts = try await client.storedByteCounts(of: ids, until: client.now + Self.answerTime)
+                let counts = try await client.storedByteCounts(
+                    of: ids, until: client.now + Self.answerTime)
                 let unstored = zip(ids, counts).filter { $1 == nil }.map(\.0)
                 guard !unstored.isEmpty else { continue }
-                guard let areInFiles = await groups.areInFiles(unstored) else { throw Self.shardIsSilent }
+                guard let areInFiles = await groups.areInFiles(unstored) else {
+                    throw Self.shardIsSilent
+                }
                 try await visit(zip(unstored, areInFiles).filter(\.1).map(\.0))
             }
         } while last != nil
@@ -145,6 +165,8 @@ extension StorageMaintenance {
 
     /// Cuts work into groups whose requests to the store run at once.
     func requestGroups<Item>(_ items: [Item], byteCount: (Item) -> Int) -> [[Item]] {
-        items.batches(countMax: Self.requestCountMax, weightMax: 2 * limits.fetchedByteCountMax, weight: byteCount)
+        items.batches(
+            countMax: Self.requestCountMax, weightMax: 2 * limits.fetchedByteCountMax,
+            weight: byteCount)
     }
 }

@@ -13,12 +13,16 @@ internal import World
 // 3. Then it asks all shards again, and deletes the object by its name. A reference removes the mark.
 extension StorageMaintenance {
     func collectColdGarbage() async -> Next {
-        guard let view = latestView, let store = view.coldStore else { return .every(Self.interval) }
+        guard let view = latestView, let store = view.coldStore else {
+            return .every(Self.interval)
+        }
         let (began, changeCount) = (client.lane.clock.now(), cold.changeCount)
         var totals = ColdTotals()
         do {
             try await listOwnObjects(in: store.bucket, view) { page in
-                await attempt(.coldStore) { try await store.bucket.delete(page.strayMarks.map(\.name)) }
+                await attempt(.coldStore) {
+                    try await store.bucket.delete(page.strayMarks.map(\.name))
+                }
                 for objects in page.objects.batches(countMax: limits.askedCountMax) {
                     try await collect(objects, in: store.bucket, counting: &totals)
                 }

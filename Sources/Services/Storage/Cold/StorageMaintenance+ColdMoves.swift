@@ -16,7 +16,6 @@ internal import World
 //    its piece.
 extension StorageMaintenance {
     private static let readBackInterval = 100
-    private static let readBackFailed = ColdBucket.unavailable("it has accepted an object, but doesn't return it")
 
     func acceptsCold(_ view: PlacementView) -> Bool {
         // A loss is noted without a new epoch.
@@ -27,16 +26,21 @@ extension StorageMaintenance {
     func moveToCold(_ chunks: [ChunkPieces], _ view: PlacementView) async -> Set<Digest> {
         guard let store = view.coldStore, acceptsCold(view), mayConvert(view) else { return [] }
         // After a failure, the round's other batches would be condemned in vain.
-        if let failure = cold.moveFailure, client.lane.clock.now() - failure.time < Self.interval { return [] }
+        if let failure = cold.moveFailure, client.lane.clock.now() - failure.time < Self.interval {
+            return []
+        }
         do throws(StorageError) { try await store.bucket.probe() } catch {
             recordMoveFailure(error)
             return []
         }
         cold.moveFailure = nil
         let marks = await condemnPieces(of: chunks, view)
-        let older = await putObjects(for: chunks.filter { !marks.failed.contains($0.id) }, store, view)
+        let older = await putObjects(
+            for: chunks.filter { !marks.failed.contains($0.id) }, store, view)
         let moved = await removePieces(marks, of: Set(older.keys), view)
-        await attempt(.coldStore) { try await delete(moved.sorted().flatMap { older[$0] ?? [] }, in: store.bucket) }
+        await attempt(.coldStore) {
+            try await delete(moved.sorted().flatMap { older[$0] ?? [] }, in: store.bucket)
+        }
         return moved
     }
 
@@ -46,14 +50,17 @@ extension StorageMaintenance {
     ) async -> [Digest: [ColdObject]] {
         var older: [Digest: [ColdObject]] = [:]
         var isTrusted = true
-        for group in requestGroups(chunks, byteCount: \.byteCount) where isUnchanged(view) && cold.moveFailure == nil {
-            for (chunk, result) in await concurrently(group, { try await $0.putObject(for: $1, store, view) }) {
+        for group in requestGroups(chunks, byteCount: \.byteCount)
+        where isUnchanged(view) && cold.moveFailure == nil {
+            for (chunk, result) in await concurrently(
+                group, { try await $0.putObject(for: $1, store, view) })
+            {
                 do throws(StorageError) {
                     older[chunk.id] = try result.get()
                     await pace(chunk.byteCount, isThrottled: client.isBusy)
                 } catch {
                     recordMoveFailure(error)
-                    if error == Self.readBackFailed { isTrusted = false }
+                    if error == ColdBucket.readBackFailed { isTrusted = false }
                 }
             }
         }
@@ -73,8 +80,10 @@ extension StorageMaintenance {
         if cold.putCount % Self.readBackInterval == 0 {
             let isDamaged = try await isDamaged(object, in: store.bucket)
             // An object that is gone may have been replaced by another node.
-            if isDamaged == true { await store.noteLoss("the new object of chunk \(chunk.id) is damaged") }
-            guard isDamaged == false else { throw Self.readBackFailed }
+            if isDamaged == true {
+                await store.noteLoss("the new object of chunk \(chunk.id) is damaged")
+            }
+            guard isDamaged == false else { throw ColdBucket.readBackFailed }
         }
         cold.putCount += 1
         return older
@@ -87,17 +96,21 @@ extension StorageMaintenance {
     }
 
     /// Downloads an object. Returns nil if the store no longer lists it.
-    func isDamaged(_ object: ColdObject, in bucket: ColdBucket) async throws(StorageError) -> Bool? {
+    func isDamaged(_ object: ColdObject, in bucket: ColdBucket) async throws(StorageError) -> Bool?
+    {
         // The bytes may have been damaged on their way.
         for _ in 0..<2 {
             let deadline = await client.now + ColdBucket.transferTime
             if try await client.read(object, in: bucket, until: deadline) != nil { return false }
         }
-        return try await bucket.objects(of: object.id).contains { $0.name == object.name } ? true : nil
+        return try await bucket.objects(of: object.id).contains { $0.name == object.name }
+            ? true : nil
     }
 
     /// Returns a listed object's chunk to the disks, and deletes the object (rule 4).
-    func moveFromCold(_ object: ColdObject, in bucket: ColdBucket, _ view: PlacementView) async throws(StorageError) {
+    func moveFromCold(_ object: ColdObject, in bucket: ColdBucket, _ view: PlacementView)
+        async throws(StorageError)
+    {
         guard mayConvert(view), isUnchanged(view) else { throw Self.placementChanged }
         let form = view.code.flatMap { view.mayCode ? ChunkForm.fragments($0) : nil } ?? .replicas
         let chunk = try await client.readChunk(

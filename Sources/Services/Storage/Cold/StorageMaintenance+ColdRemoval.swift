@@ -13,7 +13,8 @@ internal import World
 //    every chunk that files need.
 extension StorageMaintenance {
     func emptyColdStore() async -> Next {
-        guard let view = latestView, let store = view.coldStore, store.isRemoving, mayConvert(view) else {
+        guard let view = latestView, let store = view.coldStore, store.isRemoving, mayConvert(view)
+        else {
             cold.removalObstacle = nil
             return .every(Self.interval)
         }
@@ -23,7 +24,9 @@ extension StorageMaintenance {
             cold.removalObstacle = nil
         } catch {
             // Nodes learn of a new epoch at slightly different times.
-            let isEarly = (error as? StorageError)?.kind == .refused(.behind) && countedView?.epoch != view.epoch
+            let isEarly =
+                (error as? StorageError)?.kind == .refused(.behind)
+                && countedView?.epoch != view.epoch
             cold.removalObstacle = isUnchanged(view) && !isEarly ? "\(error)" : nil
         }
         // A late request may still add an object.
@@ -35,7 +38,9 @@ extension StorageMaintenance {
         var loss: StorageError?
         try await listOwnObjects(in: bucket, view) { page in
             for group in requestGroups(page.objects, byteCount: \.byteCount) {
-                let results = await concurrently(group) { try await $0.moveFromCold($1, in: bucket, view) }
+                let results = await concurrently(group) {
+                    try await $0.moveFromCold($1, in: bucket, view)
+                }
                 for case (_, .failure(let error)) in results {
                     guard error.isLoss else { throw error }
                     loss = error
@@ -49,7 +54,8 @@ extension StorageMaintenance {
     private func forgetIfEmpty(_ store: ColdStore, _ view: PlacementView) async throws {
         // Rule 2: a node refuses to list its pieces until it knows the epoch.
         for member in view.current.members {
-            _ = try await client.listPieces(.replica, after: nil, through: Digest.last(before: 1), at: member.node, view.epoch)
+            _ = try await client.listPieces(
+                .replica, after: nil, through: Digest.last(before: 1), at: member.node, view.epoch)
         }
         var cursor = ColdBucket.Cursor()
         while !cursor.isAtEnd {
@@ -69,7 +75,8 @@ extension StorageMaintenance {
                 guard (try? await client.readChunk(id, until: deadline)) != nil,
                     try await !client.hasCold(id, until: deadline)
                 else {
-                    throw StorageError(.noAnswer, "chunk \(id) isn't on the disks; run `cairn admin cold verify`")
+                    throw StorageError(
+                        .noAnswer, "chunk \(id) isn't on the disks; run `cairn admin cold verify`")
                 }
             }
         }

@@ -34,9 +34,12 @@ extension StorageMaintenance {
                     throw StorageError(.noAnswer, "the control group doesn't answer")
                 }
             }
-            return .after(Self.retryTimeMax, until: { latest in
-                !self.isWanted(request, view) || latest.coldStore?.verification?.verdicts.contains(verdict) == true
-            })
+            return .after(
+                Self.retryTimeMax,
+                until: { latest in
+                    !self.isWanted(request, view)
+                        || latest.coldStore?.verification?.verdicts.contains(verdict) == true
+                })
         } catch {
             cold.verificationObstacle = isWanted(request, view) ? "\(error)" : nil
             return .retry(within: settings.comparisonInterval)
@@ -57,16 +60,20 @@ extension StorageMaintenance {
             let sample = page.objects.filter { request.includes($0.id) || suspects.contains($0.id) }
             for group in requestGroups(sample, byteCount: \.byteCount) {
                 let findings = try await repeating(for: request, view) {
-                    try await concurrently(group) { try await $0.verify($1, in: bucket, view) }.map { try $0.result.get() }
+                    try await concurrently(group) { try await $0.verify($1, in: bucket, view) }.map
+                    { try $0.result.get() }
                 }
                 verdict.readCount += UInt64(group.count)
                 verdict.repairedCount += UInt64(findings.count { $0 == .repaired })
-                for case (let object, .lost) in zip(group, findings) where damaged.count < Self.namedLossCountMax {
+                for case (let object, .lost) in zip(group, findings)
+                where damaged.count < Self.namedLossCountMax {
                     damaged.insert(object.id)
                 }
             }
         }
-        let lost = try await repeating(for: request, view) { try await damaged.union(unlistedChunks(view)) }
+        let lost = try await repeating(for: request, view) {
+            try await damaged.union(unlistedChunks(view))
+        }
         for id in lost.sorted() { await node.markLost(id) }
         verdict.lostCount = UInt64(lost.count)
         isSearchDue = true
@@ -83,7 +90,9 @@ extension StorageMaintenance {
             return .repaired
         } catch {
             guard error.isLoss else { throw error }
-            guard let areInFiles = await groups.areInFiles([object.id]) else { throw Self.shardIsSilent }
+            guard let areInFiles = await groups.areInFiles([object.id]) else {
+                throw Self.shardIsSilent
+            }
             return areInFiles == [true] ? .lost : .intact
         }
     }
@@ -92,7 +101,10 @@ extension StorageMaintenance {
     private func unlistedChunks(_ view: PlacementView) async throws -> [Digest] {
         var found: [Digest] = []
         try await listUnstoredChunks(view, where: { collects($0, view) }) { ids in
-            guard let lost = await lost(among: ids, countMax: Self.namedLossCountMax - found.count, view) else {
+            guard
+                let lost = await lost(
+                    among: ids, countMax: Self.namedLossCountMax - found.count, view)
+            else {
                 throw StorageError(.noAnswer, "a node or the cold store doesn't answer")
             }
             found += lost

@@ -48,10 +48,22 @@ extension StorageMaintenance {
             start { await $0.retireVolumes() },
             start(every: short) { maintenance, _ in await maintenance.recheckLostChunks() },
             start(every: Self.interval) { maintenance, _ in await maintenance.node.probeDisk() },
+            start { await $0.runColdTasks() },
         ]
         checkpointed = await client.now
         await run(after: .zero) { await $0.checkpointIfDue() }
         for task in tasks { await task.value }
+    }
+
+    /// These tasks begin when the cluster first has a cold store.
+    private func runColdTasks() async -> Next {
+        guard latestView?.coldStore != nil else { return .every(Self.interval) }
+        let tasks = [
+            start { await $0.watchColdStore() }, start { await $0.collectColdGarbage() },
+            start { await $0.emptyColdStore() }, start { await $0.verifyColdStore() },
+        ]
+        for task in tasks { await task.value }
+        return .never
     }
 
     private func start(after delay: Duration = .zero, _ step: @escaping Step) -> Task<Void, Never> {

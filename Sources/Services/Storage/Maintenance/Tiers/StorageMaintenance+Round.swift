@@ -142,7 +142,9 @@ extension StorageMaintenance {
         statistics.convertedCount = (statistics.convertedCount ?? 0) + UInt64(moved.count)
         statistics.convertedByteCount = (statistics.convertedByteCount ?? 0) + UInt64(byteCount)
         guard moved.count < chunks.count else { return obstacle }
-        guard destination != .coldStore else { return "a move to the cold store has failed" }
+        guard destination != .coldStore else {
+            return cold.moveFailure?.reason ?? "a move to the cold store has failed"
+        }
         return failures.reason(of: .converting, since: began) ?? "a holder hasn't confirmed a piece"
     }
 
