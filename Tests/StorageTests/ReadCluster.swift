@@ -20,6 +20,7 @@ final class ReadCluster: @unchecked Sendable {
     let content = (0..<70_001).map { UInt8(truncatingIfNeeded: $0 % 251) }
     let id: Digest
     let world: World
+    private let lane: any Lane
     let client: StorageClient
     private(set) var machines: [UInt64: Machine] = [:]
     private(set) var nodes: [UInt64: StorageNode] = [:]
@@ -45,8 +46,9 @@ final class ReadCluster: @unchecked Sendable {
         let process = Machine(name: "gateway", simulator: simulator).boot { _ in }
         let (world, disk) = (process.world(on: network), process.makeLane("cache", mayBlock: true))
         self.world = world
+        lane = process.makeLane("client", mayBlock: false)
         client = StorageClient(
-            Self.gateway, local: nil, on: process.makeLane("client", mayBlock: false),
+            Self.gateway, local: nil, on: lane,
             over: world.messages, byteCountMax: 8 << 20,
             edgeCache: limits.map { EdgeCache(world.files, $0, writer: disk, readers: [disk]) },
             peerName: { _ in nil })
@@ -84,8 +86,8 @@ final class ReadCluster: @unchecked Sendable {
         _ call: @escaping @Sendable (StorageClient) async throws -> Value
     ) throws -> Value {
         let (outcome, end) = (Outcome<Value>(), simulator.now + .seconds(100))
-        client.lane.run { [client] in
-            Task(executorPreference: client.lane) {
+        lane.run { [client, lane] in
+            Task(executorPreference: lane) {
                 do { outcome.result = .success(try await call(client)) } catch {
                     outcome.result = .failure(error)
                 }
