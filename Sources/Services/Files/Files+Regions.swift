@@ -24,8 +24,8 @@ extension Files {
     }
 
     /// Refuses an upload whose bytes wait in one region, for a file in another.
-    package func requireSameRegion(staging: DriveID, target: DriveID) throws {
-        guard !areInSameRegion(staging, target) else { return }
+    package func requireSameRegion(staging: DriveID, for file: UploadRequest) throws {
+        guard !areInSameRegion(staging, file.drive) else { return }
         throw ServiceError(
             .forbidden, "other_region",
             "the folder is in another region, and this kind of upload stores the bytes in yours; "

@@ -37,7 +37,7 @@ struct ErasureCommands {
 
     func erase() async throws {
         // An administrator who erases their own account can't ask for these afterwards.
-        let (chunks, backups) = try await expiry(of: found.account)
+        let (chunks, backups) = try await expiry()
         guard let found = try await run(.begin, "the account, files and name of") else { return }
         let lines = [
             "Erased account \(found.account). Its drive and its addresses are being removed.",
@@ -70,7 +70,8 @@ struct ErasureCommands {
         }
     }
 
-    private func expiry(of account: UInt64) async throws -> (chunks: UInt64, backups: UInt64?) {
+    private func expiry() async throws -> (chunks: UInt64, backups: UInt64?) {
+        let account = try await UserCommands(admin: admin).named().account.account
         let region = try await admin.cluster.regions().region(ofAccount: account)
         guard
             case .settings(let settings) = try await admin.cluster.control(

@@ -45,7 +45,7 @@ extension DAVService {
         if files.hasRegions, let destination = try? call.destination(), !destination.isEmpty {
             let file = UploadRequest(
                 try await files.uploadTarget(at: destination, for: call.caller))
-            try files.requireSameRegion(staging: call.caller.drive, target: file.drive)
+            try files.requireSameRegion(staging: call.caller.drive, for: file)
         }
         do {
             _ = try await files.beginMultipartUpload(

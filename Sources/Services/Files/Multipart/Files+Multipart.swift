@@ -21,7 +21,7 @@ extension Files {
         guard let stored = namespace.stored(name) else { throw ServiceError.badUploadName }
         if let file {
             try file.check(for: caller)
-            try requireSameRegion(staging: caller.drive, target: file.drive)
+            try requireSameRegion(staging: caller.drive, for: file)
             _ = try await query(.mayUpload(file.beginning), in: file.drive, caller)
         }
         // The draft's name only labels the upload in the list of unfinished uploads.

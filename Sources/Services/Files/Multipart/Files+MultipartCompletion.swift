@@ -24,7 +24,7 @@ extension Files {
     ) async throws -> SavedFile {
         if caller.isReadOnly { throw ServiceError.readOnly }
         try file.check(for: caller)
-        try requireSameRegion(staging: id.drive, target: file.drive)
+        try requireSameRegion(staging: id.drive, for: file)
         let key = completionKey(of: id, selection, file)
         let answer: DriveAnswer
         do {

@@ -99,7 +99,7 @@ final class StreamedUpload {
                     content, as: file, caller,
                     request: file.completing(caller.request, with: checksum))
             } else {
-                try files.requireSameRegion(staging: drive, target: file.drive)
+                try files.requireSameRegion(staging: drive, for: file)
                 answer = try await saveChunks(as: file, checked: begun)
             }
             return try SavedFile(answer.results, in: file.drive, for: caller)

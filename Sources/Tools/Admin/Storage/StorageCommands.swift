@@ -100,18 +100,14 @@ struct StorageCommands {
         if job == .storageRepair {
             if admin.isDryRun {
                 let silent = Set(nodes.filter { $0.report == nil }.map(\.number))
-                let moves =
-                    silent.isEmpty
-                    ? nil
-                    : try await RebalanceForecast.forecast(admin.cluster, in: node.row.region) {
-                        members in
-                        members.removeAll { silent.contains($0.node) }
+                var steps = [summary.progressText ?? "no repair is in progress"]
+                for region in try await admin.cluster.regions().numbers where !silent.isEmpty {
+                    let moves = try await RebalanceForecast.forecast(admin.cluster, in: region) {
+                        $0.removeAll { silent.contains($0.node) }
                     }
-                return admin.plan(
-                    [
-                        summary.progressText ?? "no repair is in progress",
-                        moves.map { "if nodes \(silent.sorted()) stay down: \($0)" },
-                    ].compactMap(\.self))
+                    if let moves { steps.append("if nodes \(silent.sorted()) stay down: \(moves)") }
+                }
+                return admin.plan(steps)
             }
             summary = try await followRepair()
         }
@@ -168,7 +164,8 @@ struct StorageCommands {
             )
         }
         try await ToleranceCheck(admin).check { $0.update(node.node) { $0.weight = weight } }
-        let moves = try await RebalanceForecast.forecast(admin.cluster) { members in
+        let moves = try await RebalanceForecast.forecast(admin.cluster, in: node.row.region) {
+            members in
             members.removeAll { $0.node == node.node }
             guard weight > 0 else { return }
             members.append(
