@@ -396,6 +396,9 @@ package final class ChunkStore {
         return error
     }
 
+    /// Lets `probe` test the disk, although no write of this store has failed.
+    package func beginProbing() { probeFailureCount = probeFailureCount ?? 0 }
+
     /// Creates a reader for use on one lane.
     package func reader() -> ChunkReader {
         ChunkReader(files: files, index: index, settings)

@@ -143,10 +143,12 @@ extension StorageMaintenance {
             let owed = await attempt(
                 .owedListing, { try await node.owedReplicas(countMax: limits.owedCountMax) })
         else { return }
+        let isDegraded = await node.isDegraded
         for (other, chunk) in owed where !isStopped {
             let isOwner = view.owners(of: chunk.partition).joined().contains(other)
             do throws(StorageError) {
-                if isOwner {
+                // A replica on a disk that is out of service must not hold up the others.
+                if isOwner, !isDegraded || node.replicaByteCounts(of: [chunk]) != [nil] {
                     let copy = try await node.read(chunk, revives: false, for: .maintenance)
                     let deadline = await client.now + Self.answerTime
                     try await client.store(copy, at: other, view.epoch, until: deadline)

@@ -25,6 +25,9 @@ extension StorageNode {
         await saveLastUse()
         for disk in disksInService {
             if disks.count > 1 { disk.byteCountFree = await disk.writer.look { $0.byteCountFree } }
+            if disks.count > 1, disk.takeSuspicion() {
+                await disk.writer.look { $0.replicas.beginProbing() }
+            }
             if let error = await disk.writer.look({ $0.probe() }) { takeOutOfService(disk, error) }
         }
     }
@@ -67,7 +70,10 @@ extension StorageNode {
         for disk in disksInService {
             do throws(StorageError) {
                 try await disk.writer.withStores { stores, _ in try stores.checkpoint() }
-            } catch { failure = error }
+            } catch {
+                failure = error
+                disk.suspect(error)
+            }
         }
         if let failure { throw failure }
         byteCountUnsaved -= byteCount

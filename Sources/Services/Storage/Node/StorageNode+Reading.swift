@@ -92,7 +92,7 @@ extension StorageNode {
     /// Throws unless a piece that wasn't found is certainly absent (rule 5).
     private func checkAbsence(of id: Digest, since movesBefore: Int) throws(StorageError) {
         try checkMoves(since: movesBefore)
-        guard hasSeveralDisks, hasDiskOutOfService else { return }
+        guard isDegraded else { return }
         throw StorageError(
             .refused(.disk), "chunk \(id) may be on a disk of node \(node) that is out of service")
     }
@@ -152,7 +152,10 @@ extension StorageNode {
         var answers: [Answer] = []
         for disk in disksInService {
             guard let reader = disk.reader(of: kind, for: purpose) else { continue }
-            answers.append(try await reader.query(body))
+            do throws(StorageError) { answers.append(try await reader.query(body)) } catch {
+                disk.suspect(error)
+                throw error
+            }
         }
         return answers
     }

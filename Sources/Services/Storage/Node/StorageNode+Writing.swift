@@ -99,6 +99,7 @@ extension StorageNode {
                 if disk.failure == nil { return disk }
             } catch {
                 failure = error
+                disk.suspect(error)
                 // The disk comes last until the next probe.
                 disk.byteCountFree = 0
                 // A failed write may still take effect.

@@ -205,6 +205,9 @@ package actor StorageNode {
         !unavailableDisks.isEmpty || disks.contains { $0.failure != nil }
     }
 
+    /// Whether rule 5 applies.
+    var isDegraded: Bool { hasSeveralDisks && hasDiskOutOfService }
+
     /// The disk stays out of service until the next start.
     func takeOutOfService(_ disk: OpenDisk, _ error: ChunkError) {
         guard disk.failure == nil else { return }

@@ -1,3 +1,4 @@
+internal import Accounts
 internal import Glibc
 internal import JSON
 internal import Platform

@@ -12,6 +12,7 @@ final class OpenDisk: Sendable {
         /// For each kind that has a store, a reader on each of `lanes`.
         var readers: [PieceKind: [AsyncChunkReader]] = [:]
         var readCount = 0
+        var isSuspect = false
     }
 
     let place: StorageNode.Disk
@@ -46,6 +47,14 @@ final class OpenDisk: Sendable {
         get { state.withLock { $0.byteCountFree } }
         set { state.withLock { $0.byteCountFree = newValue } }
     }
+
+    /// Lets the next probe test the disk if the error may be its fault. Otherwise, a broken disk
+    /// that gets no writes would stay in service, and fail every list.
+    func suspect(_ error: StorageError) {
+        if error.kind == .refused(.disk) { state.withLock { $0.isSuspect = true } }
+    }
+
+    func takeSuspicion() -> Bool { state.withLock { exchange(&$0.isSuspect, with: false) } }
 
     var kinds: [PieceKind] { state.withLock { $0.readers.keys.sorted() } }
 
