@@ -85,7 +85,7 @@ def test_a_chunk_in_use_stays_hot(start_cluster):
 
 def test_conversions_that_are_killed_halfway_are_finished(start_cluster):
     coded = Coded(start_cluster(3), 30)
-    coded.cluster.admin("settings", "set", "repair.rate", 1 << 20)
+    coded.cluster.admin("settings", "set", "repair.bytes-per-second", 1 << 20)
     for victim, code, piece_count in (2, "4+2", 6), (3, "off", 3):
         before = coded.total("chunks")
         coded.cluster.admin("storage", "coding", code, "--accept-less")
