@@ -64,6 +64,8 @@ def test_large_chunks_become_fragments_and_survive_a_node(start_cluster):
     coded.convert("4+2", 4 * 6 + 3)
     assert coded.total("bytes") < 1.51 * 4 * SIZE + 3 * 100_000
     assert coded.total("deleted") == 0
+    chunk = hashlib.sha256(next(iter(coded.files.values()))).hexdigest()
+    assert "stored as fragments" in coded.cluster.admin("chunk", "locate", chunk)
     coded.cluster.run("kill", 3)
     coded.check_files()
 

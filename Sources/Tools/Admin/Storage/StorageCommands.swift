@@ -325,12 +325,15 @@ struct StorageCommands {
         for copy in found.copies {
             table.add(["\(copy.node)", copy.isOwner ? "yes" : "", copy.text])
         }
-        let reason =
+        var reason =
             switch found.isReferenced {
             case true?: "Files refer to it."
             case false?: "No file refers to it: the next garbage collection deletes it."
             case nil: "Some shards are unreachable, so it is unknown whether files refer to it."
             }
+        let hasReplica = found.copies.contains { $0.state?.byteCount != nil || $0.state?.deleted != nil }
+        let isInOtherTier = hasReplica || found.isReferenced == false ? nil : await isReadable(id)
+        if isInOtherTier == true { reason += " It is stored as fragments, or in the cold store." }
         let copies = found.copies.map { copy in
             object([
                 ("node", number(copy.node)), ("is_owner", .boolean(copy.isOwner)),
@@ -345,7 +348,18 @@ struct StorageCommands {
             object([
                 ("replicas", array(copies)),
                 ("is_referenced", found.isReferenced.map { .boolean($0) } ?? .null),
+                ("is_in_other_tier", isInOtherTier.map { .boolean($0) } ?? .null),
             ]))
+    }
+
+    /// Whether some tier has the chunk, or nil if that isn't known.
+    private func isReadable(_ id: Digest) async -> Bool? {
+        // With an offset past the end, the answer has only the length.
+        let read = ClientReadChunks(chunks: id.array, offset: .max)
+        guard case .contents(let found) = try? await admin.cluster.ask(.readChunks(read)),
+            let byteCount = found.chunks.first?.byteCount, byteCount != .max
+        else { return nil }
+        return byteCount > 0
     }
 }
 
