@@ -331,7 +331,9 @@ struct StorageCommands {
             case false?: "No file refers to it: the next garbage collection deletes it."
             case nil: "Some shards are unreachable, so it is unknown whether files refer to it."
             }
-        let hasReplica = found.copies.contains { $0.state?.byteCount != nil || $0.state?.deleted != nil }
+        let hasReplica = found.copies.contains {
+            $0.state?.byteCount != nil || $0.state?.deleted != nil
+        }
         let isInOtherTier = hasReplica || found.isReferenced == false ? nil : await isReadable(id)
         if isInOtherTier == true { reason += " It is stored as fragments, or in the cold store." }
         let copies = found.copies.map { copy in

@@ -124,8 +124,8 @@ extension StorageMaintenance {
         guard references.count == free.count else { return "a shard doesn't answer" }
         // Rule 3: garbage stays where it is.
         let chunks = free.filter { references[$0.id] == true }
-        let obstacle = obstacles.compactMap(\.self).first
-        guard !chunks.isEmpty else { return obstacle }
+        let reason = obstacles.compactMap(\.self).first
+        guard !chunks.isEmpty else { return reason }
         tiers.converting = Set(chunks.map(\.id))
         if tiers.converted.count > Self.rememberedCountMax { tiers.converted = [] }
         tiers.converted.formUnion(tiers.converting)
@@ -141,7 +141,7 @@ extension StorageMaintenance {
         let byteCount = chunks.reduce(0) { $0 + (moved.contains($1.id) ? $1.byteCount : 0) }
         statistics.convertedCount = (statistics.convertedCount ?? 0) + UInt64(moved.count)
         statistics.convertedByteCount = (statistics.convertedByteCount ?? 0) + UInt64(byteCount)
-        guard moved.count < chunks.count else { return obstacle }
+        guard moved.count < chunks.count else { return reason }
         guard destination != .coldStore else {
             return cold.moveFailure?.reason ?? "a move to the cold store has failed"
         }
