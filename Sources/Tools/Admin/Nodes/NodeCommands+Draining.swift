@@ -49,8 +49,14 @@ extension NodeCommands {
         var least = UInt64.max
         var quietSeconds = 0
         while let storage = await ClusterStatus.look(at: node, cluster).report?.storage,
-            storage.chunkCount > 0
+            storage.chunkCount > 0 || storage.disks.contains(where: { $0.failure != nil })
         {
+            guard storage.chunkCount > 0 else {
+                throw AdminCommands.Refused(
+                    description: "a disk of node \(node.node) is out of service, and may have the "
+                        + "last replicas of chunks; bring it back, or forget it with `cairn disk "
+                        + "remove --dead`, and repeat this command")
+            }
             if least == .max {
                 Terminal.say(
                     "node \(node.node) is moving \(storage.chunkCount) chunks to other nodes; if "

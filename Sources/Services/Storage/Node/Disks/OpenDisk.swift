@@ -1,6 +1,7 @@
 internal import Chunks
 internal import Crypto
 internal import Placement
+internal import Schema
 internal import Synchronization
 internal import World
 
