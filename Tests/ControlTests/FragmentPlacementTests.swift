@@ -1,4 +1,5 @@
 import Control
+import ControlModel
 import Placement
 import Schema
 import Testing
