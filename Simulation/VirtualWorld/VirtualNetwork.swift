@@ -7,6 +7,8 @@ package import World
 package final class VirtualNetwork: @unchecked Sendable {
     package let simulator: Simulator
     package var settings: NetworkSettings
+    /// The further delay of messages between two machines, which may be at different sites.
+    package var distance: ((Machine, Machine) -> Duration)?
     /// The number of message faults of each kind. A run's report adds them up.
     package private(set) var faults: [String: Int] = [:]
     /// The number of messages that were sent.
@@ -119,7 +121,8 @@ package final class VirtualNetwork: @unchecked Sendable {
             if happens(settings.lateProbability, "late") {
                 arrival = sentAt + random.duration(in: settings.lateDelay)
             } else {
-                arrival = max(sentAt.adding(drawDelay()), near.lastArrival)
+                let further = distance?(near.process.machine, far.process.machine) ?? .zero
+                arrival = max(sentAt.adding(drawDelay() + further), near.lastArrival)
                 near.lastArrival = arrival
             }
             simulator.schedule(at: arrival) { [self] in

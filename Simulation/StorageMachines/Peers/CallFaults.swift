@@ -110,11 +110,11 @@ final class CallFaults: @unchecked Sendable {
         switch call {
         case .store: .store
         case .read: .read
-        case .stat: .stat
-        case .list: .list
-        case .digest: .digest
+        case .stat, .confirm: .stat
+        case .list, .listPieces: .list
+        case .digest, .digestPieces: .digest
         case .condemn: .condemn
-        case .deleteChunks: .delete
+        case .deleteChunks, .remove: .delete
         case .owe, .describe, .problems, .index: .other
         }
     }

@@ -16,7 +16,7 @@ final class ObservedIndex: Store, @unchecked Sendable {
     private static let storedPrefix: UInt8 = 1
     private static let deletedPrefix: UInt8 = 4
     /// The length of an entry without a deletion mark.
-    private static let locationByteCount = 12
+    private static let unmarkedByteCount = 20
 
     init(_ base: any Store) {
         self.base = base
@@ -56,7 +56,7 @@ final class ObservedIndex: Store, @unchecked Sendable {
         else { return nil }
         switch (unsafe key.unsafeLoad(as: UInt8.self), kind) {
         case (storedPrefix, .put):
-            return (id, value.byteCount > locationByteCount ? .condemned : .stored)
+            return (id, value.byteCount > unmarkedByteCount ? .condemned : .stored)
         case (storedPrefix, .remove): return (id, .dropped)
         case (deletedPrefix, .put): return (id, .deleted)
         case (deletedPrefix, .remove): return (id, .purged)
