@@ -177,6 +177,7 @@ import Testing
         (Case(before: account, send: #"POST login/link {"code":"{user_id}-{password}"}"#), 200),
         (Case(send: #"POST login/flow {"flow":"{flow}"}"#), 200),
         (Case(before: link, send: #"POST links/{code}/open {"password":""}"#), 200),
+        (Case(send: "POST files/{file_id}/warm"), 200),
         (Case(send: #"POST files/fetch {"ranges":[{"id":"root","version":1,"size":1}]}"#), 200),
         (Case(send: #"POST sync/uploads {"folder":"root","size":0,"digest":"{hash}"}"#), 200),
         (Case(send: #"POST sync/uploads/cancel {"folder":"root"}"#), 200),

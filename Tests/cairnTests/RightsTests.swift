@@ -60,6 +60,7 @@ import Testing
             GET files/{file_id}/download?redirect=true
             GET files/{file_id}/chunks
             GET files/{file_id}/chunks/{offset}
+            POST files/{file_id}/warm
             GET files/zip?ids={file_id}
             GET folders/{folder_id}/contents
             """

@@ -25,7 +25,7 @@ struct AdminCommands {
             QuarantineCommands.command, AlertsCommand.command,
             SearchIndexCommands.command, EmbeddingsCommands.command, MailCommands.command,
             SingleSignOnCommands.command,
-        ] + StorageCommands.commands + UsageCommands.commands)
+        ] + StorageCommands.commands + [ColdCommands.command] + UsageCommands.commands)
 
     let settings: Settings
     let cluster: ClusterConnection

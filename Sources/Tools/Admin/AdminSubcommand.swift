@@ -28,6 +28,7 @@ package enum AdminSubcommand: Sendable {
     case backupScheduleSet, backupScheduleShow, backupScheduleRun, backupScheduleOff
     case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
     case storageDrain, storageWeight, storageRepair, storageCoding, storageTiers
+    case coldAdd, coldStatus, coldVerify, coldCredentials, coldRemove
     case jobs, jobsDead, jobsRetry, jobsDrop
     case quarantineList, quarantineRelease, quarantineDelete, quarantineRescan
     case searchStatus, searchRebuild
@@ -90,6 +91,8 @@ package enum AdminSubcommand: Sendable {
             try await ArchiveKeyCommands(settings: settings).run(self)
         case .storageCoding: try await TierCommands(admin: AdminCommands(settings)).chooseCode()
         case .storageTiers: try await TierCommands(admin: AdminCommands(settings)).showTiers()
+        case .coldAdd, .coldStatus, .coldVerify, .coldCredentials, .coldRemove:
+            try await ColdCommands(admin: AdminCommands(settings)).run(self)
         case .storageStatus, .storageList, .storageVerify, .storageGarbage, .chunkLocate,
             .storageDrain, .storageWeight, .storageRepair:
             try await StorageCommands(admin: AdminCommands(settings)).run(self)

@@ -228,6 +228,7 @@ package enum FileCommands {
         RewindCommand.command,
         UploadsCommand.command,
         AdviceCommand.command,
+        WarmCommand.command,
         Command(
             "du", summary: "Show the size of a folder and its subfolders.", arguments: [path],
             sections: [connectionOrLink],

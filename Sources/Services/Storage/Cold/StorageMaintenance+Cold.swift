@@ -38,7 +38,6 @@ extension StorageMaintenance {
     static let placementChanged = StorageError(.refused(.stale), "the placement has changed")
     static let shardIsSilent = StorageError(.noAnswer, "a shard doesn't answer")
     private static let probeInterval = Duration.seconds(60)
-    private static let slowLatency = Duration.seconds(2)
     private static let requestCountMax = 8
 
     /// Probes the store, and stops the moves to it when a chunk is lost.
@@ -60,13 +59,15 @@ extension StorageMaintenance {
             })
     }
 
-    private var coldHealth: ColdHealth? { latestView?.coldStore?.bucket.health.withLock { $0 } }
-
-    private var coldStoreFault: String? {
-        if let failure = coldHealth?.failure(at: client.lane.clock.now()) { return "\(failure)" }
-        guard let latency = coldHealth?.latency, latency > Self.slowLatency else { return nil }
-        return "the cold store is slow: a listing took \(latency.components.seconds) s"
+    private var coldHealth: ColdReport? {
+        guard let store = latestView?.coldStore else { return nil }
+        let health = store.bucket.health.withLock { $0 }
+        return ColdReport(
+            number: store.number, failure: health.failure(at: client.lane.clock.now())?.description,
+            milliseconds: health.latency.map { UInt64($0 / .milliseconds(1)) })
     }
+
+    private var coldStoreFault: String? { coldHealth.flatMap { $0.failure ?? $0.slowness } }
 
     /// The sentences for `cairn admin status`.
     package var coldProblems: [String] {
@@ -79,10 +80,7 @@ extension StorageMaintenance {
     }
 
     func addColdStore(to report: inout StorageReport) {
-        guard let view = latestView, let store = view.coldStore else { return }
-        var part = ColdReport(number: store.number)
-        part.failure = coldHealth?.failure(at: client.lane.clock.now())?.description
-        part.milliseconds = coldHealth?.latency.map { UInt64($0 / .milliseconds(1)) }
+        guard let view = latestView, let store = view.coldStore, var part = coldHealth else { return }
         part.obstacle = (cold.verificationObstacle ?? cold.removalObstacle).map {
             String($0.unicodeScalars.prefix(250))
         }
