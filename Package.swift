@@ -83,8 +83,11 @@ let package = Package(
         module(
             "Admin", in: "Tools",
             uses: [
-"Accounts", "Archives", "Backup", "BackupDriver", "Cluster", "CommandLine", "Control", "Crypto", "Embeddings", "Encryption", "JSON", "NativeClient", "Outbound", "Placement", "Platform", "Raft", "Replication", "Requests", "Schema", "Storage", "Usage", "World",
-]),
+                "Accounts", "Archives", "Backup", "BackupDriver", "Cluster", "CommandLine",
+                "Control", "Crypto", "Embeddings", "Encryption", "JSON", "NativeClient", "Outbound",
+                "Placement", "Platform", "Raft", "Replication", "Requests", "Schema", "Storage",
+                "Usage", "World",
+            ]),
         module(
             "BackupDriver", in: "Tools",
             uses: [

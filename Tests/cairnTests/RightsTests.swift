@@ -60,7 +60,6 @@ import Testing
             GET files/{file_id}/download?redirect=true
             GET files/{file_id}/chunks
             GET files/{file_id}/chunks/{offset}
-            POST files/{file_id}/warm
             GET files/zip?ids={file_id}
             GET folders/{folder_id}/contents
             """
@@ -78,6 +77,7 @@ import Testing
             GET policies?resource_id={file_id}
             GET search?q=text&folder_id={folder_id}
             GET sync/tree?folder={folder_id}
+            POST files/{file_id}/warm
             POST files/fetch {"ranges":[{"id":"{file_id}","version":1,"size":5}]}
             """
         ),

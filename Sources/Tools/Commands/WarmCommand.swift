@@ -7,7 +7,8 @@ internal import JSON
 enum WarmCommand {
     static let command = Command(
         "warm", summary: "Bring files and folders back from the cold store, for fast access.",
-        discussion: "Cold files can be read without this, only more slowly. They return to the cold store "
+        discussion:
+            "Cold files can be read without this, only more slowly. They return to the cold store "
             + "when they have been unused for long.",
         arguments: [FileCommands.paths],
         sections: [HelpSection("Options", [FileCommands.dryRun]), FileCommands.connection],
@@ -18,7 +19,8 @@ enum WarmCommand {
         let isDryRun = settings[FileCommands.dryRun]
         var operands = PathArgumentRunner(settings)
         var (fileCount, byteCount) = (0, 0)
-        var pending: [(path: String, item: RemoteItem?)] = settings[FileCommands.paths].reversed().map { ($0, nil) }
+        var pending: [(path: String, item: RemoteItem?)] = settings[FileCommands.paths].reversed()
+            .map { ($0, nil) }
         while let (path, known) = pending.popLast() {
             try operands.attempt("warm \"\(path)\"") {
                 let item = try known ?? client.item(at: path)
@@ -29,7 +31,8 @@ enum WarmCommand {
                 }
                 var offset: Int? = 0
                 while offset != nil, !isDryRun {
-                    let warmed = try client.call(API.WarmFile { ($0.id, $0.offset) = (item.id, offset) })
+                    let warmed = try client.call(
+                        API.WarmFile { ($0.id, $0.offset) = (item.id, offset) })
                     byteCount += warmed.byteCount
                     offset = warmed.nextOffset
                 }
@@ -38,7 +41,9 @@ enum WarmCommand {
         }
         let files = "\(fileCount) \(fileCount == 1 ? "file" : "files")"
         settings.say(
-            isDryRun ? "Would warm \(files)." : "Checked \(files), and brought back \(shortByteCount(byteCount)).",
+            isDryRun
+                ? "Would warm \(files)."
+                : "Checked \(files), and brought back \(shortByteCount(byteCount)).",
             object([("files", number(fileCount)), ("warmed_bytes", number(byteCount))]))
         operands.finish()
     }

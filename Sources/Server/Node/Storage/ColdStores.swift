@@ -41,7 +41,7 @@ final class ColdStores: Sendable {
             return bucket
         }
         var store = ColdStore(number: row.number, bucket: bucket) { step in
-            let change = ChangeColdStore(number: row.number, step: step, region: region)
+            let change = ChangeColdStore(number: row.number, region: region, step: step)
             return (try? await control.command(.changeColdStore(change))) != nil
         }
         (store.isRemoving, store.loss, store.verification) = (

@@ -13,7 +13,7 @@ extension Files {
         _ id: ItemID, version: UInt64?, from offset: UInt64, for caller: Caller
     ) async throws -> (byteCount: Int, next: UInt64?) {
         let content = try await content(of: id, version: version, for: caller)
-        let storage = try storage(of: id.drive)
+        let storage = storage(of: id.drive)
         guard content.firstPage.data == nil, offset < content.byteCount,
             await storage.view?.coldStore != nil
         else { return (0, nil) }

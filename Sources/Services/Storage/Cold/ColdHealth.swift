@@ -35,7 +35,9 @@ extension ColdReport {
 
     /// Says so if the store answers, but slowly.
     package var slowness: String? {
-        guard failure == nil, let milliseconds, milliseconds > Self.slowMilliseconds else { return nil }
+        guard failure == nil, let milliseconds, milliseconds > Self.slowMilliseconds else {
+            return nil
+        }
         return "the cold store is slow: a listing took \(milliseconds / 1_000) s"
     }
 }

@@ -38,7 +38,7 @@ package struct ColdNames: Sendable {
     package init(key: [UInt8]) {
         let key = SecretBytes(copying: RawSpan(_elements: key.span))
         do {
-            folderKey = try HKDF.deriveKey(from: key, info: Array("cairn cold folders".utf8))
+            folderKey = HKDF.deriveKey(from: key, info: Array("cairn cold folders".utf8))
             cipher = try AESSIV(
                 key: HKDF.deriveKey(
                     from: key, info: Array("cairn cold names".utf8), byteCount: AESSIV.keyByteCount)

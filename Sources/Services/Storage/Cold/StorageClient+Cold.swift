@@ -74,12 +74,12 @@ extension StorageClient {
             warming.running.values.reduce(chunk.byteCount, +) <= Self.warmingByteCountMax
         else { return }
         warming.running[chunk.id] = chunk.byteCount
-        Task(executorPreference: lane) {
-            if await self.hasSpace(for: chunk.id) {
-                try? await self.store(chunk, until: self.now + Self.warmingTime)
-            }
-            self.warming.running[chunk.id] = nil
-        }
+        Task(executorPreference: lane) { await self.storeIfThereIsSpace(chunk) }
+    }
+
+    private func storeIfThereIsSpace(_ chunk: ChunkBuffer) async {
+        if await hasSpace(for: chunk.id) { try? await store(chunk, until: now + Self.warmingTime) }
+        warming.running[chunk.id] = nil
     }
 
     /// Stores replicas of a chunk that is only in the cold store, and returns whether it was. It

@@ -80,7 +80,9 @@ extension StorageMaintenance {
     }
 
     func addColdStore(to report: inout StorageReport) {
-        guard let view = latestView, let store = view.coldStore, var part = coldHealth else { return }
+        guard let view = latestView, let store = view.coldStore, var part = coldHealth else {
+            return
+        }
         part.obstacle = (cold.verificationObstacle ?? cold.removalObstacle).map {
             String($0.unicodeScalars.prefix(250))
         }

@@ -12,20 +12,26 @@ internal import World
 /// Commands for the S3 store that holds chunks which nobody has used for long.
 struct ColdCommands {
     private static let url = Key(required: "location", .string, help: "s3://BUCKET/PREFIX")
-    private static let endpoint = Key(required: "endpoint", .string, help: "The URL of the S3 store.", reach: .flag)
-    private static let credentialsHelp = "A file with the lines aws_access_key_id=ID and aws_secret_access_key=SECRET."
-    private static let credentials = Key(required: "credentials", .path, help: credentialsHelp, reach: .flag)
+    private static let endpoint = Key(
+        required: "endpoint", .string, help: "The URL of the S3 store.", reach: .flag)
+    private static let credentialsHelp =
+        "A file with the lines aws_access_key_id=ID and aws_secret_access_key=SECRET."
+    private static let credentials = Key(
+        required: "credentials", .path, help: credentialsHelp, reach: .flag)
     private static let file = Key(required: "file", .path, help: credentialsHelp)
     private static let storageClass = Key(
         optional: "class", .string, help: "The storage class, such as STANDARD_IA.", reach: .flag)
     private static let percent = Key(
-        "read-percent", .integer(0...100), default: 100, help: "The share of the objects to download.", reach: .flag)
+        "read-percent", .integer(0...100), default: 100,
+        help: "The share of the objects to download.", reach: .flag)
     private static let cancel = Key(flag: "cancel", help: "Stop the removal, and keep the store.")
     private static let acceptLoss = Key(
-        flag: "accept-loss", help: "End a removal that can't finish. The chunks that are still in the store are lost.")
+        flag: "accept-loss",
+        help: "End a removal that can't finish. The chunks that are still in the store are lost.")
 
     private static let common = [
-        HelpSection("Options", [RegionFlag.dataKey, AdminCommands.dryRun]), ClusterConnectionFlags.section,
+        HelpSection("Options", [RegionFlag.dataKey, AdminCommands.dryRun]),
+        ClusterConnectionFlags.section,
     ]
 
     static let command = AdminCLICommand(
@@ -33,7 +39,8 @@ struct ColdCommands {
         commands: [
             Command(
                 "add", summary: "Test an S3 store, and make it the cold store.",
-                discussion: "Chunks move there, encrypted, when they have been unused for `tier.cold-after`. "
+                discussion:
+                    "Chunks move there, encrypted, when they have been unused for `tier.cold-after`. "
                     + "The store then has the cluster's only copy of them, so it is no backup. "
                     + "This machine and all nodes must be able to reach it.",
                 examples: [
@@ -41,14 +48,22 @@ struct ColdCommands {
                         "cairn admin cold add s3://cold/cairn --endpoint https://s3.example.org --credentials s3.txt",
                         "Use the folder cairn in the bucket cold.")
                 ], arguments: [url],
-                sections: [HelpSection("Store", [endpoint, ArchiveFlags.region, credentials, storageClass])] + common,
+                sections: [
+                    HelpSection(
+                        "Store", [endpoint, ArchiveFlags.region, credentials, storageClass])
+                ] + common,
                 action: .coldAdd),
             Command(
-                "status", summary: "Show the store's state and size; exit code 1 if it has a problem.",
-                sections: [HelpSection("Options", [RegionFlag.dataKey]), ClusterConnectionFlags.section], action: .coldStatus),
+                "status",
+                summary: "Show the store's state and size; exit code 1 if it has a problem.",
+                sections: [
+                    HelpSection("Options", [RegionFlag.dataKey]), ClusterConnectionFlags.section,
+                ], action: .coldStatus),
             Command(
-                "verify", summary: "Check that no cold data is lost or damaged; exit code 1 if some is.",
-                discussion: "A provider may charge for the downloads. Missing objects are found without them. "
+                "verify",
+                summary: "Check that no cold data is lost or damaged; exit code 1 if some is.",
+                discussion:
+                    "A provider may charge for the downloads. Missing objects are found without them. "
                     + "The verification continues if this command ends.",
                 sections: [HelpSection("Verification", [percent])] + common, action: .coldVerify),
             Command(
@@ -56,8 +71,10 @@ struct ColdCommands {
                 arguments: [file], sections: common, action: .coldCredentials),
             Command(
                 "remove", summary: "Bring all data back to the disks, and then forget the store.",
-                discussion: "Keep the bucket until `cairn admin cold status` says that there is no cold store.",
-                sections: [HelpSection("Removal", [cancel, acceptLoss])] + common, action: .coldRemove),
+                discussion:
+                    "Keep the bucket until `cairn admin cold status` says that there is no cold store.",
+                sections: [HelpSection("Removal", [cancel, acceptLoss])] + common,
+                action: .coldRemove),
         ])
 
     let admin: AdminCommands
@@ -82,12 +99,17 @@ struct ColdCommands {
     }
 
     private func show(_ status: ColdStatus?) {
-        admin.say(status?.text ?? "There is no cold store.", status?.json ?? object([("state", .string("none"))]))
+        admin.say(
+            status?.text ?? "There is no cold store.",
+            status?.json ?? object([("state", .string("none"))]))
     }
 
     /// Returns false in a dry run.
-    private func change(_ step: ChangeColdStoreStep, of status: ColdStatus, _ plan: String) async throws -> Bool {
-        let change = ChangeColdStore(number: status.row.number, step: step, region: status.region.number)
+    private func change(_ step: ChangeColdStoreStep, of status: ColdStatus, _ plan: String)
+        async throws -> Bool
+    {
+        let change = ChangeColdStore(
+            number: status.row.number, region: status.region.number, step: step)
         return try await admin.change(.changeColdStore(change), plan) != nil
     }
 
@@ -98,17 +120,24 @@ struct ColdCommands {
             url: settings[Self.url], endpoint: settings[Self.endpoint],
             region: settings[ArchiveFlags.region], storageClass: settings[Self.storageClass])
         let key = try Random.bytes(count: 32)
-        let secrets = ColdSecrets(key: FixedBytes { key[$0] }, credentials: try Self.credentials(in: settings[Self.credentials]))
+        let secrets = ColdSecrets(
+            key: FixedBytes { key[$0] },
+            credentials: try Self.credentials(in: settings[Self.credentials]))
         // Each store has a folder of its own, even if several regions share a bucket.
-        let folder = "\(try await admin.cluster.cluster().cluster)-" + String(UInt64.random(in: 1 << 60 ... .max), radix: 16)
+        let folder =
+            "\(try await admin.cluster.cluster().cluster)-"
+            + String(UInt64.random(in: 1 << 60 ... .max), radix: 16)
         let store = try Self.store(location, folder, secrets.credentials)
         let add = AddColdStore(location: location, secrets: secrets, folder: folder)
         guard (try? add.encoded()) != nil else {
             throw UsageError(description: "the store's address or its credentials are too long")
         }
-        let command = ControlCommandBody.changeColdStore(ChangeColdStore(number: 0, step: .add(add), region: region))
+        let command = ControlCommandBody.changeColdStore(
+            ChangeColdStore(number: 0, region: region, step: .add(add)))
         try await admin.cluster.attempt(command)
-        if admin.isDryRun { return admin.plan(["test \(location.url), and make it the cold store"]) }
+        if admin.isDryRun {
+            return admin.plan(["test \(location.url), and make it the cold store"])
+        }
         try await Self.test(store, isNew: true)
         try await admin.cluster.control(command)
         show(try await ColdStatus.take(admin.cluster, region))
@@ -117,19 +146,29 @@ struct ColdCommands {
     private func changeCredentials(_ status: ColdStatus) async throws {
         let credentials = try Self.credentials(in: settings[Self.file])
         if !admin.isDryRun {
-            try await Self.test(Self.store(status.row.location, status.row.folder, credentials), isNew: false)
+            try await Self.test(
+                Self.store(status.row.location, status.row.folder, credentials), isNew: false)
         }
-        guard try await change(.credentials(credentials), of: status, "test the credentials, and use them") else { return }
-        admin.say("The cold store has the new credentials. Revoke the old ones after a minute.", object([("done", .boolean(true))]))
+        guard
+            try await change(
+                .credentials(credentials), of: status, "test the credentials, and use them")
+        else { return }
+        admin.say(
+            "The cold store has the new credentials. Revoke the old ones after a minute.",
+            object([("done", .boolean(true))]))
     }
 
     private static func credentials(in path: String) throws -> ColdCredentials {
-        let parsed = try S3Credentials(parsing: SmallFile.text(path))
+        let parsed = try S3Credentials(parsing: SmallFile.text(at: path))
         return ColdCredentials(accessKey: parsed.accessKey, secret: parsed.secret)
     }
 
-    private static func store(_ location: ColdLocation, _ folder: String, _ credentials: ColdCredentials) throws -> S3ObjectStore {
-        do { return try S3ObjectStore(location, folder: folder, credentials) } catch { throw UsageError(description: "\(error)") }
+    private static func store(
+        _ location: ColdLocation, _ folder: String, _ credentials: ColdCredentials
+    ) throws -> S3ObjectStore {
+        do { return try S3ObjectStore(location, folder: folder, credentials) } catch {
+            throw UsageError(description: "\(error)")
+        }
     }
 
     private static func test(_ store: S3ObjectStore, isNew: Bool) async throws {
@@ -137,7 +176,9 @@ struct ColdCommands {
         let bucket = ColdBucket(store, key: try Random.bytes(count: 32), clock: clock)
         do {
             try await bucket.test()
-            if isNew { try await store.put(ColdBucket.marker, [], until: clock.now() + .seconds(30)) }
+            if isNew {
+                try await store.put(ColdBucket.marker, [], until: clock.now() + .seconds(30))
+            }
             try await bucket.probe()
         } catch { throw AdminCommands.Refused(description: "the test has failed: \(error)") }
     }
@@ -146,10 +187,13 @@ struct ColdCommands {
 
     private func verify(_ status: ColdStatus) async throws {
         let percent = UInt32(settings[Self.percent])
-        let isRunning = status.row.verification.map { $0.finished == nil && $0.percent == percent } == true
-        let plan = "list the cold store, and download \(percent)% of \(shortByteCount(status.storedByteCount))"
+        let isRunning =
+            status.row.verification.map { $0.finished == nil && $0.percent == percent } == true
+        let plan =
+            "list the cold store, and download \(percent)% of \(shortByteCount(status.storedByteCount))"
         if !isRunning || admin.isDryRun {
-            guard try await change(.verify(VerifyColdStore(percent: percent)), of: status, plan) else { return }
+            guard try await change(.verify(VerifyColdStore(percent: percent)), of: status, plan)
+            else { return }
         }
         var progressed = ContinuousClock.now
         while let latest = try await ColdStatus.take(admin.cluster, status.region.number) {
@@ -161,7 +205,9 @@ struct ColdCommands {
             if latest.obstacles.isEmpty { progressed = .now }
             guard ContinuousClock.now - progressed < .seconds(30) else {
                 throw AdminCommands.Refused(
-                    description: "the verification is waiting (\(latest.obstacles[0])); `cairn admin cold status` will show its result")
+                    description:
+                        "the verification is waiting (\(latest.obstacles[0])); `cairn admin cold status` will show its result"
+                )
             }
             try await Task.sleep(for: .seconds(1))
         }
@@ -175,14 +221,22 @@ struct ColdCommands {
         let step: ChangeColdStoreStep
         let plan: String
         switch (settings[Self.cancel], settings[Self.acceptLoss]) {
-        case (true, true): throw UsageError(description: "use only one of --cancel and --accept-loss")
-        case (true, false): (step, plan) = (.remove(RemoveColdStore(isCancelled: true)), "keep \(url)")
+        case (true, true):
+            throw UsageError(description: "use only one of --cancel and --accept-loss")
+        case (true, false):
+            (step, plan) = (.remove(RemoveColdStore(isCancelled: true)), "keep \(url)")
         case (false, true):
             try status.requireStuckRemoval()
-            (step, plan) = (.forget(ForgetColdStore()), "forget \(url) and its key, and lose the chunks that are only there")
+            (step, plan) = (
+                .forget(ForgetColdStore()),
+                "forget \(url) and its key, and lose the chunks that are only there"
+            )
         case (false, false):
             try status.requireSpace()
-            (step, plan) = (.remove(RemoveColdStore(isCancelled: false)), "bring \(size) back to the disks, and then forget \(url)")
+            (step, plan) = (
+                .remove(RemoveColdStore(isCancelled: false)),
+                "bring \(size) back to the disks, and then forget \(url)"
+            )
         }
         guard try await change(step, of: status, plan) else { return }
         show(try await ColdStatus.take(admin.cluster, status.region.number))

@@ -4,7 +4,7 @@
 // announce(text), onchange(item), onsaved(item), save(item, body, etag), download(item),
 // scanRefusal(item), remove(item) }. `remove` is null if the user may not delete. The host
 // also has `startsEditing`, `isInFolder`, and what `editor/editor.js` needs. Guests have no `account`.
-import { errorMessage } from "../api/request.js";
+import { errorMessage, request } from "../api/request.js";
 import { h, icon, iconButton } from "../base/dom.js";
 import { extensionOf, kindOf, sizeText } from "../base/format.js";
 import { matchedWords } from "../list/search-hits.js";
@@ -14,6 +14,8 @@ import { highlightCode, renderMarkdown } from "./render-text.js";
 
 const swipeMin = 60; // pixels
 const shownTextByteCountMax = 1 << 20;
+// Smaller files are never cold, and larger ones cost too much for a guess.
+const warmedByteCounts = { min: 256 << 10, max: 64 << 20 };
 const textKinds = new Set(["text", "code"]);
 const otherDocuments = new Set("doc docx epub odp odt pages pdf ppt pptx rtf key".split(" "));
 
@@ -29,6 +31,7 @@ customElements.define(
     class extends HTMLElement {
         #index = 0;
         #isDirty = false;
+        #warming;
         #rendering = new AbortController();
 
         connectedCallback() {
@@ -72,10 +75,12 @@ customElements.define(
             this.dialog.showModal();
             this.stage.focus();
             this.#show();
+            this.#warm(1);
         }
 
         disconnectedCallback() {
             removeEventListener("beforeunload", this.#warn);
+            clearTimeout(this.#warming);
             this.#rendering.abort();
             clearHighlights();
         }
@@ -116,8 +121,20 @@ customElements.define(
             if (!this.canLeave()) return;
             this.#index = (this.#index + step + items.length) % items.length;
             this.#show();
+            this.#warm(step);
             this.host.announce(`${this.item.name}, ${this.position.textContent}`);
             this.host.onchange(this.item);
+        }
+
+        // Brings the next file back from the cold store, once the user stays on this one.
+        #warm(step) {
+            const { items, account } = this.host;
+            const next = items.at((this.#index + step) % items.length);
+            const { min, max } = warmedByteCounts;
+            clearTimeout(this.#warming);
+            if (!account || next === this.item || !(next.size >= min && next.size <= max)) return;
+            const warm = () => request("POST", `files/${next.file_id}/warm`).catch(() => {});
+            this.#warming = setTimeout(warm, 300);
         }
 
         #handleKey(event) {
