@@ -76,7 +76,7 @@ import World
         #expect(try !store.isDurable(hash, at: 1))
         try store.remove(earlier, at: 1)
         try store.remove(later, at: 10)
-        try store.dropMarks()
+        try store.write([chunk(Self.text)], at: 1)
         try store.remove(later, at: 1)
         #expect(try store.isDurable(hash, at: 1))
         #expect(try store.reader().state(of: hash).deleted != nil)

@@ -7,7 +7,7 @@ internal import World
 extension ChunkStoreSimulation {
     enum Action: CaseIterable {
         case write, replace, slice, forge, remove, condemn, delete, purge, checkpoint
-        case touch, removeMarked, dropMarks, shrink, confirm, listPieces
+        case touch, removeMarked, shrink, confirm, listPieces
         case read, readRange, readSlice, list, probe
         case restart, loseIndex, loseVolume, flipBit, limitSpace, outage
 
@@ -18,7 +18,7 @@ extension ChunkStoreSimulation {
             case .remove, .purge, .restart, .removeMarked: 6
             case .checkpoint, .read, .readRange, .readSlice, .touch, .shrink, .confirm: 4
             case .replace, .list, .probe, .flipBit, .limitSpace: 2
-            case .forge, .loseIndex, .loseVolume, .outage, .dropMarks, .listPieces: 1
+            case .forge, .loseIndex, .loseVolume, .outage, .listPieces: 1
             }
         }
     }
@@ -41,7 +41,6 @@ extension ChunkStoreSimulation {
         case .checkpoint: if checkpoint(store, hasFaults: true) { checkSpace() }
         case .touch: touch(some, store)
         case .removeMarked: removeMarked(some, store)
-        case .dropMarks: dropMarks(store)
         case .shrink: shrink(one, store)
         case .confirm: confirm(one, store)
         case .listPieces: listPieces(reader)

@@ -39,16 +39,6 @@ extension ChunkStoreSimulation {
         noteGone(valid, in: after)
     }
 
-    func dropMarks(_ store: ChunkStore) {
-        let after = change("drop marks", Array(chunks.indices)) {
-            try store.dropMarks()
-        } effect: { _, state in
-            state.mark = nil
-        }
-        guard after != nil else { return }
-        for number in chunks.indices { chunks[number].voidedNumber = numberLast }
-    }
-
     /// Compresses a record, as the scrub does. Nothing else about the chunk may change.
     func shrink(_ number: Int, _ store: ChunkStore) {
         let buffer = chunks[number].content.buffer

@@ -120,7 +120,7 @@ extension ChunkStore {
                 let reading = ChunkReader.PendingRead(id: id, place: place, buffer: buffer)
                 if let chunk = try reader.finish(reading) {
                     if chunk.wasCompressed { chunk.compress() }
-                    // A move is no use: the write keeps the stored time, which is later.
+                    // A move doesn't count as a use: the write keeps the stored time, which is later.
                     chunk.lastUse = 0
                     chunks.append(chunk)
                     continue

@@ -1,7 +1,7 @@
 package import Crypto
 package import Placement
 
-// The operations that move chunks between tiers and disks.
+// The operations that tiers and compression need.
 extension ChunkStore {
     /// Records a use of the chunks whose last use is at least `granularity` seconds old. A crash
     /// may undo this.
@@ -37,24 +37,6 @@ extension ChunkStore {
             return false
         }
         return !entry.isCondemned(at: time)
-    }
-
-    /// Durably clears all deletion marks.
-    package func dropMarks() throws(ChunkError) {
-        try catchUp()
-        var page: [(id: Digest, entry: ChunkIndex.Entry)] = []
-        repeat {
-            let last = page.last?.id
-            page = []
-            try index.forEach(after: last) { id, entry in
-                var entry = entry
-                if entry.condemnation.take() != nil { page.append((id, entry)) }
-                return page.count < settings.deletedCountMax
-            }
-            try index.update(page)
-            for (id, entry) in page { remember(id, entry) }
-        } while !page.isEmpty
-        try index.flush()
     }
 
     /// Replaces a chunk's record with the smaller one that `ChunkBuffer.compress` has prepared.

@@ -467,7 +467,7 @@ package final class ChunkStore {
     }
 
     /// Updates a stored chunk in the inventory.
-    func remember(_ id: Digest, _ entry: ChunkIndex.Entry) {
+    private func remember(_ id: Digest, _ entry: ChunkIndex.Entry) {
         guard settings.kind == .replica else { return }
         inventory.put(id, byteCount: UInt32(entry.byteCount), entry.condemnation)
     }

@@ -17,8 +17,8 @@ package struct DeletionMark: Equatable, Sendable {
     package func isActive(at time: UInt64) -> Bool { time < end }
 }
 
-/// Issues the numbers of deletion marks. All stores of a node share one, so that a number for a
-/// chunk on one disk never fits its later mark on another.
+/// Issues the numbers of deletion marks. All stores of a node share an instance, so that no two
+/// disks use the same number.
 package final class DeletionMarkNumbers: Sendable {
     private let last = Mutex<UInt64>(0)
 

@@ -1,3 +1,4 @@
+internal import Cluster
 internal import APIModel
 internal import DAV
 internal import Encryption
@@ -271,6 +272,7 @@ package final class HTTPService: Sendable {
 extension ActivityHistory {
     fileprivate func sampleSpace(of node: NodeServer) async {
         let report = await node.storage.report()
-        setSpace(used: Int(clamping: report.byteCount), free: Int(clamping: report.byteCountFree))
+        setSpace(
+            used: Int(clamping: report.byteCountOnDisk), free: Int(clamping: report.byteCountFree))
     }
 }

@@ -52,6 +52,6 @@ extension NodeServer {
         let reports = await storage.client.problems(of: Set(nodes.map(\.node))).values
             .compactMap(\.storage).filter { $0.diskFailure == nil }
         guard reports.count == nodes.count, !reports.isEmpty else { return nil }
-        return DiskUsage(of: reports.map { ($0.byteCount, $0.byteCountFree) })
+        return DiskUsage(of: reports.map { ($0.byteCountOnDisk, $0.byteCountFree) })
     }
 }

@@ -95,7 +95,8 @@ extension StorageSummary {
         if let progressText { lines.append(progressText) }
         if let lossText { lines.append(lossText) }
         let (free, used) = (
-            reports.reduce(0) { $0 + $1.byteCountFree }, reports.reduce(0) { $0 + $1.byteCount }
+            reports.reduce(0) { $0 + $1.byteCountFree },
+            reports.reduce(0) { $0 + $1.byteCountOnDisk }
         )
         lines.append("\(shortByteCount(used)) used on all disks, \(shortByteCount(free)) free")
         return lines.joined(separator: "\n")
