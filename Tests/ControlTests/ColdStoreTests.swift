@@ -4,21 +4,27 @@ import Schema
 import Testing
 
 @Suite struct ColdStoreTests {
-    private static let secrets = ColdSecrets(key: FixedBytes { _ in 7 }, credentials: ColdCredentials(accessKey: "id", secret: "hidden"))
-    private static let location = ColdLocation(url: "s3://cold", endpoint: "https://s3", region: "here")
+    private static let secrets = ColdSecrets(
+        key: FixedBytes { _ in 7 }, credentials: ColdCredentials(accessKey: "id", secret: "hidden"))
+    private static let location = ColdLocation(
+        url: "s3://cold", endpoint: "https://s3", region: "here")
 
     private func cold(_ step: ChangeColdStoreStep, number: UInt64 = 2) -> ControlCommandBody {
         .changeColdStore(ChangeColdStore(number: number, step: step))
     }
 
-    private var add: ControlCommandBody { cold(.add(AddColdStore(location: Self.location, secrets: Self.secrets, folder: "f"))) }
+    private var add: ControlCommandBody {
+        cold(.add(AddColdStore(location: Self.location, secrets: Self.secrets, folder: "f")))
+    }
 
     /// Two nodes. From format version 7 on they have a cold store, and are at epoch 2.
     private func group(version: UInt32 = FormatVersion.tiers) throws -> ControlGroup {
         var group = try ControlGroup()
         _ = try group.node("n2", key: 2)
         for node: UInt64 in 1...2 {
-            try group.done(.reportNode(ReportNode(node: node, incarnation: node, versionMin: 1, versionMax: version)))
+            try group.done(
+                .reportNode(
+                    ReportNode(node: node, incarnation: node, versionMin: 1, versionMax: version)))
         }
         try group.done(.raiseVersion(RaiseVersion(version: version)))
         try group.done(group.placing(after: 0))
@@ -32,18 +38,23 @@ import Testing
         var (old, group) = (try group(version: FormatVersion.teams), try group())
         #expect(try old.refused(add) == .malformed)
         #expect(try group.refused(add) == .coldStoreExists)
-        #expect(try group.refused(cold(.verify(VerifyColdStore(percent: 1)), number: 1)) == .noColdStore)
+        #expect(
+            try group.refused(cold(.verify(VerifyColdStore(percent: 1)), number: 1)) == .noColdStore
+        )
         #expect(try group.problems() == [])
     }
 
     @Test func `an administrator neither sees the secrets nor speaks for a node`() throws {
         var group = try group()
         for (actor, asks) in [(UInt64(0), true), (0, false), (1, true)] {
-            guard case .placement(let answer) = try group.ask(.placement(PlacementQuery(hasSecrets: asks)), by: actor)
+            group.actor = actor
+            guard
+                case .placement(let answer) = try group.ask(
+                    .placement(PlacementQuery(hasSecrets: asks)))
             else { throw ControlError(code: .malformed) }
             #expect(answer.coldStore?.secrets == (actor == 0 && asks ? Self.secrets : nil))
         }
-        #expect(try group.refused(cold(.forget(ForgetColdStore(epoch: 2))), by: 1) == .forbidden)
+        #expect(try group.refused(cold(.forget(ForgetColdStore(epoch: 2)))) == .forbidden)
     }
 
     @Test func `a store is forgotten only under the epoch of its current removal`() throws {
@@ -52,7 +63,9 @@ import Testing
         #expect(try group.refused(cold(.forget(ForgetColdStore()))) == .changed)
         try group.done(cold(.remove(RemoveColdStore(isCancelled: false))))
         try group.done(.finishPlacement(FinishPlacement(epoch: 3)))
-        for isCancelled in [true, false] { try group.done(cold(.remove(RemoveColdStore(isCancelled: isCancelled)))) }
+        for isCancelled in [true, false] {
+            try group.done(cold(.remove(RemoveColdStore(isCancelled: isCancelled))))
+        }
         #expect(try group.refused(cold(.forget(ForgetColdStore(epoch: 3)))) == .changed)
         try group.done(.finishPlacement(FinishPlacement(epoch: 5)))
         try group.done(cold(.forget(ForgetColdStore(epoch: 5))))
@@ -61,9 +74,12 @@ import Testing
 
     @Test func `a loss ends when every member has found nothing lost`() throws {
         var group = try group()
-        func isLost(after node: UInt64, in number: UInt64, epoch: UInt64 = 2, lostCount: UInt64 = 0) throws -> Bool {
+        func isLost(after node: UInt64, in number: UInt64, epoch: UInt64 = 2, lostCount: UInt64 = 0)
+            throws -> Bool
+        {
             let verdict = ColdVerdict(
-                verification: number, node: node, epoch: epoch, objectCount: 1, readCount: 1, repairedCount: 0, lostCount: lostCount)
+                verification: number, node: node, epoch: epoch, objectCount: 1, readCount: 1,
+                repairedCount: 0, lostCount: lostCount)
             try group.done(cold(.verdict(verdict)))
             return try group.placement()?.coldStore?.loss != nil
         }

@@ -24,7 +24,8 @@ final class ColdCluster: @unchecked Sendable {
 
         func put(_ name: String, _ bytes: [UInt8], until deadline: Instant) async throws {
             guard !isDown else { throw Down() }
-            let stored = if let onPut = onPut.take() { try await onPut(bytes) } else { Optional(bytes) }
+            let stored =
+                if let onPut = onPut.take() { try await onPut(bytes) } else { Optional(bytes) }
             objects[name] = stored
         }
 
@@ -41,8 +42,10 @@ final class ColdCluster: @unchecked Sendable {
         /// Each page has one object.
         func list(prefix: String, after: String?, until deadline: Instant) throws -> ObjectPage {
             guard !isDown else { throw Down() }
-            let found = objects.filter { $0.key.hasPrefix(prefix) && $0.key > after ?? "" && !hidden.contains($0.key) }
-                .map { (name: $0.key, byteCount: $0.value.count) }.sorted { $0.name < $1.name }
+            let found = objects.filter {
+                $0.key.hasPrefix(prefix) && $0.key > after ?? "" && !hidden.contains($0.key)
+            }
+            .map { (name: $0.key, byteCount: $0.value.count) }.sorted { $0.name < $1.name }
             return ObjectPage(objects: Array(found.prefix(1)), hasMore: found.count > 1)
         }
     }
@@ -71,7 +74,9 @@ final class ColdCluster: @unchecked Sendable {
         view = base.view
         let own = try #require(view.collector(of: 0))
         let contents = (0...255).map { [UInt8](repeating: $0, count: 5_000) }
-        content = contents.first { [view] in view.collector(of: ReadCluster.chunk($0).id.partition) == own } ?? []
+        content =
+            contents.first { [view] in view.collector(of: ReadCluster.chunk($0).id.partition) == own
+            } ?? []
         id = ReadCluster.chunk(content).id
         bucket = ColdBucket(store, key: Self.key, clock: base.world.clock)
         view.coldStore = ColdStore(number: 1, bucket: bucket) { [metadata] step in
@@ -84,29 +89,36 @@ final class ColdCluster: @unchecked Sendable {
         let day: UInt64 = 86_400_000_000_000
         let groups = StorageMaintenance.Groups(
             confirm: { _, _ in true }, areReferenced: references,
-            times: { [metadata] in metadata.days.lowerBound * day...metadata.days.upperBound * day },
+            times: { [metadata] in metadata.days.lowerBound * day...metadata.days.upperBound * day
+            },
             referencedChunks: { [id] in $0 == nil ? [id] : [] }, areInFiles: references)
         let client = StorageClient(
-            own, local: nil, on: try base.run { await $0.lane }, over: base.world.messages, byteCountMax: 8 << 20,
+            own, local: nil, on: try base.run { await $0.lane }, over: base.world.messages,
+            byteCountMax: 8 << 20,
             isForMaintenance: true, peerName: { _ in nil })
         collector = StorageMaintenance(of: try #require(base.nodes[own]), client, groups)
         base.view = view
         try run { _ in try await self.upload() }
     }
 
-    func run<Value: Sendable>(_ step: @escaping @Sendable (isolated StorageMaintenance) async throws -> Value) throws -> Value {
+    func run<Value: Sendable>(
+        _ step: @escaping @Sendable (isolated StorageMaintenance) async throws -> Value
+    ) throws -> Value {
         try base.run { [self] _ in
             await collector.follow(view)
             return try await step(collector)
         }
     }
 
-    func upload() async throws { try await collector.write(ReadCluster.chunk(content), as: .replicas, view) }
+    func upload() async throws {
+        try await collector.write(ReadCluster.chunk(content), as: .replicas, view)
+    }
 
     func moveToCold() async -> Bool {
         var chunk = ChunkPieces(id: id)
         for holder in view.holders(of: .replicas, in: id.partition) {
-            chunk.pieces[holder] = ListedPiece(id: id, byteCount: content.count, lastUse: 0, isCondemned: false)
+            chunk.pieces[holder] = ListedPiece(
+                id: id, byteCount: content.count, lastUse: 0, isCondemned: false)
         }
         return await collector.moveToCold([chunk], view) == [id]
     }
@@ -119,7 +131,8 @@ final class ColdCluster: @unchecked Sendable {
 
     /// Returns nil if the chunk can be read.
     func readError() -> StorageError.Kind? {
-        do { _ = try base.run { try await $0.readChunk(self.id, until: self.base.deadline) } } catch {
+        do { _ = try base.run { try await $0.readChunk(self.id, until: self.base.deadline) } } catch
+        {
             return (error as? StorageError)?.kind ?? .noPlacement
         }
         return nil

@@ -18,7 +18,8 @@ import World
     @Test func `a cold chunk is readable, but counts as stored only after it was warmed`() throws {
         #expect(try cluster.move() && cluster.replicaCount() == 0 && cluster.readError() == nil)
         let (id, base) = (cluster.id, cluster.base)
-        #expect(try base.run { try await $0.storedByteCounts(of: [id], until: base.deadline) } == [nil])
+        #expect(
+            try base.run { try await $0.storedByteCounts(of: [id], until: base.deadline) } == [nil])
         #expect(try base.run { try await $0.warm(id, until: base.deadline) })
         #expect(try !base.run { try await $0.warm(id, until: base.deadline) })
         #expect(store.names.count == 1)
@@ -98,7 +99,10 @@ import World
         let (name, names) = (store.names[0], ColdNames(key: ColdCluster.key))
         #expect(names.chunk(of: name) == cluster.id && !name.contains(cluster.id.hex.prefix(12)))
         #expect(ColdNames(key: ColdCluster.key.map { $0 + 1 }).chunk(of: name) == nil)
-        for other in ["", "-", "/-", "0" + name, name + "0", name + ".", name.uppercased(), String(name.dropLast(2))] {
+        for other in [
+            "", "-", "/-", "0" + name, name + "0", name + ".", name.uppercased(),
+            String(name.dropLast(2)),
+        ] {
             #expect(names.chunk(of: other) == nil)
         }
     }
@@ -133,7 +137,10 @@ import World
         let (counted, own) = try cluster.run { collector in
             for chunk in chunks { _ = try await cluster.bucket.put(chunk) }
             _ = await collector.collectColdGarbage()
-            return (collector.cold.totals.byteCount, chunks.filter { collector.collects($0.id, cluster.view) })
+            return (
+                collector.cold.totals.byteCount,
+                chunks.filter { collector.collects($0.id, cluster.view) }
+            )
         }
         #expect(own.count > 1 && counted == own.map(\.byteCount).reduce(0, +))
     }
