@@ -1,0 +1,197 @@
+import Chunks
+import Crypto
+import Placement
+import Schema
+@testable import Storage
+import Testing
+import VirtualWorld
+import World
+
+@Suite struct TierMaintenanceTests {
+    private let cluster: CodingCluster
+    private var replicas: [PieceHolder] { cluster.replicas }
+    private var fragments: [PieceHolder] { cluster.fragments }
+
+    init() throws { cluster = try CodingCluster() }
+
+    // MARK: Conversion
+
+    @Test func `a chunk goes to fragments and back, and keeps its last use`() throws {
+        try cluster.store(replicas)
+        let lastUse = try cluster.pieces().lastUse
+        #expect(try cluster.round() == nil && cluster.has(fragments))
+        cluster.view.code = nil
+        #expect(try cluster.round() == nil && cluster.has(replicas))
+        #expect(
+            try cluster.pieces().lastUse == lastUse && cluster.base.read() == cluster.base.content)
+    }
+
+    @Test(arguments: ["used", "small", "garbage", "no shard", "changing", "too few", "silent"])
+    func `replicas stay untouched unless every condition for coding holds`(reason: String) throws {
+        try cluster.store(replicas)
+        switch reason {
+        case "used": try cluster.store(replicas.suffix(1), age: 0)
+        case "small": cluster.settings.limits.codedByteCountMin += 1
+        case "garbage": cluster.metadata.isReferenced = false
+        case "no shard": cluster.metadata.isReferenced = nil
+        case "changing": cluster.view.next = cluster.view.current
+        case "too few": cluster.view.mayCode = false
+        default: cluster.stop(cluster.farFragments[0].node)
+        }
+        #expect(try (cluster.round() == nil) == ["used", "small", "garbage"].contains(reason))
+        #expect(try cluster.has(replicas) && replicas.allSatisfy(cluster.pieces().isStored))
+    }
+
+    @Test func `a conversion is finished for a chunk in use, and passes that use on`() throws {
+        try cluster.store(fragments)
+        try cluster.store(replicas, age: 0)
+        let lastUse = try cluster.pieces().lastUse
+        try cluster.round()
+        #expect(try cluster.has(fragments) && cluster.pieces().lastUse == lastUse)
+    }
+
+    @Test func `the late removal of an opposite conversion takes nothing`() throws {
+        try cluster.store(replicas + fragments)
+        let marks = try cluster.condemn(fragments)
+        try cluster.round()
+        try cluster.remove(marks)
+        #expect(try cluster.has(fragments))
+    }
+
+    @Test(arguments: ["condemned", "removed", "stopped", "newer epoch"])
+    func `nothing is removed if one holder changes after the listing`(change: String) throws {
+        try cluster.store(replicas + fragments)
+        let (listed, holder) = (try cluster.pieces(), cluster.farFragments[0])
+        switch change {
+        case "condemned": try cluster.condemn([holder])
+        case "removed": try cluster.remove(cluster.condemn([holder]))
+        case "stopped": cluster.stop(holder.node)
+        default: try cluster.run(on: holder.node) { await $0.node.follow($1.epoch + 1) }
+        }
+        let moved = try cluster.run {
+            await $0.convert([listed], to: CodingCluster.warm, $1) { old, _ in old.kind == .replica
+            }
+        }
+        #expect(try moved.isEmpty && cluster.pieces().holders(of: .replicas).count == 3)
+    }
+
+    @Test func `a replica with wrong bytes is never coded`() throws {
+        let wrong = ReadCluster.chunk(cluster.base.content.reversed(), as: cluster.id)
+        wrong.lastUse = 1
+        try cluster.run { try await $0.write(wrong, as: .replicas, $1) }
+        #expect(try cluster.round() != nil && cluster.has(replicas))
+    }
+
+    // MARK: Repair
+
+    @Test func `missing fragments are counted and rebuilt, even without the shards`() throws {
+        try cluster.store(fragments[1...4])
+        cluster.metadata.isReferenced = nil
+        #expect(try cluster.repair().belowTargetCount == 1 && cluster.has(fragments))
+        #expect(try cluster.repair().belowTargetCount == 0)
+    }
+
+    @Test func `another owner counts the fragments of a silent collector`() throws {
+        try cluster.store(fragments)
+        cluster.stop(cluster.collector)
+        #expect(try cluster.repair(on: replicas[1].node).belowTargetCount == 1)
+    }
+
+    @Test(arguments: [false, true])
+    func `repair undoes neither a deletion nor a conversion`(isConverted: Bool) throws {
+        let held = fragments[1...] + (isConverted ? replicas : [])
+        try cluster.store(held)
+        cluster.metadata.isReferenced = isConverted
+        #expect(try cluster.repair().belowTargetCount == 0 && cluster.has(held))
+    }
+
+    @Test(arguments: [5, 6])
+    func `replicas are repaired unless all fragments exist`(count: Int) throws {
+        try cluster.store(fragments.prefix(count) + replicas.suffix(1))
+        try cluster.run { maintenance, _ in _ = await maintenance.compareReplicas() }
+        #expect(try cluster.pieces().holders(of: .replicas).count == (count == 6 ? 1 : 2))
+    }
+
+    @Test func `a chunk is lost only if all holders answer, and its fragments stay`() throws {
+        func search() throws -> [Digest]? {
+            try cluster.run { [cluster] in await $0.lost(among: [cluster.id], countMax: 1, $1) }
+        }
+        let held = fragments.filter { !cluster.farFragments.contains($0) }
+        try cluster.store(held)
+        #expect(try cluster.repair().lost == ["\(cluster.id)"] && search() == [cluster.id])
+        cluster.view.code = nil
+        #expect(try cluster.round() != nil && cluster.has(held))
+        cluster.stop(cluster.farFragments[0].node)
+        #expect(try cluster.repair().lost.isEmpty && search() == nil)
+    }
+
+    // MARK: Rebalancing
+
+    @Test func `a new holder writes its condemned fragment again`() throws {
+        let new = cluster.move(fragments[1])
+        try cluster.store(fragments + [new])
+        let marks = try cluster.condemn([new])
+        #expect(try cluster.takeOver())
+        try cluster.remove(marks)
+        #expect(try cluster.has(fragments + [new]))
+    }
+
+    @Test func `a new holder needs three lists, under the new epoch`() throws {
+        _ = cluster.move(fragments[1])
+        cluster.view.epoch = 2
+        for holder in fragments.prefix(3) {
+            #expect(try !cluster.takeOver())
+            try cluster.run(on: holder.node) { await $0.node.follow($1.epoch) }
+        }
+        #expect(try cluster.takeOver())
+    }
+
+    @Test(arguments: [false, true])
+    func `too few fragments wait for a silent holder, or for replicas`(hasReplicas: Bool) throws {
+        let old = cluster.farFragments[0]
+        try cluster.store(fragments.filter { $0 != old }.prefix(3))
+        let new = cluster.move(old)
+        cluster.stop(old.node)
+        #expect(try !cluster.takeOver())
+        if hasReplicas {
+            try cluster.store(replicas)
+        } else {
+            cluster.view.addresses[old.node] = nil
+        }
+        #expect(try cluster.takeOver() && cluster.pieces().isStored(at: new) == hasReplicas)
+    }
+
+    @Test(arguments: [PieceKind.replica, ReadCluster.code.kinds[0]])
+    func `a stray completes the chunk's present form, and is removed`(kind: PieceKind) throws {
+        try cluster.store(
+            fragments.suffix(3) + [PieceHolder(kind: kind, node: CodingCluster.outsider)])
+        try cluster.handOff()
+        #expect(try cluster.has(fragments))
+    }
+
+    @Test(arguments: [false, true])
+    func `a stray of an unreadable chunk is deleted only as garbage`(isReferenced: Bool) throws {
+        let stray = PieceHolder(kind: fragments[0].kind, node: CodingCluster.outsider)
+        try cluster.store([stray])
+        cluster.metadata.isReferenced = isReferenced
+        try cluster.handOff()
+        try cluster.deleteGarbage(on: stray.node, day: 1)
+        #expect(try cluster.has(isReferenced ? [stray, fragments[0]] : []))
+    }
+
+    // MARK: Garbage
+
+    @Test(arguments: [false, true])
+    func `fragments are deleted after the wait, unless a file needs them`(isNeeded: Bool) throws {
+        try cluster.store(fragments)
+        cluster.metadata.isReferenced = false
+        for _ in 0..<2 {
+            try cluster.run { maintenance, _ in _ = await maintenance.searchForGarbage() }
+        }
+        try cluster.deleteGarbage(day: 0)
+        #expect(try cluster.has(fragments) && cluster.base.storedByteCount() == nil)
+        cluster.metadata.isReferenced = isNeeded
+        try cluster.deleteGarbage(day: 1)
+        #expect(try cluster.has(isNeeded ? fragments : []))
+    }
+}
