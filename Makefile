@@ -180,6 +180,7 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 	.build/release/cairn-sim chunks --seeds $(SEEDS)
 	.build/release/cairn-sim rewinds --seeds $(SEEDS)
 	.build/release/cairn-sim stores --seeds $(SEEDS)
+	.build/release/cairn-sim tiers --seeds $(SEEDS)
 	.build/release/cairn-sim jobs --seeds $(SEEDS)
 	.build/release/cairn-sim editing --seeds $(SEEDS)
 	.build/release/cairn-sim shards --seeds $(SEEDS)
@@ -192,7 +193,7 @@ sim: deps ## Hunt with new seeds in the simulator (COUNT=500; SEEDS=… repeats 
 COVERED = .build/coverage
 COVERAGE_HUNTS = 'run --seeds 1..200 --brief' 'run --seeds 1..20 --scenario files' 'raft --seeds 1..200' \
 	'chunks --seeds 1..60' 'shards --seeds 1..100' 'shards --seeds 1..40 --holds' 'devices --seeds 1..200' \
-	'rewinds --seeds 1..100' \
+	'rewinds --seeds 1..100' 'tiers --seeds 1..60' \
 	'run --seeds 1..30 --scenario sharing' 'run --seeds 1..30 --scenario sync --brief' \
 	'run --seeds 1..20 --scenario backups --brief' 'run --seeds 1..20 --scenario snapshots --brief' \
 	'shards --seeds 1..40 --parts' 'stores --seeds 1..300' 'jobs --seeds 1..40' 'editing --seeds 1..40'

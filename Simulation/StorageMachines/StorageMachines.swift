@@ -51,6 +51,10 @@ package final class StorageMachines: @unchecked Sendable {
     /// Reports which chunks files refer to. Nil in runs without files, in which no chunk is ever
     /// deleted.
     package weak var references: (any ChunkReferences)?
+    /// The run that supplies and checks the nodes' disks, instead of `disks` and `ledger`.
+    weak var tiers: TierSimulation?
+    /// The placement before the latest change of the members.
+    private var previous: PlacementView?
 
     package init(
         nodes: ClosedRange<UInt64>, in simulator: Simulator, _ network: VirtualNetwork,
@@ -92,6 +96,7 @@ package final class StorageMachines: @unchecked Sendable {
         machine.whenDown = { [unowned self] in
             (hosts[node], runningNodes[node]) = (nil, nil)
             disks[node]?.processEnded()
+            tiers?.processEnded(node)
             endGateway(of: node)
         }
         machine.boot { process in
@@ -239,12 +244,41 @@ package final class StorageMachines: @unchecked Sendable {
         for node in nodes where machines[node] == nil { start(node) }
         let members = topology.members(nodes)
         guard members != (view.next ?? view.current).members else { return }
+        view.next = PlacementTable(for: members, after: view.current)
+        view.nextFragmentTables = [:]
+        for node in nodes { view.addresses[node] = Self.address(node) }
+        beginEpoch()
+    }
+
+    /// Returns to the previous tables, whose holders may still be handing off their pieces.
+    func undoPlacement() -> Bool {
+        guard let previous, lost.isEmpty else { return false }
+        (view.next, view.nextFragmentTables) = (previous.current, previous.fragmentTables)
+        beginEpoch()
+        return true
+    }
+
+    func setCoding(_ code: ErasureCode?, mayCode: Bool = true) {
+        simulator.note("coding \(code?.description ?? "off")\(mayCode ? "" : ", paused")")
+        (view.code, view.mayCode) = (code, mayCode)
+        beginEpoch()
+    }
+
+    /// Begins a change to the next tables, or else to the same ones.
+    func beginEpoch() {
+        if view.next == nil {
+            (view.next, view.nextFragmentTables) = (view.current, view.fragmentTables)
+        }
+        let members = view.next?.members ?? []
+        for code in ErasureCode.allCases where view.nextFragmentTables[code] == nil {
+            let old = view.fragmentTables[code]
+            guard old != nil || code == view.code else { continue }
+            view.nextFragmentTables[code] = FragmentTable(code, for: members, after: old)
+        }
         view.epoch += 1
         changeBegan = simulator.now
-        view.next = PlacementTable(for: members, after: view.current)
-        for node in nodes { view.addresses[node] = Self.address(node) }
         (confirmed, confirmedCount) = ([:], 0)
-        simulator.note("placement \(view.epoch) on \(nodes)")
+        simulator.note("placement \(view.epoch) on \(members.map(\.node))")
         publishPlacement()
         finishPlacement()
     }
@@ -273,31 +307,48 @@ package final class StorageMachines: @unchecked Sendable {
     /// Finishes the placement change if all new owners have confirmed all partitions.
     private func finishPlacement() {
         guard let next = view.next else { return }
+        let tables = view.fragmentTables.map { ($1, view.nextFragmentTables[$0] ?? $1) }.filter(!=)
         for partition in confirmedCount..<PlacementTable.partitionCount {
             confirmedCount = partition
             let isShrinking = next.copyCount < view.current.copyCount
             let old = isShrinking ? [] : view.current.owners(of: partition)
-            for node in next.owners(of: partition) where !old.contains(node) {
+            let holders = tables.flatMap { old, new in
+                zip(old.holders(of: partition), new.holders(of: partition)).compactMap {
+                    $0 == $1 ? nil : $1
+                }
+            }
+            for node in next.owners(of: partition).filter({ !old.contains($0) }) + holders {
                 let bits = confirmed[node]?[partition / 8] ?? 0
                 guard bits & 1 << UInt8(partition % 8) != 0 else { return }
             }
         }
-        view.current = next
-        view.next = nil
+        if next != view.current { previous = view }
+        (view.current, view.fragmentTables) = (next, view.nextFragmentTables)
+        (view.next, view.nextFragmentTables) = (nil, [:])
         simulator.note("placement \(view.epoch) counts alone")
         ledger.notePlacement()
+        tiers?.placementFinished()
         publishPlacement()
     }
 
     /// Sends the placement to each node, at a different moment for each.
-    private func publishPlacement() {
+    func publishPlacement() {
         for node in hosts.keys.sorted() {
-            simulator.schedule(after: newsDelay) { [self] in hosts[node]?.follow(view) }
+            simulator.schedule(after: newsDelay) { [self] in tell(node) }
         }
         for follower in followers {
             simulator.schedule(after: newsDelay) { [self] in follower.follow(view) }
         }
     }
+
+    private func tell(_ node: UInt64) {
+        if let end = tiers?.faults.isolatedUntil[node], end > simulator.now {
+            return simulator.schedule(at: end) { [self] in tell(node) }
+        }
+        hosts[node]?.follow(self)
+    }
+
+    fileprivate func view(for node: UInt64) -> PlacementView { tiers?.tell(node, view) ?? view }
 
     private var newsDelay: Duration {
         random.duration(
@@ -345,11 +396,14 @@ package actor StorageHost {
         }
     }
 
-    nonisolated func follow(_ view: PlacementView) {
+    fileprivate nonisolated func follow(_ machines: StorageMachines) {
+        let view = machines.view(for: node)
         run { host in
             await host.client?.follow(view)
             await host.maintenance?.follow(view)
-            await host.storage?.follow(view.epoch)
+            guard let storage = host.storage else { return }
+            await storage.follow(view.epoch)
+            machines.tiers?.adopted(view.epoch, by: host.node)
         }
     }
 
@@ -358,36 +412,42 @@ package actor StorageHost {
             let settings = machines.nodeSettings()
             let disk = StorageNode.Disk(world.files) { [node] in machines.index(of: node) }
             let storage = try await StorageNode.start(
-                node, disk, on: lane, makeLane: world.makeLane, settings)
-            await machines.audit(node, storage)
+                node, machines.tiers?.disks(of: node).map(\.configuration) ?? [disk], on: lane,
+                makeLane: world.makeLane, settings)
+            if let run = machines.tiers {
+                await run.observe(node, storage)
+            } else {
+                await machines.audit(node, storage)
+            }
+            let local = machines.tiers?.hasLocalCalls == false ? nil : storage
             machines.inventories[node] = storage.inventory
             try machines.ledger.observe(node)
-            await storage.follow(machines.view.epoch)
+            await storage.follow(machines.view(for: node).epoch)
             machines.runningNodes[node] = storage
-            let (network, limits) = (machines.faulty(world.messages), machines.limits)
+            let (network, limits) = (machines.faulty(world.messages, of: node), machines.limits)
             _ = try await storage.listen(
                 at: StorageMachines.address(node), over: network, isMember: { _ in true },
                 refused: { _, _ in })
             let client = StorageClient(
-                node, local: storage, on: lane, over: network, byteCountMax: 64 << 20,
+                node, local: local, on: lane, over: network, byteCountMax: 64 << 20,
                 limits: limits.client,
                 peerName: { _ in nil })
             if machines.callFaults.delaysFirstPlacement() {
                 machines.simulator.schedule(after: .milliseconds(500)) { [self] in
-                    follow(machines.view)
+                    follow(machines)
                 }
             } else {
-                await client.follow(machines.view)
+                await client.follow(machines.view(for: node))
             }
             (self.storage, self.client) = (storage, client)
             let maintenanceClient = StorageClient(
-                node, local: storage, on: try world.makeLane("upkeep", false),
+                node, local: local, on: try world.makeLane("upkeep", false),
                 over: network, byteCountMax: limits.maintenanceByteCountMax, isForMaintenance: true,
                 limits: limits.client,
                 peerName: { _ in nil })
             let maintenance = StorageMaintenance(
                 of: storage, maintenanceClient, machines.groups(for: node), limits.maintenance)
-            await maintenance.follow(machines.view)
+            await maintenance.follow(machines.view(for: node))
             self.maintenance = maintenance
             await maintenance.run()
         } catch { machines.failed(node, error) }

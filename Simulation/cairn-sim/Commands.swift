@@ -9,6 +9,7 @@ enum SimulatorSubcommand: Sendable {
     case histories
     case raft
     case chunks
+    case tiers
     case shards
     case jobs
     case editing
@@ -188,6 +189,17 @@ let program = Program<SimulatorSubcommand>(
             ],
             sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
             action: .chunks),
+        Command(
+            "tiers",
+            summary: "Run storage nodes with erasure coding, several disks and a cold store.",
+            discussion: "Aims faults at the steps that move chunks between tiers. "
+                + "Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
+            examples: [
+                Example("cairn-sim tiers --seeds 1..300", "Search for a few minutes."),
+                Example("cairn-sim tiers --seeds 17..17", "What happens in seed 17."),
+            ],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            action: .tiers),
         Command(
             "jobs",
             summary: "Run background jobs while workers fail and slots move.",

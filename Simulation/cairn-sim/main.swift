@@ -29,6 +29,7 @@ do throws(TextFileError) {
         case .rewinds: RewindSimulation.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .stores: StoresCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
+        case .tiers: TiersCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .editing:
             JobsCommand.run(seeds: settings[SimulatorFlags.seeds], hasEditors: true, print: put)
         case .jobs: JobsCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)

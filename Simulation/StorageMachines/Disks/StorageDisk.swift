@@ -32,10 +32,7 @@ final class StorageDisk: @unchecked Sendable {
         self.machine = machine
         random = simulator.draws(for: "index of \(machine.name)")
         injector = DiskFaultInjector(for: machine)
-        var hooks = InMemoryDisk.SimulationHooks()
-        hooks.time = { simulator.time.nanoseconds }
-        hooks.earliestPowerCutTime = { simulator.now.nanoseconds }
-        device = InMemoryDisk(hooks)
+        device = InMemoryDisk(in: simulator)
         injector.whenIndexed = { [weak self] in self?.notePromises(in: $0) }
     }
 
@@ -85,10 +82,7 @@ final class StorageDisk: @unchecked Sendable {
     /// Drops the index's latest writes, as any end of the process does.
     func processEnded() {
         let now = machine.simulator.now
-        let extreme = random.next() % 4
-        device.losePower(at: now.nanoseconds) { count in
-            extreme == 0 ? 0 : extreme == 1 ? count - 1 : Int.random(in: 0..<count, using: &random)
-        }
+        device.losePower(at: now, using: &random)
         promises.removeAll { $0.time > now }
     }
 
@@ -113,6 +107,22 @@ final class StorageDisk: @unchecked Sendable {
         machine.disk.setContent(of: path, to: random.chance(0.5) ? rest : nil)
         machine.simulator.note("\(machine.name) loses all or a part of \(path)")
         isDamaged = true
+    }
+}
+
+extension InMemoryDisk {
+    convenience init(in simulator: Simulator) {
+        var hooks = SimulationHooks()
+        hooks.time = { simulator.time.nanoseconds }
+        hooks.earliestPowerCutTime = { simulator.now.nanoseconds }
+        self.init(hooks)
+    }
+
+    func losePower(at time: Instant, using random: inout SeededGenerator) {
+        let extreme = random.next() % 4
+        losePower(at: time.nanoseconds) { count in
+            extreme == 0 ? 0 : extreme == 1 ? count - 1 : Int.random(in: 0..<count, using: &random)
+        }
     }
 }
 

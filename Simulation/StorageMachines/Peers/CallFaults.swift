@@ -21,6 +21,10 @@ final class CallFaults: @unchecked Sendable {
         case lateReply(Duration)
         /// The chunk's bytes, or else the reply, are changed in a way that the receiver can detect.
         case corruption
+        /// The caller gets an error at once, and the node carries the call out later.
+        case abandonedCall(Duration)
+        /// A fragment's bytes are changed, and no checksum reveals that.
+        case forgery
     }
 
     private struct Rule {

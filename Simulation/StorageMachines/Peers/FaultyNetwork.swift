@@ -9,8 +9,10 @@ final class FaultyNetwork: MessageNetwork {
     private let base: any MessageNetwork
     private let faults: CallFaults
     private let highWatermark: Int?
+    private let caller: UInt64
 
-    init(base: any MessageNetwork, faults: CallFaults, highWatermark: Int?) {
+    init(base: any MessageNetwork, faults: CallFaults, highWatermark: Int?, caller: UInt64) {
+        self.caller = caller
         self.base = base
         self.faults = faults
         self.highWatermark = highWatermark
@@ -28,7 +30,7 @@ final class FaultyNetwork: MessageNetwork {
         to endpoint: Endpoint, expecting expected: PeerName?, settings: ConnectionSettings,
         on lane: any Lane, handler: any ConnectionHandler
     ) -> any MessageConnection {
-        let link = FaultyConnection(to: endpoint, on: lane, handler, faults)
+        let link = FaultyConnection(from: caller, to: endpoint, on: lane, handler, faults)
         link.base = base.connect(
             to: endpoint, expecting: expected, settings: narrowed(settings), on: lane, handler: link
         )
@@ -66,17 +68,22 @@ enum StorageWire {
 private final class FaultyConnection: MessageConnection, ConnectionHandler, @unchecked Sendable {
     let remote: Endpoint
     var base: (any MessageConnection)?
+    private let caller: UInt64
     private let lane: any Lane
     private let faults: CallFaults
     /// Nil once the connection has closed.
     private var handler: (any ConnectionHandler)?
     /// The calls whose first reply has to be examined or changed.
     private var watched: [UInt64: (call: StorageCallCall, effect: CallFaults.Effect?)] = [:]
+    /// The unanswered calls of a `TierSimulation`.
+    private var observed: [UInt64: ObservedCall] = [:]
 
     init(
-        to remote: Endpoint, on lane: any Lane, _ handler: any ConnectionHandler,
+        from caller: UInt64, to remote: Endpoint, on lane: any Lane,
+        _ handler: any ConnectionHandler,
         _ faults: CallFaults
     ) {
+        self.caller = caller
         self.remote = remote
         self.lane = lane
         self.handler = handler
@@ -94,12 +101,16 @@ private final class FaultyConnection: MessageConnection, ConnectionHandler, @unc
         guard let base, let call = StorageWire.split(head, StorageCall.self)?.head else {
             return .refused
         }
-        let effect = faults.effect(on: call.call, to: remote.host)
+        let effect = observe(call, body) ?? faults.effect(on: call.call, to: remote.host)
         switch (effect, call.call) {
         case (.refusal, _):
             let reply = StorageReply(ticket: call.ticket, reply: faults.drawFailure())
             deliver(StorageWire.frame(reply), after: .microseconds(200))
             return .accepted
+        case (.abandonedCall(let delay), _):
+            let reply = StorageReply(ticket: call.ticket, reply: faults.drawFailure())
+            deliver(StorageWire.frame(reply), after: .microseconds(200))
+            fallthrough
         case (.lateCall(let delay), _):
             let message = [UInt8](copying: head) + [UInt8](copying: body)
             run(after: delay) { _ = unsafe base.send(message.span.bytes, RawSpan()) }
@@ -114,7 +125,24 @@ private final class FaultyConnection: MessageConnection, ConnectionHandler, @unc
         return base.send(head, body)
     }
 
+    /// Shows a call to the checkers of a `TierSimulation`, which may aim a fault at it.
+    private func observe(_ head: StorageCall, _ body: RawSpan) -> CallFaults.Effect? {
+        guard let run = faults.machines.tiers, let node = UInt64(remote.host.dropFirst()) else {
+            return nil
+        }
+        let call = ObservedCall(head, from: caller, to: node, at: run.simulator.now)
+        if case .digest = head.call {} else { observed[head.ticket] = call }
+        run.calls.check(call, body: [UInt8](copying: body))
+        return run.faults.effect(on: call)
+    }
+
     func link(_ link: any MessageConnection, received message: RawSpan) {
+        if !observed.isEmpty, let reply = StorageWire.split(message, StorageReply.self)?.head,
+            let call = observed.removeValue(forKey: reply.ticket)
+        {
+            let isDelivered = watched[reply.ticket]?.effect != .lostReply
+            faults.machines.tiers?.calls.check(reply.reply, to: call, isDelivered: isDelivered)
+        }
         guard !watched.isEmpty, let (reply, body) = StorageWire.split(message, StorageReply.self),
             let (call, effect) = watched.removeValue(forKey: reply.ticket)
         else { return deliver(message) }
@@ -128,22 +156,30 @@ private final class FaultyConnection: MessageConnection, ConnectionHandler, @unc
             let failure = StorageReply(ticket: reply.ticket, reply: faults.drawFailure())
             deliver(StorageWire.frame(failure), after: .zero)
         case .lateReply(let delay): deliver([UInt8](copying: message), after: delay)
+        case .forgery where body.count > 64:
+            var body = body
+            body[64] ^= 1
+            let piece = StorageReply(ticket: reply.ticket, reply: .piece(ChunkPiece(offset: 0)))
+            let forged = StorageWire.frame(piece, body)
+            unsafe deliver(forged.span.bytes)
         case .corruption:
-            let corrupted = Self.corrupted(reply, body, answering: call)
+            // A fragment has no hash of its own.
+            let corrupted = Self.corrupted(
+                reply, body, answering: call, hasHash: faults.machines.tiers == nil)
             unsafe deliver(corrupted.span.bytes)
         default: deliver(message)
         }
     }
 
     private static func corrupted(
-        _ reply: StorageReply, _ body: [UInt8], answering call: StorageCallCall
+        _ reply: StorageReply, _ body: [UInt8], answering call: StorageCallCall, hasHash: Bool
     ) -> [UInt8] {
         var (reply, body) = (reply, body)
         switch (reply.reply, call) {
         case (.piece(var piece), .read(let read)) where piece.checksum != nil:
             body[0] ^= 1
             // Repair has to notice wrong bytes by their hash alone.
-            if read.forMaintenance { piece.checksum = nil }
+            if read.forMaintenance, hasHash { piece.checksum = nil }
             reply.reply = .piece(piece)
         case (.piece(let piece), _): reply.reply = .piece(ChunkPiece(offset: piece.offset + 1))
         case (.lengths(let lengths), _) where !lengths.byteCounts.isEmpty:

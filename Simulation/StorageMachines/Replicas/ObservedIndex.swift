@@ -11,6 +11,7 @@ final class ObservedIndex: Store, @unchecked Sendable {
 
     /// Nil during recovery, which only repeats earlier changes.
     var whenChanged: ((Digest, Change) -> Void)?
+    var whenWritten: ((WriteBatch) -> Void)?
     private let base: any Store
 
     private static let storedPrefix: UInt8 = 1
@@ -38,6 +39,7 @@ final class ObservedIndex: Store, @unchecked Sendable {
 
     func write(_ batch: WriteBatch) throws(StoreError) {
         try base.write(batch)
+        whenWritten?(batch)
         guard let whenChanged else { return }
         var changes: [(id: Digest, change: Change)] = []
         batch.forEach { kind, key, value in

@@ -30,7 +30,7 @@ extension StorageMachines {
             gateways[node] = process
         }
         return StorageClient(
-            node, local: local, on: lane, over: faulty(network.connection(of: process)),
+            node, local: local, on: lane, over: faulty(network.connection(of: process), of: node),
             byteCountMax: 16 << 20, limits: limits.client, peerName: { _ in nil })
     }
 
@@ -41,8 +41,9 @@ extension StorageMachines {
         }
     }
 
-    func faulty(_ network: any MessageNetwork) -> any MessageNetwork {
-        FaultyNetwork(base: network, faults: callFaults, highWatermark: limits.highWatermark)
+    func faulty(_ network: any MessageNetwork, of node: UInt64) -> any MessageNetwork {
+        FaultyNetwork(
+            base: network, faults: callFaults, highWatermark: limits.highWatermark, caller: node)
     }
 
     /// The control group and the shards, as the maintenance of a node sees them.

@@ -1,0 +1,232 @@
+internal import Crypto
+internal import Placement
+internal import Schema
+internal import Storage
+internal import Synchronization
+internal import VirtualWorld
+internal import World
+
+// Experiments on a cluster at rest, whose outcomes are known exactly.
+extension TierSimulation {
+    private var coldChunks: [Digest] {
+        files.keys.filter { !cold.objects(of: $0).isEmpty }.sorted()
+    }
+
+    func runDrills() {
+        let forTier =
+            cold.isAccepting
+            ? [loseColdStore, warmColdChunk, removeColdStore]
+            : [corruptFragment, losePieces, losePieces]
+        let drills = ([stopNodes, keepChunksInUse] + forTier).shuffled(using: &random).prefix(2)
+        for drill in drills + [destroyChunk] where machines.flaw == nil { drill() }
+    }
+
+    /// Reads the chunks, and returns the errors.
+    private func failures(ofReading ids: [Digest], _ methods: [ReadMethod]) -> [StorageError?] {
+        let results = Mutex<[Digest: StorageError?]>([:])
+        for id in ids {
+            let method = methods[random.index(below: methods.count)]
+            request(using: method == .backup ? [] : [id]) { run, client in
+                let error = await run.failure(ofReading: id, method, client)
+                results.withLock { $0[id] = .some(error) }
+            }
+        }
+        wait("a read", seconds: 20) { _ in
+            results.withLock(\.count) == ids.count ? nil : "it has no answer"
+        }
+        return ids.map { id in results.withLock { $0[id] ?? nil } }
+    }
+
+    private func readAll(_ occasion: String, _ methods: [ReadMethod] = ReadMethod.allCases) {
+        let ids = files.keys.sorted()
+        for case (let id, let error?) in zip(ids, failures(ofReading: ids, methods)) {
+            fail("\(occasion), a read fails, and \(ledger.describe(id)): \(error)")
+        }
+    }
+
+    /// Draws nodes whose loss the tables promise to survive.
+    private func drawExpendableNodes() -> [UInt64] {
+        let view = machines.view
+        var tolerance = view.current.tolerance()
+        if let table = view.code.flatMap({ view.fragmentTables[$0] }) {
+            tolerance = tolerance.lesser(table.tolerance())
+        }
+        let members = view.current.members.shuffled(using: &random)
+        if tolerance.includesZone, let zone = members[0].zone, random.chance(0.5) {
+            return members.filter { $0.zone == zone }.map(\.node)
+        }
+        return members.prefix(tolerance.nodeCount).map(\.node)
+    }
+
+    /// Files stay readable while nodes are down, and the reports show the risk. With more nodes down,
+    /// no chunk is called lost.
+    private func stopNodes() {
+        let nodes = drawExpendableNodes()
+        note("drill: nodes down", "\(nodes)")
+        for node in nodes { machines.machine(node)?.kill() }
+        let affectedCount = files.keys.count { id in
+            let isHit = ledger.holders(of: id).contains { nodes.contains($0.node) }
+            return isHit && !machines.view.current.owners(of: id).allSatisfy(nodes.contains)
+        }
+        wait("nodes have stopped", seconds: 60) { reports in
+            let count = reports.values.reduce(0) { $0 + Int($1.belowTargetCount) }
+            return count >= affectedCount
+                ? nil : "\(count) of \(affectedCount) chunks are reported as below the target"
+        }
+        readAll("without the nodes \(nodes)")
+        for node in machines.numbers.filter({ !nodes.contains($0) }).dropFirst()
+        where random.chance(0.5) {
+            machines.machine(node)?.kill()
+        }
+        for case let error? in failures(ofReading: files.keys.sorted(), ReadMethod.allCases)
+        where error.isLoss {
+            fail("a chunk counts as lost while its holders are down: \(error)")
+        }
+        for node in machines.numbers { machines.start(node) }
+        rest(after: "the return of nodes")
+    }
+
+    /// Repair restores all pieces after any loss that the tables survive.
+    private func losePieces() {
+        let nodes = drawExpendableNodes()
+        note("drill: pieces lost", "\(nodes)")
+        let leftCount = Int(machines.topology.nodeCount) - machines.lost.count - nodes.count
+        switch random.index(below: 3) {
+        case 0 where leftCount >= machines.topology.sizes.lowerBound: faults.lose(nodes)
+        case 1: faults.wipe(nodes.flatMap(disks))
+        default:
+            for (id, holder) in nodes.flatMap(ledger.pieces) { faults.damage(id, holder) }
+        }
+        simulator.run(for: .milliseconds(200))
+        if random.chance(0.5) { readAll("after a loss at the nodes \(nodes)") }
+        rest(after: "a loss at the nodes \(nodes)")
+    }
+
+    /// Only the chunk's hash reveals a wrong fragment, and the other fragments still give the chunk.
+    private func corruptFragment() {
+        guard let code = machines.view.code else { return }
+        note("drill: wrong fragment")
+        let parity = code.kinds[code.dataCount]
+        let absent = code.kinds[random.index(below: code.dataCount)]
+        faults.interception = { call in
+            guard case .read(let read) = call.call, read.byteCount > 64 else { return nil }
+            return call.holder.kind == parity
+                ? .forgery : call.holder.kind == absent ? .refusal : nil
+        }
+        readAll("with one absent and one wrong fragment")
+        faults.interception = nil
+    }
+
+    /// Each kind of use keeps a chunk in its tier, but a backup doesn't.
+    private func keepChunksInUse() {
+        guard machines.view.code != nil || cold.isAccepting else { return }
+        note("drill: chunks in use")
+        let (hot, warm, idle) = (Array(spareNames.prefix(3)), spareNames[3], spareNames[4])
+        let staysWarm =
+            machines.view.code != nil
+            && (settings.coldAfter ?? .zero) - (settings.warmAfter ?? .zero) > .seconds(3)
+        var isWarmInUse = false
+        for id in spareNames { save([id], isDeclared: true) }
+        for _ in 0..<40 where machines.flaw == nil {
+            simulator.run(for: .milliseconds(300))
+            read(hot[0], simulator.seed % 2 == 0 ? .range : .verified)
+            save([hot[1]])
+            save([hot[2]], sendsAll: true)
+            read(idle, .backup)
+            if staysWarm, !cold.wasCold(warm), ledger.holders(of: warm).first?.code != nil {
+                isWarmInUse = true
+            }
+            if isWarmInUse { read(warm, .range) }
+        }
+        for id in hot
+        where cold.wasCold(id) || ledger[id].pieces.keys.contains(where: { $0.code != nil }) {
+            fail("chunk \(id.short) has left the hot tier while it was in use")
+        }
+        if isWarmInUse, cold.wasCold(warm) {
+            fail("chunk \(warm.short) has left the warm tier while it was in use")
+        }
+        rest(after: "the last use")
+    }
+
+    /// A store that is down or empty makes no chunk count as lost, and the reports show it.
+    private func loseColdStore() {
+        guard let bucket = cold.bucket else { return }
+        note("drill: cold store unavailable")
+        let (ids, contents) = (coldChunks, bucket.contents)
+        bucket.isDown = true
+        wait("the cold store has stopped", seconds: 20) { reports in
+            reports.values.allSatisfy { $0.cold?.failure != nil }
+                ? nil : "a node doesn't report that"
+        }
+        if random.chance(0.5) { (bucket.contents, bucket.isDown) = ([:], false) }
+        scrub()
+        for error in failures(ofReading: ids, [.download, .verified]) where error?.isLoss == true {
+            fail("a chunk counts as lost while the cold store is unavailable")
+        }
+        (bucket.contents, bucket.isDown) = (contents, true)
+        runOneSecond()
+        bucket.isDown = false
+        rest(after: "the cold store's return")
+    }
+
+    /// A download returns a cold chunk to the disks, and a backup doesn't. One object remains.
+    private func warmColdChunk() {
+        guard let id = coldChunks.randomElement(using: &random) else { return }
+        note("drill: cold chunk read")
+        let began = simulator.now
+        func hasReturned() -> Bool {
+            ledger[id].pieces.values.contains { $0.held.wasSometime(since: began) }
+        }
+        readAll("in a backup", [.backup])
+        if hasReturned() { fail("a backup returns chunk \(id.short) to the disks") }
+        read(id, .range)
+        wait("a download", seconds: 20) { _ in
+            hasReturned() ? nil : "chunk \(id.short) is still cold"
+        }
+        rest(after: "a download")
+        if cold.objects(of: id).count > 1 { fail("an older object stays: \(ledger.describe(id))") }
+    }
+
+    private func removeColdStore() {
+        note("drill: cold store removed")
+        cold.toggle()
+        rest(after: "the removal of the cold store")
+        readAll("without the cold store")
+    }
+
+    /// A lost chunk is reported, and its remaining pieces stay.
+    private func destroyChunk() {
+        guard random.chance(0.4),
+            let id = files.keys.filter(isLarge).sorted().randomElement(using: &random)
+        else { return }
+        note("drill: chunk destroyed", "\(id.short)")
+        let holders = ledger.holders(of: id)
+        for holder in holders.shuffled(using: &random).prefix(3) { faults.damage(id, holder) }
+        for name in cold.objects(of: id) {
+            if random.chance(0.5) {
+                cold.bucket?.contents[name] = nil
+            } else {
+                cold.bucket?.contents[name]?[40] ^= 1
+            }
+        }
+        ledger[id].excused.set(true, at: simulator.now)
+        if cold.isAccepting { cold.verify() } else { scrub() }
+        wait("the loss of chunk \(id.short)", seconds: 60) { reports in
+            if cold.isAccepting, cold.loss == nil || cold.verification?.finished == nil {
+                return "the cold store is still trusted"
+            }
+            return Set(reports.values.flatMap(\.lost)) == ["\(id)"] ? nil : "it isn't reported"
+        }
+        if failures(ofReading: [id], [.verified])[0]?.isLoss != true {
+            fail("a read doesn't call chunk \(id.short) lost")
+        }
+        guard cold.isAccepting, let other = coldChunks.first(where: { $0 != id }) else { return }
+        let objects = cold.objects(of: other)
+        simulator.run(for: .seconds(2))
+        read(other, .range)
+        simulator.run(for: (settings.coldAfter ?? .zero) + .seconds(3))
+        if cold.objects(of: other) != objects {
+            fail("chunks move to a cold store that has lost data")
+        }
+    }
+}

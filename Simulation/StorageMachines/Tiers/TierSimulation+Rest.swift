@@ -1,0 +1,91 @@
+internal import Crypto
+internal import Placement
+internal import Schema
+internal import Storage
+internal import VirtualWorld
+internal import World
+
+// The state that a cluster must reach without faults and users.
+extension TierSimulation {
+    /// Runs until `obstacle` returns nil. Some calls that a fault has hit take 30 s to time out.
+    func wait(
+        _ occasion: String, seconds: Int = 120, _ obstacle: ([UInt64: StorageReport]) -> String?
+    ) {
+        for second in 1...seconds where machines.flaw == nil {
+            guard let reason = obstacle(runOneSecond()) else { return }
+            simulator.annotate("waiting: \(reason)")
+            if second == seconds { fail("\(seconds) s after \(occasion), \(reason)") }
+        }
+    }
+
+    func rest(after occasion: String) {
+        var (seconds, quietSeconds) = (0, 0)
+        wait(occasion) { reports in
+            if seconds % 10 == 0 { scrub() }
+            if cold.loss != nil, cold.verification.map({ $0.finished != nil }) ?? true {
+                cold.verify()
+            }
+            let reason = unfinishedWork ?? disagreement(with: reports)
+            (seconds, quietSeconds) = (seconds + 1, reason == nil ? quietSeconds + 1 : 0)
+            return quietSeconds < 2 ? reason ?? "the cluster doesn't stay at rest" : nil
+        }
+    }
+
+    func scrub() {
+        for node in machines.numbers { machines.host(node)?.run { await $0.maintenance?.verify() } }
+    }
+
+    private var unfinishedWork: String? {
+        guard machines.isPlaced else { return "the placement still changes" }
+        guard !cold.isRemoving else { return "the cold store isn't removed" }
+        if let loss = cold.loss { return "the cold store is suspected: \(loss)" }
+        for id in names + spareNames {
+            if let reason = unfinishedWork(on: id) { return "\(reason): \(ledger.describe(id))" }
+        }
+        guard let bucket = cold.bucket else { return nil }
+        return bucket.contents.keys.count { bucket.puts[$0] == nil } == 2
+            ? nil : "the cold store keeps a deletion mark"
+    }
+
+    private func unfinishedWork(on id: Digest) -> String? {
+        let (holders, hasObject) = (ledger.holders(of: id), !cold.objects(of: id).isEmpty)
+        guard files[id] != nil else {
+            let isRetained = ledger[id].pieces.values.contains { !$0.retained.isEmpty }
+            return holders.isEmpty && !hasObject && !isRetained ? nil : "garbage is left"
+        }
+        if isLarge(id), cold.isAccepting {
+            return holders.isEmpty && hasObject ? nil : "a chunk isn't cold"
+        }
+        let wanted = machines.view.expectedHolders(of: id, isLarge(id) ? machines.view.code : nil)
+        if holders != wanted { return "a chunk should have \(wanted)" }
+        if let holder = holders.first(where: { !ledger[id, $0].intact.isNow }) {
+            return "\(holder) is damaged"
+        }
+        return holders.first { ledger[id, $0].rows.count > 1 }.map { "\($0) is on two disks" }
+    }
+
+    private func disagreement(with reports: [UInt64: StorageReport]) -> String? {
+        for node in machines.numbers {
+            guard let report = reports[node] else { return "s\(node) gives no report" }
+            if let problem = report.tierObstacle ?? report.diskFailure ?? report.lost.first {
+                return "s\(node) reports: \(problem)"
+            }
+            if report.belowTargetCount > 0 { return "s\(node) reports chunks below the target" }
+            let pieces = ledger.pieces(at: node).filter { ledger[$0, $1].held.isNow }
+            let byteCount = pieces.reduce(0) {
+                $0 + content(of: $1.id).byteCount(of: $1.holder.kind)
+            }
+            let fragmentCount = report.fragments.reduce(0) { $0 + Int($1.count) }
+            guard report.chunkCount == pieces.count, report.byteCount == byteCount,
+                fragmentCount == pieces.count(where: { $0.holder.kind != .replica })
+            else { return "s\(node) reports other totals than its disks have" }
+        }
+        let objectCount = files.keys.reduce(0) { $0 + cold.objects(of: $1).count }
+        if reports.values.reduce(0, { $0 + Int($1.coldCount ?? 0) }) != objectCount {
+            return "the nodes miscount the objects"
+        }
+        let partitionCount = reports.values.reduce(0) { $0 + Int($1.partitionCount) }
+        return partitionCount == PlacementTable.partitionCount
+            ? nil : "the reports cover \(partitionCount) partitions"
+    }
+}
