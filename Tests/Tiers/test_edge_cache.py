@@ -17,7 +17,7 @@ def metric(name):
 @pytest.mark.smoke
 def test_the_cache_survives_a_restart_and_damage_and_is_encrypted_with_its_node(start_cluster, tmp_path):
     cluster, cache = start_cluster(1), tmp_path / "cache"
-    cluster.variables |= {"CAIRN_ROLES": "gateway", "CAIRN_CACHE_DISK": str(cache)}
+    cluster.variables |= {"CAIRN_ROLES": "metadata,gateway", "CAIRN_CACHE_DISK": str(cache)}
     cluster.run("up", 2)
     del cluster.variables["CAIRN_ROLES"]
     file = RandomFile(cluster.user("anna"), lambda node: f"127.0.0.1:{PORT + 10 * node}", tmp_path, mebibytes=9)
