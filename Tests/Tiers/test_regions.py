@@ -13,10 +13,11 @@ import time
 
 import pytest
 
+import stores
 from local_cluster import ROOT, User, cluster as local
 
 sys.path += [f"{ROOT}/Tests/Clients", f"{ROOT}/Tests/Search"]
-from accounts import Account
+from accounts import Account, needs
 from documents import outcome, pdf
 from searcher import eventually
 from signer import Signer
@@ -77,7 +78,7 @@ def cluster(start_cluster):
     with refused("can't hold drives yet"):
         cluster.admin("user", "add", "early", "--region", "eu")
     local("up", "2", **in_eu(cluster))
-    eventually(lambda: ask(cluster, "region", "list")[1]["state"] == "ready")
+    eventually(lambda: ask(cluster, "region", "list")[1]["state"] == "ready" or time.sleep(0.5))
     return cluster
 
 
@@ -164,7 +165,7 @@ def test_a_copy_sends_its_bytes_and_other_ways_out_are_refused(cluster, tmp_path
     with refused("other_region"):
         ben.api("POST", "files/upload", form, headers={"Content-Type": "multipart/form-data; boundary=x"})
     for words in ("shard", "place", 2, "--on", 1), ("shard", "split", 2, "--to", 1), ("node", "replace", 2, "--by", 1):
-        with refused("must stay in region eu"):
+        with refused("must stay in region 'eu'"):
             cluster.admin(*words)
     with refused("node of region eu"):
         cluster.admin("node", "drain", 2)
@@ -191,6 +192,28 @@ def test_a_region_grows_replaces_a_node_and_collects_only_its_garbage(cluster):
     assert found(cluster.folder / "1") == {"both"}
 
 
+@needs("minio")
+def test_a_region_has_its_own_code_and_cold_store(cluster, tmp_path):
+    local("up", "4", **in_eu(cluster))
+    eva, data = User("eva", **in_eu(cluster)), content("tiers", 600_000)
+    file = eva.put("root", "file", data, BINARY)
+    cluster.user("anna").put("root", "file", content("default", 600_000), BINARY)
+
+    def is_only(tier, region):
+        tiers = ask(cluster, "storage", "tiers", "--now", "--region", region)
+        return [name for name in ("hot", "warm", "cold") if tiers[f"{name}_bytes"]] == [tier] or time.sleep(1)
+
+    cluster.admin("storage", "repair")
+    cluster.admin("storage", "coding", "4+2", "--accept-less", "--region", "eu")
+    with stores.minio(tmp_path) as bucket:
+        cluster.admin("cold", "add", *bucket.options("eu")[1:], "--data-region", "eu")
+        for tier in "warm", "cold":
+            cluster.admin("settings", "set", f"tier.{tier}-after", "1s")
+            eventually(lambda: is_only(tier, "eu"))
+            assert download(eva, file) == data and is_only("hot", "default")
+    assert found(cluster.folder / "1") == {"default"}
+
+
 def test_each_region_has_its_own_archive_and_is_restored_alone(cluster, tmp_path):
     users = {"default": cluster.user("ben"), "eu": User("eva", **in_eu(cluster))}
     data = {region: content(region) for region in users}
@@ -205,7 +228,7 @@ def test_each_region_has_its_own_archive_and_is_restored_alone(cluster, tmp_path
     shutil.rmtree(cluster.folder / "2")
 
     for region, user in users.items():
-        cluster.admin("backup", "export", "--backups", tmp_path / region, "--to", tmp_path / f"{region}-files")
+        cluster.admin("export", "--backups", tmp_path / region, "--to", tmp_path / f"{region}-files")
         assert found(tmp_path / region) == found(tmp_path / f"{region}-files") == {region}
         shutil.rmtree(cluster.data(1))
         restored = ask(cluster, "backup", "restore", "--backups", tmp_path / region, "--data", cluster.data(1))
