@@ -32,6 +32,7 @@ class Node:
     def __init__(self, cluster):
         self.cluster, self.data, self.user, self.hashes = cluster, cluster.data(1), cluster.user("anna"), {}
         self.own = self.data / "chunks"
+        cluster.variables["LOCAL_HEALTH"] = "ready|degraded"
 
     def cairn(self, *words, fails=False):
         key = self.cluster.variables.get("LOCAL_KEY_FILE", os.environ.get("LOCAL_KEY_FILE"))
