@@ -116,3 +116,17 @@ def test_jobs_and_the_lag_of_search_indexes_are_shown(open_page):
     expect(page.get_by_role("row", name="Text recognition 0 7 2")).to_contain_text("hoursnode 1: install tesseract-ocr")
     expect(page.get_by_role("region", name="Search indexes")).to_contain_text("about 3 minutes")
     assert Axe().run(page).response["violations"] == []
+
+
+def test_the_administration_page_shows_the_storage_tiers(open_page, anna):
+    status = anna.api("GET", "admin/status")
+    status["tiers"]["default"] |= {
+        "coding": "4+2", "warm_bytes": 3 * 10**9, "warm_bytes_stored": 45 * 10**8, "saved_bytes": 45 * 10**8,
+        "survives": {"nodes": 2, "zone": True}, "verified": True,
+    }
+    page = open_page("/drive/admin", service_workers="block")
+    page.route("**/admin/status", lambda route: route.fulfill(json=status))
+    page.reload()
+    expect(page.get_by_text("4.5 GB of disk space saved. Files survive the loss of 2 nodes or a zone.")).to_be_visible()
+    expect(page.get_by_role("row").filter(has_text="Fragments (4+2)")).to_contain_text("4.5 GB")
+    assert Axe().run(page).response["violations"] == []
