@@ -76,6 +76,7 @@ def test_coding_pauses_on_fewer_nodes_and_can_be_turned_off(start_cluster):
 def test_six_nodes_survive_two_losses_and_regain_full_redundancy(start_cluster):
     cluster = start_cluster(6)
     anna, hashes, size = cluster.user("anna"), {}, 4 << 20
+    cluster.admin("settings", "set", "shard.auto", "false")
     cluster.admin("settings", "set", "shard.replicas", 5)
     cluster.admin("settings", "set", "tier.warm-after", "1s")
     cluster.admin("storage", "coding", "4+2")

@@ -69,10 +69,12 @@ extension ClusterStatus {
                     + "shard.replicas \(voterCount)`.")
         }
         let tierLines = tierLines
-        if nodeCount > 3, dataTolerance > 0, tierLines.isEmpty {
+        if nodeCount > 3, dataTolerance > 0 {
             lines.append(
-                "File data has 3 replicas. With 2 nodes down it stays readable, but some uploads "
-                    + "fail.")
+                tierLines.isEmpty
+                    ? "File data has 3 replicas. With 2 nodes down it stays readable, but some uploads "
+                        + "fail."
+                    : "Uploads write 3 replicas, so some of them fail with 2 nodes down.")
         }
         return lines + tierLines
     }
