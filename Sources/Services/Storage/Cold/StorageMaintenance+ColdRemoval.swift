@@ -70,15 +70,24 @@ extension StorageMaintenance {
     /// Rule 3.
     private func requireAllChunksOnDisks(_ view: PlacementView) async throws {
         try await listUnstoredChunks(view, where: { _ in true }) { ids in
+            if let error = await absenceFromDisks(among: ids) { throw error }
+        }
+    }
+
+    /// Returns its error, because Swift 6.3 crashes if it optimizes this loop in a throwing closure.
+    @inline(never)
+    private func absenceFromDisks(among ids: [Digest]) async -> StorageError? {
+        do throws(StorageError) {
             for id in ids {
                 let deadline = await client.now + Self.answerTime
-                guard (try? await client.readChunk(id, until: deadline)) != nil,
-                    try await !client.hasCold(id, until: deadline)
-                else {
-                    throw StorageError(
-                        .noAnswer, "chunk \(id) isn't on the disks; run `cairn admin cold verify`")
-                }
+                _ = try await client.readChunk(id, until: deadline)
+                guard try await client.hasCold(id, until: deadline) else { continue }
+                return StorageError(.noAnswer, "chunk \(id) isn't on the disks yet")
             }
+            return nil
+        } catch {
+            return StorageError(
+                .noAnswer, "a chunk isn't on the disks (\(error)); run `cairn admin cold verify`")
         }
     }
 }
