@@ -94,7 +94,7 @@ struct ColdStatus {
 
     /// Throws if a node would be over nine tenths full with its share of the cold data.
     func requireSpace() throws {
-        // A store that is gone for good can't be counted, and must be removable all the same.
+        // A store that is permanently gone can't be counted, and must be removable all the same.
         guard let placement = region.placement.latest, isCounted || isUnreachable else {
             throw AdminCommands.Refused(
                 description:
