@@ -131,6 +131,9 @@ extension APIClient {
 extension APIClient.Refused {
     /// Whether an export can list the file as a problem, and continue.
     var concernsOneFile: Bool {
-        ["no_item", "no_version", "infected", "scan_pending", "storage_unavailable"].contains(code)
+        [
+            "no_item", "no_version", "infected", "scan_pending", "storage_unavailable",
+            "cold_store_unavailable",
+        ].contains(code)
     }
 }
