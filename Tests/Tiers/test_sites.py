@@ -4,6 +4,7 @@ import json
 import os
 import subprocess
 import sys
+import time
 
 import pytest
 
@@ -75,7 +76,9 @@ def test_a_cluster_spans_sites_and_survives_the_loss_of_one(start_cluster, tmp_p
     wait_until(lambda: not {"bern", None} & set(leaders().values()))
     file.check(3)
     uncached.check(5)
-    saved_meanwhile = RandomFile(user, address, tmp_path, node=4, mebibytes=40)
+    began = time.monotonic()
+    saved_meanwhile = RandomFile(user, address, tmp_path, node=4, mebibytes=128)  # more than a gateway buffers
+    assert time.monotonic() - began < 45
     network.lost_zone = None
     wait_until(lambda: leaders() == dict.fromkeys(shards, "bern"))
     saved_meanwhile.check(1)

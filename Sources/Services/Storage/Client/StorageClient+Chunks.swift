@@ -70,6 +70,7 @@ extension StorageClient {
             }
         }
         if let failure { throw failure }
+        if !view.zones.isEmpty { noteQuorum(of: chunk) }
     }
 
     private func store(

@@ -97,6 +97,9 @@ package actor StorageClient {
         /// The buffer for the requested bytes, and their expected count.
         let buffer: AlignedBuffer?
         let byteCount: Int
+        /// The chunk of a store call, and whether other nodes already make up its write quorum.
+        let chunk: ChunkBuffer?
+        var isSpare = false
         let whenDone: (Result<Reply, StorageError>) -> Void
     }
 
@@ -197,7 +200,7 @@ package actor StorageClient {
         let result = await withCheckedContinuation { continuation in
             requests[ticket] = Request(
                 node: node, deadline: deadline, begin: now, buffer: buffer, byteCount: byteCount,
-                whenDone: { continuation.resume(returning: $0) })
+                chunk: chunk, whenDone: { continuation.resume(returning: $0) })
             armTimer(for: deadline)
             let peer = peers[node] ?? Peer()
             peers[node] = peer
@@ -217,6 +220,30 @@ package actor StorageClient {
     private func noAnswer(of node: UInt64, _ reason: String) -> StorageError {
         silentNodes.insert(node)
         return StorageError(.noAnswer, "storage node \(node) doesn't answer (\(reason))")
+    }
+
+    /// Notes that a chunk has its write quorum, so that its other writes need not wait for silent
+    /// nodes. Otherwise a lost site would tie up the memory of uploads until their deadlines.
+    func noteQuorum(of chunk: ChunkBuffer) {
+        for (ticket, request) in requests where request.chunk === chunk {
+            requests[ticket]?.isSpare = true
+        }
+        endSpareWrites()
+    }
+
+    private func endSpareWrites() {
+        guard !silentNodes.isEmpty else { return }
+        for (ticket, request) in requests.sorted(by: { $0.key < $1.key })
+        where request.isSpare && isSilent(request.node) {
+            if let peer = peers[request.node],
+                let place = peer.sending.firstIndex(where: { $0.head.ticket == ticket })
+            {
+                // The node would keep the beginning of the chunk for as long as the connection.
+                guard peer.sending[place].offset == 0 else { continue }
+                peer.sending.remove(at: place)
+            }
+            end(ticket, .failure(noAnswer(of: request.node, "it has fallen silent")))
+        }
     }
 
     // MARK: Connections
@@ -365,6 +392,7 @@ package actor StorageClient {
         where request.deadline <= now {
             end(ticket, .failure(noAnswer(of: request.node, "timed out")))
         }
+        endSpareWrites()
         let due = alarms.filter { $0.due <= now }
         alarms.removeAll { $0.due <= now }
         for alarm in due { alarm.ring() }
