@@ -1,4 +1,5 @@
 import Placement
+import RandomDraws
 import Testing
 
 @Suite struct FragmentTableTests {
@@ -80,6 +81,25 @@ import Testing
         let after = table("aaabbcc", after: before)
         #expect(after.tolerance() == LossTolerance(nodeCount: 2, includesZone: true))
         #expect(moveCount(from: before, to: after) < 4096)
+    }
+
+    @Test(arguments: 0..<6 as Range<UInt64>)
+    func `a table keeps its rules while nodes, zones and weights change`(seed: UInt64) {
+        var draws = SeededRandom(seed: seed)
+        let code = ErasureCode.allCases[Int(seed % 3)]
+        var table = FragmentTable(code, for: members("---"), after: nil)
+        for _ in 0..<8 {
+            let next = members("---------").filter { $0.node == 1 || draws.below(3) > 0 }.map {
+                PlacementMember(
+                    node: $0.node, weight: draws.pick([1, 100, 100, 400]),
+                    zone: draws.pick(["a", "a", "b", "c", nil]))
+            }
+            let before = table
+            table = FragmentTable(code, for: next, after: before)
+            _ = moveCount(from: before, to: table)
+            #expect(table.tolerance() == LossTolerance(of: next, codes: [code], accepted: .zero))
+            #expect(FragmentTable(code, members: next, encoded: table.encoded) != nil)
+        }
     }
 
     @Test func `only valid tables are decoded`() {
