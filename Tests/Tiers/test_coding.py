@@ -43,7 +43,7 @@ class Coded:
         end = time.monotonic() + seconds
         while not condition():
             assert time.monotonic() < end, [self.storage(word) for word in ("tiers", "status", "list")]
-            time.sleep(0.3)
+            time.sleep(1)
 
     def convert(self, code, piece_count):
         self.cluster.admin("storage", "coding", code, "--accept-less")
@@ -76,13 +76,6 @@ def test_chunks_follow_the_code(start_cluster):
         coded.convert(code, 12 * piece_count)
         coded.check_files(node)
     coded.cluster.admin("storage", "repair")
-
-
-def test_a_chunk_in_use_stays_hot(start_cluster):
-    coded = Coded(start_cluster(3), 1)
-    coded.cluster.admin("settings", "set", "tier.warm-after", "1h")
-    coded.convert("4+2", 3)
-    assert coded.storage("tiers", "--now")["warm_bytes"] == 0
 
 
 def test_conversions_that_are_killed_halfway_are_finished(start_cluster):
@@ -128,8 +121,11 @@ def test_damaged_and_erased_fragments_are_rebuilt_and_losses_reported(start_clus
 
 def test_fragments_move_to_a_new_node_and_leave_a_drained_one(start_cluster):
     coded = Coded(start_cluster(3), 12)
-    coded.upload(os.urandom(100_000))
-    coded.convert("4+2", 12 * 6 + 3)
+    coded.convert("4+2", 12 * 6)
+    coded.cluster.admin("settings", "set", "tier.warm-after", "1h")
+    coded.wait_for_pieces(12 * 6)
+    # This chunk stays hot.
+    coded.upload(os.urandom(SIZE))
     coded.cluster.run("add", 4)
     coded.cluster.admin("storage", "drain", 1)
     coded.wait(lambda: [node.get("chunks") for node in coded.storage("list")] == [0, 25, 25, 25])

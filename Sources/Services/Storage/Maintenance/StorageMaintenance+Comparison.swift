@@ -128,7 +128,8 @@ extension StorageMaintenance {
                 if isCounted { belowTargetCount += max(0, unlistedCount - all.count) }
                 let partial = all.keys.filter { id in lists.values.contains { $0[id] == nil } }
                 // Rule 6: leave converted chunks alone.
-                let converted = await converted(among: partial.sorted(), view)
+                let converted = await converted(
+                    among: partial.sorted(), listedBy: lists.keys.sorted(), view)
                 for (id, byteCount) in all where !converted.contains(id) {
                     let copyCount = lists.values.count { $0[id] != nil }
                     // Rule 4: don't fetch a chunk that this node has deleted if only one other

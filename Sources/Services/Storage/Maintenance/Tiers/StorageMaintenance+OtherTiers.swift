@@ -7,13 +7,15 @@ internal import World
 // What the tasks for replicas need to know about the other tiers.
 extension StorageMaintenance {
     /// The chunks of one partition that lack replicas only because they are whole in another tier.
-    func converted(among ids: [Digest], _ view: PlacementView) async -> Set<Digest> {
-        guard view.hasTiers, let partition = ids.first?.partition else { return [] }
+    func converted(among ids: [Digest], listedBy owners: [UInt64], _ view: PlacementView) async
+        -> Set<Digest>
+    {
+        guard view.hasTiers, !ids.isEmpty else { return [] }
         var found = await coded(among: ids, lackingCountMax: 0, view)
         guard view.coldStore != nil else { return found }
         // A move to the cold store marks all replicas first. Others belong to a chunk that is in
         // use again, and are repaired although it has an object.
-        let owners = view.holders(of: .replicas, in: partition)
+        let owners = owners.map { PieceHolder(kind: .replica, node: $0) }
         let counts = await storedCounts(of: ids.filter { !found.contains($0) }, view) { _ in owners
         }
         for id in ids where !found.contains(id) && counts[id] == nil {
@@ -63,7 +65,10 @@ extension StorageMaintenance {
         var found: Set<Digest> = []
         for code in view.fragmentTables.keys.sorted() {
             let counts = await storedCounts(of: ids.filter { !found.contains($0) }, view) {
-                view.holders(of: .fragments(code), in: $0)
+                // Waiting for a silent node in each partition would stall the repair of replicas.
+                view.holders(of: .fragments(code), in: $0).filter {
+                    !tiers.silent.contains($0.node)
+                }
             }
             found.formUnion(counts.filter { code.fragmentCount - $0.value <= lackingCountMax }.keys)
         }
@@ -77,9 +82,8 @@ extension StorageMaintenance {
         var counts: [Digest: Int] = [:]
         for batch in ids.batches(countMax: limits.searchedCountMax) {
             var held: [PieceHolder: [Digest]] = [:]
-            // Waiting for a silent node in each partition would stall the repair of replicas.
             for id in batch {
-                for holder in holders(id.partition) where !tiers.silent.contains(holder.node) {
+                for holder in holders(id.partition) {
                     held[holder, default: []].append(id)
                 }
             }
