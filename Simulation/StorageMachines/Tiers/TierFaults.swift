@@ -27,13 +27,15 @@ final class TierFaults: @unchecked Sendable {
     /// Overrides the effect on a call.
     var interception: ((ObservedCall) -> CallFaults.Effect?)?
     /// Until when each node hears nothing from the control group.
-    private(set) var isolatedUntil: [UInt64: Instant] = [:]
+    var isolatedUntil: [UInt64: Instant] = [:]
     private unowned let run: TierSimulation
     private var random: SeededGenerator
     private var changes: PlacementChanges
     private var traps: [Step: Strike] = [:]
     /// The forms whose reads by users are held back, so that a conversion overtakes them.
     private var slowReads: [Digest: (code: ErasureCode?, until: Instant)] = [:]
+    /// Until when the holders of each kind of fragment give no lists.
+    private var unlistedUntil: [PieceKind: Instant] = [:]
     private let movesPartitions: Bool
     private let storeFaultProbability: Double
 
@@ -92,6 +94,11 @@ final class TierFaults: @unchecked Sendable {
     // MARK: Aimed faults
 
     func effect(on call: ObservedCall) -> CallFaults.Effect? {
+        if case .listPieces = call.call, let end = unlistedUntil[call.holder.kind],
+            simulator.now < end
+        {
+            return .refusal
+        }
         guard isActive else { return interception?(call) }
         guard !call.isFromUser else {
             guard case .read = call.call, let slow = slowReads[call.ids[0]],
@@ -188,7 +195,8 @@ final class TierFaults: @unchecked Sendable {
         } else if let kind = changes.change(hasOutages: false) {
             run.count(kind)
         }
-        // A new holder must cope with old holders that are down or behind.
+        // A new holder must cope with old holders that are silent, down or behind.
+        if isActive, random.chance(0.4) { withholdLists() }
         for node in machines.numbers.shuffled(using: &random).prefix(
             isActive ? random.pick(0, 0, 1, 2, 3) : 0)
         {
@@ -200,6 +208,14 @@ final class TierFaults: @unchecked Sendable {
         }
         simulator.schedule(after: drawDuration()) { [self] in
             if run.areUsersActive { run.save(Array(run.names.shuffled(using: &random).prefix(3))) }
+        }
+    }
+
+    func withholdLists() {
+        for code in ErasureCode.allCases {
+            for kind in code.kinds.shuffled(using: &random).dropFirst(random.pick(1, 2, 3, 3, 3)) {
+                unlistedUntil[kind] = simulator.now + .seconds(4)
+            }
         }
     }
 

@@ -16,7 +16,7 @@ extension TierSimulation {
         let forTier =
             cold.isAccepting
             ? [loseColdStore, warmColdChunk, removeColdStore]
-            : [corruptFragment, losePieces, losePieces]
+            : [corruptFragment, losePieces, losePieces, overtakeReads, replaceNode, loseDisk]
         let drills = ([stopNodes, keepChunksInUse] + forTier).shuffled(using: &random).prefix(2)
         for drill in drills + [destroyChunk] where machines.flaw == nil { drill() }
     }
@@ -102,6 +102,55 @@ extension TierSimulation {
         rest(after: "a loss at the nodes \(nodes)")
     }
 
+    /// A conversion removes the old fragments after a read has found no other form.
+    private func overtakeReads() {
+        guard let old = machines.view.code else { return }
+        note("drill: reads overtaken")
+        let start = simulator.now + .seconds(2.5)
+        faults.interception = { [simulator] call in
+            guard case .read = call.call, call.holder.code == old else { return nil }
+            return .lateCall(start + .seconds(call.isFromUser ? 1.5 : 0.3) - simulator.now)
+        }
+        machines.setCoding(
+            ErasureCode.allCases.randomElement(using: &random).flatMap { $0 == old ? nil : $0 })
+        simulator.run(until: start)
+        readAll("beside a conversion", [.range, .verified])
+        faults.interception = nil
+        rest(after: "a change of the code")
+    }
+
+    /// A new holder gets all its fragments, although some old holders give no lists at first.
+    private func replaceNode() {
+        let members = machines.view.current.members.map(\.node).shuffled(using: &random)
+        let others = Set(1...machines.topology.nodeCount).subtracting(members + machines.lost)
+        guard let node = others.min() else { return }
+        note("drill: node replaced", machines.view.code?.description ?? "")
+        faults.withholdLists()
+        machines.place(on: (members.dropFirst() + [node]).sorted())
+        rest(after: "the replacement of a node")
+    }
+
+    /// A node's other disks stand in for one that is full or unmounted.
+    private func loseDisk() {
+        let all = machines.view.current.members.map { disks(of: $0.node) }.filter { $0.count > 1 }
+        guard let disk = all.joined().randomElement(using: &random) else { return }
+        note("drill: disk unavailable", "\(disk.number) of s\(disk.node)")
+        if random.chance(0.3) {
+            disk.isFull = true
+            for id in spareNames where files[id] == nil { save([id], isDeclared: true) }
+            rest(after: "a disk has filled up")
+            disk.isFull = false
+            return
+        }
+        ledger.unreliableNode = disk.node
+        for isMounted in [false, true] {
+            machines.machine(disk.node)?.kill()
+            disk.isMounted = isMounted
+            machines.start(disk.node)
+            rest(after: isMounted ? "the return of a disk" : "a start without a disk")
+        }
+    }
+
     /// Only the chunk's hash reveals a wrong fragment, and the other fragments still give the chunk.
     private func corruptFragment() {
         guard let code = machines.view.code else { return }
@@ -119,7 +168,9 @@ extension TierSimulation {
 
     /// Each kind of use keeps a chunk in its tier, but a backup doesn't.
     private func keepChunksInUse() {
-        guard machines.view.code != nil || cold.isAccepting else { return }
+        guard machines.view.code != nil || cold.isAccepting, files[spareNames[0]] == nil else {
+            return
+        }
         note("drill: chunks in use")
         let (hot, warm, idle) = (Array(spareNames.prefix(3)), spareNames[3], spareNames[4])
         let staysWarm =
@@ -183,12 +234,24 @@ extension TierSimulation {
         wait("a download", seconds: 20) { _ in
             hasReturned() ? nil : "chunk \(id.short) is still cold"
         }
+        if random.chance(0.5) {
+            cold.bucket?.truncatesObjects = true
+            simulator.run(for: (settings.coldAfter ?? .zero) + .seconds(2))
+            cold.bucket?.truncatesObjects = false
+        }
         rest(after: "a download")
         if cold.objects(of: id).count > 1 { fail("an older object stays: \(ledger.describe(id))") }
     }
 
     private func removeColdStore() {
         note("drill: cold store removed")
+        // The store can become empty without the nodes that collect no object.
+        let collectors = ([0] + coldChunks.map(\.partitionNumber)).map {
+            machines.view.current.owner(of: $0, copy: 0)
+        }
+        for node in machines.numbers where !collectors.contains(node) {
+            faults.isolatedUntil[node] = simulator.now + .seconds(6)
+        }
         cold.toggle()
         rest(after: "the removal of the cold store")
         readAll("without the cold store")

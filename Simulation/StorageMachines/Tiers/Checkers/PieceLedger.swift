@@ -155,7 +155,7 @@ final class PieceLedger {
                 checkAge(of: id, run.settings.warmAfter)
             }
             let isCoded = holder.kind != .replica
-            if run.isCalm, disk.isForFragments != isCoded,
+            if run.isCalm, run.areUsersActive, disk.isForFragments != isCoded,
                 run.disks(of: disk.node).contains(where: { $0.isForFragments == isCoded })
             {
                 run.fail("\(holder) of chunk \(id.short) is on a disk for the other tier")

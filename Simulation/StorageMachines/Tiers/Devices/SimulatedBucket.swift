@@ -20,6 +20,7 @@ final class SimulatedBucket: @unchecked Sendable {
         let id: Digest
         let node: UInt64
         let time: Instant
+        let byteCount: Int
         /// When each node first saw the object in a listing.
         var listings: [UInt64: Instant] = [:]
     }
@@ -55,6 +56,7 @@ final class SimulatedBucket: @unchecked Sendable {
     let key: [UInt8]
     var contents: [String: [UInt8]] = [ColdBucket.marker: [1], foreignName: [2]]
     var isDown = false
+    var truncatesObjects = false
     private(set) var puts: [String: Put] = [:]
     /// When each node began its latest listing of the whole bucket.
     private(set) var listingTimes: [UInt64: Instant] = [:]
@@ -78,7 +80,9 @@ final class SimulatedBucket: @unchecked Sendable {
             run.count("object written")
             run.cold.everCold.insert(id)
             run.ledger.checkAge(of: id, run.settings.coldAfter)
-            if puts.updateValue(Put(id: id, node: node, time: now), forKey: name) != nil {
+            if puts.updateValue(
+                Put(id: id, node: node, time: now, byteCount: bytes.count), forKey: name) != nil
+            {
                 run.fail("the name of an object of chunk \(id.short) is used twice")
             }
             let sample = run.content(of: id).bytes.prefix(12)
@@ -92,7 +96,7 @@ final class SimulatedBucket: @unchecked Sendable {
         let isDropped = run.faults.isActive && run.random.chance(0.04)
         try await request(.putObject, name, node, deadline) { [self] in
             guard !isDropped else { return }
-            contents[name] = bytes
+            contents[name] = truncatesObjects ? bytes.dropLast() : bytes
             if let id = puts[name]?.id {
                 run.simulator.annotate("s\(node) writes object \(name.suffix(4)) of \(id.short)")
             }
@@ -144,10 +148,10 @@ final class SimulatedBucket: @unchecked Sendable {
                 objects: found.prefix(pageCountMax).map { ($0.key, $0.value.count) },
                 hasMore: found.count > pageCountMax)
         }
-        for (name, _) in page.objects {
+        for (name, byteCount) in page.objects {
             guard let put = puts[name], put.listings[node] == nil else { continue }
             puts[name]?.listings[node] = now
-            guard put.node == node else { continue }
+            guard put.node == node, put.byteCount == byteCount else { continue }
             run.calls[node, put.id].objectPutAt = max(
                 put.time, run.calls[node, put.id].objectPutAt ?? put.time)
         }
