@@ -136,6 +136,7 @@ sim-check: deps ## Run 200 seeds and all regressions; do 50 seeds the same in tw
 	@$(TESTED)/cairn-sim run --seeds 1..50 --brief --digests > .build/again
 	@grep -x '$(DIGEST)' .build/again > .build/digests
 	@! grep -vxFf .build/seeds .build/digests
+	@$(TESTED)/cairn-sim tiers --seeds 1..10
 
 # --- Longer hunts ---------------------------------------------------------------------------
 
