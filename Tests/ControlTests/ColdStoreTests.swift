@@ -94,7 +94,8 @@ import Testing
 
     @Test func `a restored cluster has no cold store`() throws {
         var group = try group()
-        let node = ControlGroup.identity("restored", key: 77)
+        var node = ControlGroup.identity("restored", key: 77)
+        node.versionMax = FormatVersion.tiers
         try group.done(.restoreCluster(RestoreCluster(cluster: FixedBytes { _ in 9 }, node: node)))
         #expect(try group.refused(cold(.verify(VerifyColdStore(percent: 1)))) == .noColdStore)
     }
