@@ -85,7 +85,7 @@ extension ClusterStatus {
     var tierAdvice: [String] {
         tiered.flatMap { region, tiers in
             tiers.obstacles.map {
-                (region.name.map { "region \($0): " } ?? "") + Terminal.escaped($0)
+                "chunks\(region.suffix) wait to change tiers: " + Terminal.escaped($0)
             }
         }
     }
