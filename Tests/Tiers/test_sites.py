@@ -76,9 +76,13 @@ def test_a_cluster_spans_sites_and_survives_the_loss_of_one(start_cluster, tmp_p
     wait_until(lambda: not {"bern", None} & set(leaders().values()))
     file.check(3)
     uncached.check(5)
-    began = time.monotonic()
-    saved_meanwhile = RandomFile(user, address, tmp_path, node=4, mebibytes=128)  # more than a gateway buffers
-    assert time.monotonic() - began < 45
+    saved_meanwhile = RandomFile(user, address, tmp_path, node=4, mebibytes=4)
     network.lost_zone = None
     wait_until(lambda: leaders() == dict.fromkeys(shards, "bern"))
     saved_meanwhile.check(1)
+
+    # The chunks for a lost site must not fill the gateway's memory.
+    network.lost_zone = "oslo"
+    began = time.monotonic()
+    RandomFile(user, address, tmp_path, mebibytes=128)
+    assert time.monotonic() - began < 45
