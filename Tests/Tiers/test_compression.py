@@ -5,6 +5,7 @@ import hashlib
 import os
 import subprocess
 import time
+from pathlib import Path
 
 import pytest
 
@@ -66,6 +67,26 @@ def test_chunk_routes_take_and_give_compressed_bodies(start_cluster, tmp_path):
     command = [os.environ["CAIRN"], "put", "--compress", *(tmp_path / name for name in files), "/sent"]
     subprocess.run(command, check=True, env=os.environ | user.login | {"XDG_CONFIG_HOME": str(tmp_path)})
     assert user.hashes(folder) == {name: hashlib.sha256(content).hexdigest() for name, content in files.items()}
+
+
+def test_hostile_bodies_cannot_use_old_zstd_formats(start_cluster):
+    user = start_cluster().user("ben")
+    upload, [chunk] = declare(user, "old", [b"x" * 20_000])
+    frame = bytes.fromhex("27b52ffd 0058 404e20") + b"x" * 20_000 + bytes.fromhex("c00000")  # zstd 0.7
+    with pytest.raises(AssertionError, match="400.*bad_encoding"):
+        user.api("PUT", f"files/upload/{upload}/chunks/{chunk}", frame, headers={"Content-Encoding": "zstd"})
+
+
+def test_hostile_bodies_leave_the_hashing_threads_free(start_cluster):
+    cluster = start_cluster()
+    user, empty = cluster.user("ben"), gzip.compress(b"")
+    upload, [chunk] = declare(user, "slow", [bytes(1 << 20)])
+    body = empty[:10] + bytes.fromhex("0208208000") * 200_000 + empty[10:]  # 800,000 empty blocks
+    with pytest.raises(AssertionError, match="400.*bad_encoding"):
+        user.api("PUT", f"files/upload/{upload}/chunks/{chunk}", body, headers={"Content-Encoding": "gzip"})
+    pid = int((cluster.folder / "1/pid").read_text())
+    threads = [path.read_text().split() for path in Path(f"/proc/{pid}/task").glob("*/stat")]
+    assert max(int(fields[13]) for fields in threads if "hashing" in fields[1]) < 3  # ticks of user time
 
 
 def test_the_scrub_compresses_replicas(start_cluster):

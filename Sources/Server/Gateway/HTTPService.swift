@@ -226,8 +226,8 @@ package final class HTTPService: Sendable {
     }
 
     private static func files(of node: NodeServer, _ authenticator: Authenticator) throws -> Files {
-        let lanes = try (0..<EventLoop.coreCount).map {
-            try EventLoop(name: "hashing-\($0)", mayBlock: true)
+        let lanes = try (0...EventLoop.coreCount).map {
+            try EventLoop(name: $0 == 0 ? "decompression" : "hashing-\($0)", mayBlock: true)
         }
         return Files(
             node.replicas.client, node.storage.client, ChunkHasher(on: lanes), authenticator,

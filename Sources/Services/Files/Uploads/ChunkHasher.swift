@@ -6,10 +6,13 @@ package import World
 /// Hashes chunks on dedicated threads, because a large chunk would block an event loop.
 package struct ChunkHasher: Sendable {
     private let workers: [Worker]
+    private let reserved: Worker
 
+    /// The first of several lanes hashes nothing; see `run`.
     package init(on lanes: [any Lane]) {
         precondition(!lanes.isEmpty)
-        workers = lanes.map { Worker(on: $0) }
+        reserved = Worker(on: lanes[0])
+        workers = lanes.count == 1 ? [reserved] : lanes.dropFirst().map { Worker(on: $0) }
     }
 
     /// Computes the chunk's hash. Also adds the chunk to the digest of the whole file, if a digest
@@ -22,11 +25,12 @@ package struct ChunkHasher: Sendable {
         await workers[turn % workers.count].add(bytes, to: whole)
     }
 
-    /// Runs other work that would block an event loop.
+    /// Runs other work that would block an event loop. Turn -1 has a lane of its own, for work that
+    /// a client can make slow.
     func run<Value: Sendable>(_ turn: Int, _ work: @Sendable () throws -> Value) async throws
         -> Value
     {
-        try await workers[turn % workers.count].run(work)
+        try await (turn < 0 ? reserved : workers[turn % workers.count]).run(work)
     }
 
     private actor Worker {

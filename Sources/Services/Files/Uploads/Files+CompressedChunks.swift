@@ -1,6 +1,7 @@
 internal import Chunks
 internal import Coding
 internal import Identity
+internal import KeyValue
 internal import World
 
 // Receiving chunks in a compressed body. The declared lengths of the chunks bound both the body and
@@ -36,9 +37,11 @@ extension Files {
         let chunks = byteCounts.map { allocate(ChunkBuffer.capacity(for: $0), lease) }
         let content =
             chunks.count == 1 ? chunks[0] : allocate(ChunkBuffer.capacity(for: total), lease)
-        return try await hashing.run(body.byteCount) {
-            let count = body.withBytes { bytes in
-                content.append(atMost: total) { encoding.decompress(bytes, into: &$0) }
+        // A body of tiny blocks takes seconds, and must not delay the hashing of other uploads.
+        return try await hashing.run(-1) {
+            let count = body.withBytes { bytes -> Int? in
+                guard encoding != .zstd || Self.isStandardFrame(bytes) else { return nil }
+                return content.append(atMost: total) { encoding.decompress(bytes, into: &$0) }
             }
             guard count == total, body.byteCountFree > 0 else {
                 throw ServiceError(
@@ -52,5 +55,10 @@ extension Files {
             }
             return chunks
         }
+    }
+
+    /// libzstd also has decoders for its formats from before 1.0, which no client needs to reach.
+    private static func isStandardFrame(_ body: RawSpan) -> Bool {
+        body.byteCount >= 4 && [UInt8](copying: body.extracting(0..<4)) == [0x28, 0xB5, 0x2F, 0xFD]
     }
 }
