@@ -84,7 +84,9 @@ final class ColdStoreModel: @unchecked Sendable {
         case .loss(let found):
             run.simulator.note("s\(node) reports: \(found.text)")
             loss = found.text
-            if !run.names.contains(where: { found.text.contains("\($0)") && run.maySeemLost($0) }) {
+            if !(run.names + run.spareNames).contains(where: {
+                found.text.contains("\($0)") && run.maySeemLost($0)
+            }) {
                 run.fail("s\(node) reports a loss that hasn't happened: \(found.text)")
             }
         case .verdict(let verdict):
