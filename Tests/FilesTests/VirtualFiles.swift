@@ -25,8 +25,8 @@ final class VirtualFiles: @unchecked Sendable {
         fileprivate(set) var result: Result<Value, any Error>?
     }
 
-    /// The size of chunks if there are storage nodes.
-    static let chunkByteCount = 4_000
+    /// The size of chunks if there are storage nodes. Such a chunk exactly fills a pooled buffer.
+    static let chunkByteCount = 8_120
 
     let simulator = Simulator(seed: 1)
     let storage: StorageMachines?
