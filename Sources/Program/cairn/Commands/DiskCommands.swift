@@ -157,7 +157,10 @@ enum DiskCommand: Sendable {
 
     private static func forget(_ disk: ChunkDisk, _ settings: Settings) throws {
         guard !settings[dryRun] else {
-            return settings.plan(["Forget \(disk.path) and the chunks on it."])
+            return settings.plan([
+                "Forget \(disk.path) and its chunks. Those that no other node or disk has are lost.",
+                "If the disk still works, leave out --dead to move them first.",
+            ])
         }
         try change(settings) { list in
             try settings.confirm(

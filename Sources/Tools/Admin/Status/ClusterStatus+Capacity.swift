@@ -52,7 +52,10 @@ extension ClusterStatus {
         groups.filter { !$0.isStarting }.map(\.spareCount).min() ?? 0
     }
 
-    private var dataTolerance: Int { storage.failureTolerance(of: layout.placements) }
+    private var dataTolerance: Int {
+        let ofReplicas = storage.failureTolerance(of: layout.placements)
+        return tiered.reduce(ofReplicas) { min($0, $1.tiers.chunks.nodeCount) }
+    }
 
     var toleranceLines: [String] {
         func text(_ count: Int) -> String { count == 1 ? "1 node" : "\(count) nodes" }

@@ -63,7 +63,7 @@ extension ClusterStatus {
     }
 
     /// The regions that use more than one tier.
-    private var tiered: [(region: RegionStorage, tiers: TierSummary)] {
+    var tiered: [(region: RegionStorage, tiers: TierSummary)] {
         layout.regionStorage.filter { region in
             let reports = reports(in: region)
             return !reports.codes(including: region.placement.latest?.code).isEmpty

@@ -160,7 +160,7 @@ struct StorageCommands {
                 description:
                     "only \(otherCount) other nodes store chunks, too few for three replicas; add "
                     + "a node first, or accept that with `cairn admin node set \(node.node) "
-                    + "--weight 0 --accept-less`"
+                    + "--weight 0 --accept-less` (erasure coding must be off)"
             )
         }
         try await ToleranceCheck(admin).check { $0.update(node.node) { $0.weight = weight } }

@@ -33,7 +33,8 @@ extension StorageSummary {
         let count = lost.count < 100 ? "\(lost.count)" : "at least 100"
         return
             "\(count) chunks of files have no readable replica. Start all nodes, and check that "
-            + "their disks are mounted. If the disks are lost, upload the files again from a "
+            + "their disks are mounted. With a cold store, run `cairn admin cold verify`. "
+            + "If the data is lost, upload the files again from a "
             + "backup (`cairn admin export`, `cairn put --force`): "
             + "\(lost.prefix(5).joined(separator: " "))"
     }

@@ -177,6 +177,10 @@ package struct DiskList {
         }
         let others = disks.filter { $0 != known }
         if let other = others.first(where: { overlaps($0.path) }) {
+            guard Self.resolved(other.path) == disk.path else {
+                throw DiskError(
+                    "\(disk.path) overlaps the disk \(other.path); choose a folder outside it")
+            }
             throw DiskError(
                 "the node already has the disk \(other.path); to replace a lost disk, first run "
                     + "`cairn disk remove \(other.path) --dead`")
