@@ -150,7 +150,7 @@ def test_the_commands_refuse_mistakes_and_take_a_forgotten_disk_back(start_clust
     assert "another node" in node.cairn("disk", "add", c, fails=True)
     (c / "cairn-disk").write_text((a / "cairn-disk").read_text())
     assert "is a copy" in node.cairn("disk", "add", c, fails=True)
-    assert "already has" in node.cairn("disk", "add", a / "volumes", fails=True)
+    assert "overlaps the disk" in node.cairn("disk", "add", a / "volumes", fails=True)
     assert "data folder" in node.cairn("disk", "add", node.data / "replicas", fails=True)
     assert "--yes" in node.cairn("disk", "remove", a, "--dead", fails=True)
 
