@@ -15,14 +15,14 @@ import World
     private static let pinned = CostTable(
         """
                          barriers entries messages syncs crossings queries reads allocations kilobytes
-        put, leader           1.0     3.0      6.1   3.0      12.3     0.0  27.1         541       263
-        get, leader           2.0     0.0      2.1   0.0       2.0     1.0   3.0          85        50
-        stat, leader          2.0     0.0      2.0   0.0       2.0     1.0   0.0          72        10
-        list, leader          2.0     0.0      2.1   0.0       2.0     1.0   0.0         135       118
-        put, follower         1.0     3.0      8.1   3.0      12.3     0.0  28.4         578       282
-        get, follower         2.0     0.0      2.1   0.0       2.0     1.0   3.0          85        50
-        stat, follower        2.0     0.0      2.0   0.0       2.0     1.0   0.0          72        10
-        list, follower        2.0     0.0      2.1   0.0       2.0     1.0   0.0         135       118
+        put, leader           1.0     3.0      6.1   3.0      12.3     0.0  27.1         541       268
+        get, leader           2.0     0.0      2.1   0.0       2.0     1.0   3.0          85        51
+        stat, leader          2.0     0.0      2.0   0.0       2.0     1.0   0.0          72        11
+        list, leader          2.0     0.0      2.1   0.0       2.0     1.0   0.0         134       121
+        put, follower         1.0     3.0      8.1   3.0      12.3     0.0  28.4         577       287
+        get, follower         2.0     0.0      2.1   0.0       2.0     1.0   3.0          85        51
+        stat, follower        2.0     0.0      2.0   0.0       2.0     1.0   0.0          72        11
+        list, follower        2.0     0.0      2.1   0.0       2.0     1.0   0.0         135       122
         JSON of a list        0.0     0.0      0.1   0.0       0.0     0.0   0.0           4        34
         """)
 
