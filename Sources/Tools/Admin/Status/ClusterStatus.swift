@@ -241,7 +241,9 @@ struct ClusterStatus: Sendable {
     var isWell: Bool { isServing && storage.state == .healthy && readOnlyReason.isEmpty }
 
     /// Overdue backups need an operator, but are no reason to refuse or delay other work.
-    var isHealthy: Bool { isWell && backups?.needsOperator != true && regionAlarm == nil }
+    var isHealthy: Bool {
+        isWell && backups?.needsOperator != true && regionAlarm == nil && coldAlarm == nil
+    }
 
     private var isAwaitingReplicaCheck: Bool { isServing && storage.state == .unknown }
 
@@ -375,7 +377,7 @@ struct ClusterStatus: Sendable {
             return "node \(node.number) is \(node.health)"
         }
         if storage.fullCount > 0 { return "disk space is low" }
-        if isWell, let alarm = backups?.alarm ?? regionAlarm { return alarm }
+        if isWell, let alarm = backups?.alarm ?? regionAlarm ?? coldAlarm { return alarm }
         return isServing ? "some chunks are not fully replicated" : "a voter is far behind"
     }
 
