@@ -277,7 +277,7 @@ import Testing
                     // A token has its owner's rights, except that it never manages credentials.
                     let isRead =
                         request.hasPrefix("GET") || request.contains("check-hash")
-                        || request.contains("files/fetch")
+                        || request.contains("files/fetch") || request.hasSuffix("/warm")
                     let managesCredentials =
                         !isRead && (request.contains(" me/") || request == "POST login/refresh")
                     #expect(try fixture.admits(.readOnlyToken, request) == isRead, "\(request)")

@@ -39,7 +39,8 @@ function fields({ cluster, own, effective }) {
                 name,
                 inputmode: "decimal",
                 value: daysText(own[name]),
-                placeholder: daysText(cluster[name]) || (retention.includes(name) ? "" : "No limit"),
+                placeholder: daysText(cluster[name]) ||
+                    (retention.includes(name) ? "" : "No limit"),
             })
         ),
     ];
