@@ -55,7 +55,8 @@ extension API {
         package static let definition = OperationDefinition(
             .post, "files/{file_id}/warm",
             "Bring a file back from the cold store. A request works for a few seconds. 507 if the "
-                + "disks are over 80% full.", access: .read)
+                + "disks are over 80% full.", access: .read,
+            retryWithoutKey: OperationDefinition.changesNothing)
 
         package var id = ""
         package var version: Int?

@@ -1,6 +1,7 @@
 internal import Cluster
 internal import Control
 internal import JSON
+internal import Placement
 internal import Schema
 
 extension ClusterStatus {

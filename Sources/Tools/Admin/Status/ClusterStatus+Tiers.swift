@@ -85,7 +85,7 @@ extension ClusterStatus {
     /// The nodes work without the cold store, but its files can't be read.
     var coldAlarm: String? {
         nodes.flatMap(\.problems).contains { $0.part == "cold_store" }
-            ? "The cold store needs attention" : nil
+            ? "the cold store needs attention" : nil
     }
 
     var tierAdvice: [String] {
