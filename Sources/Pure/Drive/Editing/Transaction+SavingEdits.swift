@@ -73,7 +73,10 @@ extension Transaction {
                 .content, walk.number, walk.item, version: changed.version)
         }
         if isReplacingSave {
+            // The limit on retained saves follows the real quota.
+            if drive.editsProtected != nil { drive.byteCountMax = quota }
             try drop(version: previous, of: walk.number)
+            drive.byteCountMax = Limits.driveByteCountMax
             try recharge(walk.number, afterRemoving: [previous])
             changed.replacedCount = (entry.replacedCount ?? 0) + 1
         } else {
