@@ -8,7 +8,7 @@ package struct ChunkHasher: Sendable {
     private let workers: [Worker]
     private let reserved: Worker
 
-    /// The first of several lanes hashes nothing; see `run`.
+    /// The first of several lanes hashes nothing; see `runUntrusted`.
     package init(on lanes: [any Lane]) {
         precondition(!lanes.isEmpty)
         reserved = Worker(on: lanes[0])
@@ -25,12 +25,16 @@ package struct ChunkHasher: Sendable {
         await workers[turn % workers.count].add(bytes, to: whole)
     }
 
-    /// Runs other work that would block an event loop. Turn -1 has a lane of its own, for work that
-    /// a client can make slow.
+    /// Runs other work that would block an event loop.
     func run<Value: Sendable>(_ turn: Int, _ work: @Sendable () throws -> Value) async throws
         -> Value
     {
-        try await (turn < 0 ? reserved : workers[turn % workers.count]).run(work)
+        try await workers[turn % workers.count].run(work)
+    }
+
+    /// Runs work that a client can make slow, on a lane where no hashing waits for it.
+    func runUntrusted<Value: Sendable>(_ work: @Sendable () throws -> Value) async throws -> Value {
+        try await reserved.run(work)
     }
 
     private actor Worker {

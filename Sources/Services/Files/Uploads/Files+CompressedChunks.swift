@@ -38,7 +38,7 @@ extension Files {
         let content =
             chunks.count == 1 ? chunks[0] : allocate(ChunkBuffer.capacity(for: total), lease)
         // A body of tiny blocks takes seconds, and must not delay the hashing of other uploads.
-        return try await hashing.run(-1) {
+        return try await hashing.runUntrusted {
             let count = body.withBytes { bytes -> Int? in
                 guard encoding != .zstd || Self.isStandardFrame(bytes) else { return nil }
                 return content.append(atMost: total) { encoding.decompress(bytes, into: &$0) }

@@ -82,8 +82,7 @@ extension StorageClient {
         _ epoch: UInt64
     ) async throws(StorageError) {
         if node == own, let local { return try await local.remove(pieces, epoch, kind: kind) }
-        for start in stride(from: 0, to: pieces.count, by: Self.removedCountMax) {
-            let part = pieces[start...].prefix(Self.removedCountMax)
+        for part in pieces.batches(countMax: Self.removedCountMax) {
             let call = RemovePieces(
                 chunks: part.map(\.id).joinedBytes,
                 numbers: part.flatMap { StorageNode.littleEndian($0.number) }, epoch: epoch)

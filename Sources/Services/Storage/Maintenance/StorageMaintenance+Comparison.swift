@@ -104,9 +104,8 @@ extension StorageMaintenance {
         var unreadable: Set<Digest> = []
         defer { self.unreadable = unreadable }
         // Work in batches of partitions whose lists fit in memory.
-        for start in stride(from: 0, to: partitions.count, by: limits.comparedCountMax) {
+        for batch in partitions.batches(countMax: limits.comparedCountMax) {
             var missing: [MissingChunk] = []
-            let batch = partitions[start...].prefix(limits.comparedCountMax)
             for (place, partition) in batch.enumerated() {
                 // Pause under user load, because listing thousands of partitions in a row would
                 // delay requests. The pauses total about a minute.

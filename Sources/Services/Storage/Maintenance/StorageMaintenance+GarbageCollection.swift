@@ -117,8 +117,7 @@ extension StorageMaintenance {
             !garbage.waiting.contains($0)
                 && (isCollector($0) || view.isGaining(client.own, $0.partition))
         }
-        for start in stride(from: 0, to: own.count, by: limits.askedCountMax) {
-            let part = Array(own[start..<min(start + limits.askedCountMax, own.count)])
+        for part in own.batches(countMax: limits.askedCountMax) {
             guard let areReferenced = await groups.areReferenced(part) else { continue }
             let unreferenced = zip(part, areReferenced).filter { !$0.1 }.map(\.0)
             if garbage.found.count < Self.suspectedCountMax {
@@ -239,8 +238,7 @@ extension StorageMaintenance {
             statistics.deletedByteCount = garbage.deleted.values.reduce(0) { $0 + $1.byteCount }
             guard !deleted.due.isEmpty else { return }
             last = deleted.due.last
-            for start in stride(from: 0, to: deleted.due.count, by: limits.askedCountMax) {
-                let part = Array(deleted.due[start...].prefix(limits.askedCountMax))
+            for part in deleted.due.batches(countMax: limits.askedCountMax) {
                 guard let areReferenced = await groups.areReferenced(part) else { return }
                 var purged: [Digest] = []
                 for (id, isReferenced) in zip(part, areReferenced) {

@@ -37,9 +37,8 @@ extension StorageMaintenance {
             backlogs.placement?.count += UInt64(awaitedFragmentCount(in: missing, summary, view))
         }
         // Confirm partitions to the control group in batches.
-        for start in stride(from: 0, to: missing.count, by: limits.confirmedCountMax) {
+        for batch in missing.batches(countMax: limits.confirmedCountMax) {
             var done: [Int] = []
-            let batch = Array(missing[start...].prefix(limits.confirmedCountMax))
             for partition in batch where !isStopped {
                 guard view.mustConfirmReplicas(own, partition) else {
                     done.append(partition)

@@ -42,9 +42,7 @@ extension StorageNode {
             let uses = unsavedUses.withLock({ exchange(&$0, with: [:]) })
         else { return }
         for (kind, used) in uses.sorted(by: { $0.key < $1.key }) {
-            let ids = used.sorted()
-            for start in stride(from: 0, to: ids.count, by: Self.touchedCountMax) {
-                let part = Array(ids[start...].prefix(Self.touchedCountMax))
+            for part in used.sorted().batches(countMax: Self.touchedCountMax) {
                 // The next checkpoint reports an index that can't be written.
                 _ = try? await withStores(kind) {
                     try $0.touch(part, at: $1, granularity: granularity)

@@ -29,12 +29,11 @@ extension StorageClient {
         var byteCounts = try await replicatedByteCounts(of: ids, until: deadline)
         for code in view?.readableCodes ?? [] {
             let open = ids.indices.filter { byteCounts[$0] == nil }
+            if open.isEmpty { break }
             let (found, view) = try await census(of: open.map { ids[$0] }, code, until: deadline)
-            var whole = zip(open, found).filter { $1.unconfirmed == 0 }.map(\.0)[...]
+            let whole = zip(open, found).filter { $1.unconfirmed == 0 }.map(\.0)
             // Fragments are padded, so only their headers have the exact length.
-            while !whole.isEmpty {
-                let batch = Array(whole.prefix(Self.concurrentHeaderCountMax))
-                whole = whole.dropFirst(batch.count)
+            for batch in whole.batches(countMax: Self.concurrentHeaderCountMax) {
                 let results = await hedged(batch.count, of: batch.count) {
                     (client, position) throws(StorageError) in
                     try await client.chunkByteCount(
@@ -53,7 +52,7 @@ extension StorageClient {
         _ ids: [Digest], until deadline: Instant
     ) async throws(StorageError) -> [Digest] {
         var ids = ids
-        for code in view?.readableCodes ?? [] {
+        for code in view?.readableCodes ?? [] where !ids.isEmpty {
             let found = try await census(of: ids, code, until: deadline).chunks
             ids = zip(ids, found).filter { $1.possible.nonzeroBitCount < code.dataCount }.map(\.0)
         }
