@@ -16,9 +16,10 @@ SIZE = 400_000
 class Coded:
     """A cluster with files of one chunk each, which are old enough to be coded after a second."""
 
-    def __init__(self, cluster, file_count):
+    def __init__(self, cluster, file_count, warm_after="1s"):
         self.cluster, self.user = cluster, cluster.user("anna")
-        cluster.admin("settings", "set", "tier.warm-after", "1s")
+        if warm_after:
+            cluster.admin("settings", "set", "tier.warm-after", warm_after)
         self.files = {}
         for _ in range(file_count):
             self.upload(os.urandom(SIZE))
