@@ -87,6 +87,21 @@ import World
         #expect(cluster.readError() == .refused(.missing))
     }
 
+    @Test func `a cold chunk that is read in parts stays in memory for a while`() throws {
+        try cluster.move()
+        let (id, base) = (cluster.id, cluster.base)
+        func read(_ range: Range<Int>) throws -> Int {
+            try base.run {
+                try await $0.readCold(.init(id: id, range: range, deadline: base.deadline))
+            }.bytes.byteCount
+        }
+        #expect(try read(0..<1) == 1 && read(1..<3) == 2)
+        store.isDown = true
+        #expect(try read(3..<6) == 3)
+        base.simulator.run(for: .seconds(30))
+        #expect(throws: StorageError.self) { try read(3..<6) }
+    }
+
     @Test func `a damaged object is reported and kept`() throws {
         try cluster.move()
         cluster.damageObjects()

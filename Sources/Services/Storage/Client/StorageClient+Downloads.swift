@@ -97,14 +97,17 @@ extension StorageClient {
     }
 
     private nonisolated func deliver(_ bytes: ChunkBytes, to read: FileChunkRead) {
-        if read.fillsCache, cache.offer(bytes, of: read.id) {
-            enter { client in
-                client.ring(at: client.now + client.limits.cacheTime) { [cache = client.cache] in
-                    cache.removeAll()
-                }
+        if read.fillsCache { offerToCache(bytes, of: read.id) }
+        read.pending.end(.success(bytes))
+    }
+
+    nonisolated func offerToCache(_ whole: ChunkBytes, of id: Digest) {
+        guard cache.offer(whole, of: id) else { return }
+        enter { client in
+            client.ring(at: client.now + client.limits.cacheTime) { [cache = client.cache] in
+                cache.removeAll()
             }
         }
-        read.pending.end(.success(bytes))
     }
 
     private nonisolated func enter(_ body: @escaping @Sendable (isolated StorageClient) -> Void) {

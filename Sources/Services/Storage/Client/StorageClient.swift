@@ -66,6 +66,7 @@ package actor StorageClient {
     var indexWaiters: [UInt64: CheckedContinuation<[UInt8]?, Never>] = [:]
     var indexTicketLast: UInt64 = 0
     var warming = WarmingState()
+    var coldDownloads: [Digest: ColdDownload] = [:]
 
     /// The minimum interval between deadline checks.
     private static let tick = Duration.milliseconds(50)

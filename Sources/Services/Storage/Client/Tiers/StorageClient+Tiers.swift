@@ -108,9 +108,7 @@ extension StorageClient {
     ) async throws(StorageError) -> FoundChunk {
         switch source {
         case .fragments(let code): return try await readFragments(read, code, view)
-        case .cold:
-            let chunk = try await readCold(read.id, until: read.deadline)
-            return try FoundChunk(read.range, of: chunk, isFromAfar: true)
+        case .cold: return try await readCold(read)
         case .replicas:
             if let range = read.range {
                 return FoundChunk(
