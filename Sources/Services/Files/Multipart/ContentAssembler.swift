@@ -95,7 +95,7 @@ final class ContentAssembler {
             return StoredContent(source: .upload(UploadReference(number: try await begun())))
         }
         let checked = await files.groups.timeAgreed()
-        try await files.checkStored(undeclared, in: drive)
+        try await files.checkStored(undeclared, in: drive, caller)
         let chunks = ShortContent(chunks: ChunkList.encoded(undeclared))
         return StoredContent(source: .inlineChunks(chunks), checked: checked, reserved: upload)
     }
@@ -119,7 +119,7 @@ final class ContentAssembler {
         let add = AddChunks(
             upload: try await begun(), page: pageCount, chunks: ChunkList.encoded(undeclared))
         _ = try await files.change(.addChunks(add), in: drive, caller)
-        try await files.checkStored(undeclared, in: drive)
+        try await files.checkStored(undeclared, in: drive, caller)
         pageCount += 1
         undeclared = []
     }

@@ -147,10 +147,14 @@ extension Files {
         }
         for page in 0..<manifest.pageCount {
             if page > 0 { chunks = try await self.chunks(onPage: page, of: id, caller) }
-            do { try await checkStored(chunks, in: id.drive) } catch {
+            do { try await checkStored(chunks, in: id.drive, caller) } catch {
                 if let error = error as? StorageError, error.kind != .refused(.missing) {
                     throw DriveError(code: .storageUnavailable)
                 }
+                if let error = error as? ServiceError, error != .wrongChunkLength {
+                    throw DriveError(code: .storageUnavailable)
+                }
+                if error is CancellationError { throw error }
                 // A chunk is lost, or was declared with a wrong length. The client has to start over.
                 await cancel(id.number, in: id.drive, caller)
                 throw gone

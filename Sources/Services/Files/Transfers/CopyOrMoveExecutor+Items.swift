@@ -14,6 +14,7 @@ internal import Storage
 // 3. The owner of the source may have stated a false checksum for several chunks. So such a checksum
 //    is only copied into the caller's own drive.
 // 4. For another region, the chunks are always declared in an upload, and then their bytes are sent.
+// 5. Cold chunks return to the disks, after the quota was checked and within the request's budget.
 extension CopyOrMoveExecutor {
     /// An item that is ready to be created in the target.
     struct PreparedItem {
@@ -173,7 +174,12 @@ extension CopyOrMoveExecutor {
             files.areInSameRegion(sourceDrive, targetDrive)
         {
             draft.checked = await files.groups.timeAgreed()
-            try await files.checkStored(chunks, in: targetDrive)
+            let unstored = try await files.unstored(chunks, in: targetDrive)
+            // The quota for a folder was checked before its copy was created.
+            if !unstored.isEmpty, state.copy == nil {
+                try await checkSpace(for: TransferCounts(itemCount: 0, byteCount: first.byteCount))
+            }
+            guard try await storeAgain(unstored) else { return nil }
             draft.content = Content(
                 checksum: checksum, source: .inlineChunks(ShortContent(chunks: first.chunks)))
         } else {
@@ -240,13 +246,26 @@ extension CopyOrMoveExecutor {
                 }
                 let list = ChunkList.decoded(chunks)
                 guard try await send(list, for: upload) else { return nil }
-                try await files.checkStored(list, in: targetDrive)
+                let unstored = try await files.unstored(list, in: targetDrive)
+                guard try await storeAgain(unstored) else { return nil }
             }
         } catch let error as SourceItemDeleted {
             await files.cancel(upload, in: targetDrive, caller)
             throw error
         }
         return upload
+    }
+
+    /// Returns false if some chunks remain for a later request (invariant 5).
+    private mutating func storeAgain(_ chunks: [(id: Digest, byteCount: Int)]) async throws -> Bool
+    {
+        for chunk in chunks {
+            if isSpent, hasStoredChunk { return false }
+            try await files.storeAgain(chunk, in: targetDrive, caller)
+            hasStoredChunk = true
+            work += 1
+        }
+        return true
     }
 
     /// Sends the chunks that the target's region lacks (invariant 4). Returns false if some remain

@@ -19,6 +19,8 @@ struct CopyOrMoveExecutor {
     var state: TransferState
     /// The work that this request has done, measured in copied items.
     var work = 0
+    /// Whether this request has brought a chunk back to the disks, which counts as a step.
+    var hasStoredChunk = false
     /// Whether a copy gets its source's properties. A move always does.
     var keepsProperties = false
     /// Called with the number of the complete copy, before the source of a move goes to the trash.
@@ -49,7 +51,7 @@ struct CopyOrMoveExecutor {
 
     /// Lets a caller that waits for the whole transfer do another request's worth of work.
     mutating func renewBudget() {
-        work = 0
+        (work, hasStoredChunk) = (0, false)
         end = files.clock.now() + Self.requestTime
     }
 
@@ -274,7 +276,7 @@ struct CopyOrMoveExecutor {
         guard parent.details?.role ?? .denied >= .editor else { throw DriveError(code: .forbidden) }
     }
 
-    private func checkSpace(for total: TransferCounts) async throws {
+    func checkSpace(for total: TransferCounts) async throws {
         let fees = total.itemCount * (MetadataFee.item + MetadataFee.row)
         let byteCount = min(total.byteCount + fees, Limits.fileByteCountMax)
         let begin = BeginUpload(byteCount: byteCount, item: ItemReference(number: state.parent))

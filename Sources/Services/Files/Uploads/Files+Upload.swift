@@ -109,7 +109,18 @@ extension Files {
 
     /// Checks that a page of chunks has enough replicas, and repairs those that don't. The result
     /// stays valid if an upload refers to the chunks, which protects them from garbage collection.
-    func checkStored(_ chunks: [(id: Digest, byteCount: Int)], in drive: DriveID) async throws {
+    func checkStored(
+        _ chunks: [(id: Digest, byteCount: Int)], in drive: DriveID, _ caller: Caller
+    ) async throws {
+        for chunk in try await unstored(chunks, in: drive) {
+            try await storeAgain(chunk, in: drive, caller)
+        }
+    }
+
+    /// Returns the chunks that are cold or have too few pieces. Checks the lengths of the others.
+    func unstored(
+        _ chunks: [(id: Digest, byteCount: Int)], in drive: DriveID
+    ) async throws -> [(id: Digest, byteCount: Int)] {
         var lengths: [Digest: Int] = [:]
         var distinct: [(id: Digest, byteCount: Int)] = []
         for chunk in chunks {
@@ -124,9 +135,18 @@ extension Files {
         guard zip(distinct, found).allSatisfy({ $1 == nil || $1 == $0.byteCount }) else {
             throw ServiceError.wrongChunkLength
         }
-        let weak = zip(distinct, found).filter { $1 == nil }.map(\.0)
+        return zip(distinct, found).filter { $1 == nil }.map(\.0)
+    }
+
+    /// Writes a chunk's replicas from any tier, and checks its length.
+    func storeAgain(
+        _ chunk: (id: Digest, byteCount: Int), in drive: DriveID, _ caller: Caller
+    ) async throws {
+        let mayBeCold = await storage(of: drive).view?.coldStore != nil
+        let turn = mayBeCold ? try await admission.coldReads.acquire(for: caller.client) : nil
+        defer { turn?.release() }
         do throws(StorageError) {
-            try await storage(of: drive).keepStored(weak, within: settings.chunkTime)
+            try await storage(of: drive).keepStored([chunk], within: settings.chunkTime)
         } catch {
             guard error.kind == .refused(.malformed) else { throw error }
             throw ServiceError.wrongChunkLength

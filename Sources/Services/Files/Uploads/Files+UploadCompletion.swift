@@ -121,7 +121,7 @@ extension Files {
             let chunks = try await self.chunks(onPage: page, of: id, caller)
             guard order?.starts(with: chunks.map(\.id)) != false else { throw otherOrder }
             order = order?.dropFirst(chunks.count)
-            do { try await checkStored(chunks, in: id.drive) } catch {
+            do { try await checkStored(chunks, in: id.drive, caller) } catch {
                 // The client has to restart the upload, and either resend the lost chunk or declare
                 // the right chunk lengths.
                 if (error as? StorageError)?.kind == .refused(.missing)

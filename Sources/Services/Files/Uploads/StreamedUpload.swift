@@ -225,7 +225,7 @@ final class StreamedUpload {
         let add = AddChunks(upload: upload, page: pageCount, chunks: ChunkList.encoded(undeclared))
         _ = try await files.change(.addChunks(add), in: drive, caller)
         try await waitUntilStored()
-        try await files.checkStored(undeclared, in: drive)
+        try await files.checkStored(undeclared, in: drive, caller)
         pageCount += 1
         undeclared = []
         declaredAt = files.clock.now()
@@ -298,7 +298,7 @@ final class StreamedUpload {
                     UploadQuery(upload: upload, page: page), in: drive, caller)
                 let add = AddChunks(upload: copy, page: page, chunks: found.chunks ?? [])
                 _ = try await files.change(.addChunks(add), in: file.drive, caller)
-                try await files.checkStored(ChunkList.decoded(add.chunks), in: file.drive)
+                try await files.checkStored(ChunkList.decoded(add.chunks), in: file.drive, caller)
             }
             let answer = try await save(copy)
             if answer.results.first?.upload != copy {

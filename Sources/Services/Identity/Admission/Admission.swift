@@ -34,6 +34,9 @@ package struct Admission: Sendable {
     package let passwordChecks: FairShare
     /// Limits concurrent thumbnail rendering. Cached thumbnails don't count.
     package let thumbnails: FairShare
+    /// Limits the chunks that copies and saves bring back from the cold store. It counts chunks,
+    /// because a client may have declared false lengths.
+    package let coldReads: FairShare
     /// Limits the error responses that are being delayed to slow a client down. Each keeps a
     /// connection busy.
     let delayedRefusals: FairShare
@@ -68,6 +71,9 @@ package struct Admission: Sendable {
         passwordChecks = share(
             "password checks", total: 1, perClient: 1, waiting: 16, for: .seconds(10))
         thumbnails = share("thumbnails", total: 4, perClient: 1, waiting: 64, for: patience)
+        coldReads = share(
+            "cold reads", total: 6, perClient: 2, waiting: 8 * settings.requestsPerClient,
+            for: patience)
         delayedRefusals = share(
             "delayed refusals", total: connections / 2, perClient: connections / 4)
     }
@@ -75,7 +81,7 @@ package struct Admission: Sendable {
     package var shares: [FairShare] {
         [
             openRequests, requests, watchers, memory, responses, passwordChecks, thumbnails,
-            delayedRefusals,
+            coldReads, delayedRefusals,
         ]
     }
 }
