@@ -24,7 +24,7 @@ def encode(value):
 class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        self.send_response(503 if self.server.is_down else 200)
+        self.send_response(503 if self.server.is_down else self.server.statuses.get(self.path, 200))
         self.end_headers()
         self.wfile.write(json.dumps(self.server.documents()[self.path]).encode())
 
@@ -39,6 +39,7 @@ class ForgingProvider(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), Handler)
         self.issuer = f"http://127.0.0.1:{self.server_port}"
         self.id_token, self.profile, self.is_down = "", {}, False
+        self.statuses = {}
         threading.Thread(target=self.serve_forever, args=[0.02], daemon=True).start()
 
     def documents(self):

@@ -118,6 +118,17 @@ def test_a_leaver_is_logged_out_everywhere_and_the_files_stay(scim, anna, ben, d
     assert ben.api("GET", f"files/{file}/download") == b"plan"
 
 
+def test_a_leaver_is_disabled_even_if_the_new_address_is_taken(scim, anna, ben):
+    address = f"{ben.name}@example.org"
+    admin_command("user", "set", ben.name, "--email", address)
+    request = "PUT", scim.path_of(anna), {"userName": anna.name, "active": False, "emails": [{"value": address}]}
+    refusal = scim(*request, status=409)
+    assert anna.refusal("GET", "me") == (401, "unauthorized")
+    assert refusal["scimType"] == "uniqueness" and f"user set {ben.name} --email ''" in refusal["detail"]
+    admin_command("user", "set", ben.name, "--email", "")
+    scim(*request)
+
+
 def test_only_the_latest_token_works_and_only_for_scim(scim, admin, anna):
     SCIMClient(admin.token)("GET", "Users", status=401)
     anna.token = scim.token

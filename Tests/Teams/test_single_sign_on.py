@@ -1,14 +1,15 @@
 """Attacks on single sign-on and on sessions. Tests/Web/test_single_sign_on.py has a real provider and a browser."""
 
 import copy
+import json
 import time
 import urllib.parse
 
 import pytest
 from forging_provider import ForgingProvider
-from local_cluster import PORT
+from local_cluster import PORT, cluster
 from members import Member, admin_command, eventually, unique
-from test_scim import SCIMClient
+from test_scim import SCIMClient, account
 
 ENDED = 401, "unauthorized"
 
@@ -117,6 +118,67 @@ def test_requiring_single_sign_on_needs_a_local_administrator(anna, admin, setti
     for name in "nobody", anna.name, admin.name.upper():
         with pytest.raises(AssertionError, match="no active administrator"):
             setting("sso.local-administrator", name)
+
+
+def test_the_check_wants_a_password_for_the_local_administrator(provider, setting):
+    local = Member(is_administrator=True)
+    setting("sso.local-administrator", local.name)
+    setting("sso.required", "true")
+    admin_command("sso", "check")
+    admin_command("user", "password", local.name)
+    with pytest.raises(AssertionError, match="has no password"):
+        admin_command("sso", "check")
+    admin_command("sso", "set", "--label", "Still possible")
+
+
+def test_a_user_without_groups_logs_in_if_the_profile_is_refused_but_not_if_it_is_down(provider, anna, tmp_path):
+    admin_command("sso", "set", provider.issuer, "--client", "cairn", "--credentials", tmp_path / "secret", "--groups-claim", "groups")
+    name = log_in(provider, anna, groups=[unique("staff")]).api("GET", "me")["name"]
+    provider.statuses["/userinfo_endpoint"] = 503
+    assert anna.refusal(*begin(provider, anna)) == (409, "provider_failed")
+    assert account(name)["groups"]
+    provider.statuses["/userinfo_endpoint"] = 401
+    log_in(provider, anna)
+    assert not account(name)["groups"]
+    eventually(lambda: "userinfo_endpoint (status 503)" in cluster("logs", "1"))
+
+
+def test_a_new_secret_keeps_the_other_options(provider, tmp_path):
+    required = provider.issuer, "--client", "cairn", "--credentials", tmp_path / "secret"
+    before = admin_command("sso", "set", *required, "--subject-claim", "oid", "--groups-claim", "roles", "--label", "Acme")
+    assert admin_command("sso", "set", *required) == before
+    assert admin_command("sso", "set", "--credentials", tmp_path / "secret") == before
+    assert admin_command("sso", "set", "--label", "") == before.replace("Label: Acme\n", "")
+    with pytest.raises(AssertionError, match="a new provider needs"):
+        admin_command("sso", "set", "https://other.example")
+    with pytest.raises(AssertionError, match="this URL without"):
+        admin_command("sso", "set", f"{provider.issuer}/.well-known/openid-configuration", *required[1:])
+
+
+def test_another_issuer_needs_confirmation_and_accounts_can_be_linked_again(provider, anna, ben, tmp_path):
+    def unlinked():
+        return {anna.name, ben.name} & set(json.loads(admin_command("sso", "show", "--json"))["unlinked"])
+
+    scim, other = SCIMClient(), ForgingProvider()
+    link = scim.path_of(ben), {"op": "add", "path": "externalId", "value": ben.name}
+    scim.patch(*link)
+    anna.api(*begin(provider, anna, "me/sso"))
+    move = other.issuer, "--client", "cairn", "--credentials", tmp_path / "secret"
+    for change in move, ("--subject-claim", "oid"):
+        with pytest.raises(AssertionError, match="new, empty accounts"):
+            admin_command("sso", "set", *change)
+    assert not unlinked()
+    admin_command("sso", "set", *move, "--yes")
+    assert unlinked() == {anna.name, ben.name}
+    for user in anna, ben:
+        admin_command("sso", "unlink", user.name)
+    anna.api(*begin(other, anna, "me/sso"))
+    scim.patch(link[0], {"op": "remove", "path": "externalId"})
+    scim.patch(*link)
+    assert not unlinked()
+    assert account(ben.name)["sso_identity"] == {"issuer": other.issuer, "subject": ben.name}
+    assert log_in(other, anna, sub=ben.name).api("GET", "me")["name"] == ben.name
+    other.shutdown()
 
 
 def test_a_logout_token_works_once_and_an_id_token_is_none(provider, anna):

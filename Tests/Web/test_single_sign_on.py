@@ -89,8 +89,10 @@ def create_token_with_an_old_login(page):
 
 @pytest.mark.parametrize("provider", ["rsa", "ecdsa"], indirect=True)
 def test_the_first_login_creates_an_account_that_outlasts_an_outage(open_page, provider, name, tmp_path):
-    admin("settings", "set", "sso.required", "true")
     admin("sso", "check")
+    admin("settings", "set", "sso.required", "true")
+    with pytest.raises(AssertionError, match="the provider works, but the local administrator has no password"):
+        admin("sso", "check")
     page = open_page(f"{SITE}/drive/starred", user=None)
     expect(page.get_by_text("Administrator login")).to_be_visible()
     check_screen(page, tmp_path / "required.png")
@@ -167,6 +169,14 @@ def test_an_administrator_sets_up_the_provider(open_page, provider, name, tmp_pa
     click(page, "Save")
     click(page, "Test connection")
     expect(page.get_by_text("The provider is reachable")).to_be_visible()
+    click(page, "Edit provider")
+    page.get_by_label("Subject claim").fill("oid")
+    click(page, "Save")
+    expect(page.get_by_text("new, empty accounts")).to_be_visible()
+    assert "Subject claim" not in admin("sso", "show")
+    click(page, "Change")
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    assert "Subject claim: oid" in admin("sso", "show")
 
 
 def test_a_callback_from_someone_else_logs_nobody_in(open_page):

@@ -213,11 +213,12 @@ package final class HTTPService: Sendable {
             return (response.status, response.body)
         }
         options.onFailedLogin = { login in
+            let reason = login.reason.rawValue + (login.detail.map { ": \($0)" } ?? "")
             logger.warning(
                 "login failed",
                 [
                     "user": .text(login.name ?? ""), "address": .text(login.address),
-                    "reason": .text(login.reason.rawValue),
+                    "reason": .text(reason),
                 ])
         }
         return Authenticator(

@@ -49,7 +49,8 @@ package struct ServiceError: Error, Equatable, Sendable, CustomStringConvertible
     package static let readOnly = ServiceError(
         .forbidden, "read_only_token", "this token is read-only; use another one to make changes")
     static let sessionRequired = ServiceError(
-        .forbidden, "session_required", "an API token can't do that; log in instead")
+        .forbidden, "session_required",
+        "an API token can't do that; log in instead, with a password or in the web page")
 }
 
 /// An error of a lower layer. Use cases pass such errors on, and protocols see a `ServiceError`.

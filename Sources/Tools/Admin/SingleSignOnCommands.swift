@@ -9,11 +9,11 @@ internal import World
 /// Commands that connect the cluster to an OpenID Connect provider.
 struct SingleSignOnCommands {
     private static let issuer = Key(
-        required: "issuer", .string, help: "The provider's issuer URL, exactly as it states it.")
+        optional: "issuer", .string, help: "The provider's issuer URL, exactly as it states it.")
     private static let client = Key(
-        required: "client", .string, help: "Cairn's client ID at the provider.", reach: .flag)
+        optional: "client", .string, help: "Cairn's client ID at the provider.", reach: .flag)
     private static let credentials = Key(
-        required: "credentials", .path, help: "A file that contains the client secret.",
+        optional: "credentials", .path, help: "A file that contains the client secret.",
         reach: .flag)
     private static let label = Key(
         optional: "label", .string, help: "The provider's name on the login page.", reach: .flag)
@@ -38,18 +38,22 @@ struct SingleSignOnCommands {
                 "set", summary: "Let users log in through an OpenID Connect provider.",
                 discussion:
                     "Set `cluster.url` first. The client's redirect URI is that address with "
-                    + "/login/sso. Options that you leave out return to their defaults.",
+                    + "/login/sso. A new provider needs ISSUER, --client and --credentials. "
+                    + "Afterwards, options that you leave out keep their values, and '' resets one.",
                 examples: [
                     Example(
                         "cairn admin sso set https://login.example.org --client cairn --credentials secret.txt",
-                        "Adds single sign-on to the login page.")
+                        "Adds single sign-on to the login page."),
+                    Example(
+                        "cairn admin sso set --credentials new-secret.txt",
+                        "Replaces the client secret."),
                 ], arguments: [issuer],
                 sections: [
                     HelpSection(
                         "Options",
                         [
                             client, credentials, label, scopes, subjectClaim, groupsClaim,
-                            administratorGroup, AdminCommands.dryRun,
+                            administratorGroup, AdminCommands.dryRun, Terminal.yes,
                         ]),
                     ClusterConnectionFlags.section,
                 ], action: .ssoSet),
@@ -65,6 +69,8 @@ struct SingleSignOnCommands {
                 sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoUnlink),
             Command(
                 "off", summary: "Turn single sign-on off. Accounts and sessions stay.",
+                discussion:
+                    "Users without a password then need a link from `cairn admin user password`.",
                 sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoOff),
             SCIMTokenCommand.command,
         ])
@@ -85,39 +91,87 @@ struct SingleSignOnCommands {
                     "single sign-on needs a finished upgrade; check `cairn admin upgrade status`")
         }
         switch job {
-        case .ssoSet: try await set(values)
+        case .ssoSet: try await set(replacing: stored.provider, values)
         case .ssoCheck: try await check(stored.provider, values)
         case .ssoUnlink: try await unlink()
         case .ssoOff:
             if try await change(.setProvider(SetIdentityProvider()), "turn single sign-on off") {
                 show(nil, values)
             }
-        default: show(stored.provider, values)
+        default: show(stored.provider, values, unlinked: try await unlinkedNames(stored.provider))
         }
     }
 
-    private func set(_ values: SettingsAnswer) async throws {
-        let settings = admin.settings
-        let lines = try SmallFile.text(at: settings[Self.credentials]).split(
-            whereSeparator: \.isNewline)
-        guard lines.count == 1, lines[0].utf8.count <= 512 else {
-            throw UsageError(
-                description: "\(settings[Self.credentials]) must contain only the client secret")
+    private func set(replacing stored: IdentityProviderRow?, _ values: SettingsAnswer) async throws
+    {
+        let (settings, secret) = (admin.settings, try secret())
+        let issuer = settings[Self.issuer] ?? stored?.issuer
+        // Another provider inherits nothing, because its groups may have other members.
+        let kept = issuer == stored?.issuer ? stored : nil
+        guard let issuer, let client = settings[Self.client] ?? kept?.client,
+            secret != nil || kept != nil
+        else {
+            throw UsageError(description: "a new provider needs ISSUER, --client and --credentials")
+        }
+        func value(_ given: String?, _ former: String?) -> String? {
+            given == "" ? nil : given ?? former
         }
         let wanted = IdentityProviderRow(
-            issuer: settings[Self.issuer], client: settings[Self.client], secret: [],
-            label: settings[Self.label], scopes: settings[Self.scopes],
-            subjectClaim: settings[Self.subjectClaim], groupsClaim: settings[Self.groupsClaim],
-            administratorGroup: settings[Self.administratorGroup])
-        let request = ClientCheckProvider(provider: wanted, secret: String(lines[0]))
+            issuer: issuer, client: client, secret: kept?.secret ?? [],
+            label: value(settings[Self.label], kept?.label),
+            scopes: value(settings[Self.scopes], kept?.scopes),
+            subjectClaim: value(settings[Self.subjectClaim], kept?.subjectClaim),
+            groupsClaim: value(settings[Self.groupsClaim], kept?.groupsClaim),
+            administratorGroup: value(settings[Self.administratorGroup], kept?.administratorGroup))
+        let request = ClientCheckProvider(provider: wanted, secret: secret)
         guard (try? request.encoded()) != nil else {
             throw UsageError(description: "the label may have 63 bytes, and the other values 255")
         }
         let provider = try IdentityProviderRow(
             decoding: await admin.askGateway(.checkProvider(request)))
-        let set = SetIdentityProvider(provider: provider)
-        if try await change(.setProvider(set), "let users log in through \(provider.issuer)") {
-            show(provider, values)
+        var plan = "let users log in through \(issuer)"
+        if let consequence = try await lostLinks(from: stored, to: provider) {
+            if !admin.isDryRun { try settings.confirm(consequence) }
+            plan += "; this \(consequence)"
+        }
+        if try await change(.setProvider(SetIdentityProvider(provider: provider)), plan) {
+            show(provider, values, unlinked: try await unlinkedNames(provider))
+        }
+    }
+
+    private func secret() throws -> String? {
+        guard let path = admin.settings[Self.credentials] else { return nil }
+        let lines = try SmallFile.text(at: path).split(whereSeparator: \.isNewline)
+        guard lines.count == 1, lines[0].utf8.count <= 512 else {
+            throw UsageError(description: "\(path) must contain only the client secret")
+        }
+        return String(lines[0])
+    }
+
+    /// Describes a change after which logins may no longer find their accounts.
+    private func lostLinks(from old: IdentityProviderRow?, to new: IdentityProviderRow) async throws
+        -> String?
+    {
+        guard let old else { return nil }
+        let isSameIssuer = old.issuer == new.issuer
+        if isSameIssuer, (old.subjectClaim ?? "sub") == (new.subjectClaim ?? "sub") { return nil }
+        let count = try await activeUsers().count { $0.identity?.issuer == old.issuer }
+        guard count > 0 else { return nil }
+        return
+            "changes the \(isSameIssuer ? "subject claim" : "issuer"), so linked users (\(count)) "
+            + "may get new, empty accounts until they are linked again"
+    }
+
+    private func unlinkedNames(_ provider: IdentityProviderRow?) async throws -> [String]? {
+        guard let provider else { return nil }
+        // An account that SCIM has created before there was a provider has an empty issuer.
+        let issuers: [String?] = [provider.issuer, ""]
+        return try await activeUsers().filter { !issuers.contains($0.identity?.issuer) }.map(\.name)
+    }
+
+    private func activeUsers() async throws -> [AccountRow] {
+        try await UserCommands(admin: admin).accounts().map(\.row).filter {
+            $0.team == nil && $0.status == .active
         }
     }
 
@@ -168,7 +222,9 @@ struct SingleSignOnCommands {
         admin.say("\(name) is unlinked.", object([("done", .boolean(true))]))
     }
 
-    private func show(_ provider: IdentityProviderRow?, _ values: SettingsAnswer) {
+    private func show(
+        _ provider: IdentityProviderRow?, _ values: SettingsAnswer, unlinked: [String]? = nil
+    ) {
         let site = WebOrigin(values[.clusterURL].text ?? "")
         let facts: [(title: String, key: String, value: String?)] = [
             ("Issuer", "issuer", provider?.issuer), ("Client ID", "client_id", provider?.client),
@@ -189,6 +245,12 @@ struct SingleSignOnCommands {
         for case (let title, let key, let value?) in facts {
             lines.append("\(title): \(value)")
             members.append((key, .string(value)))
+        }
+        if let unlinked {
+            let names = unlinked.prefix(20).joined(separator: ", ")
+            let rest = unlinked.count > 20 ? " and \(unlinked.count - 20) more (see --json)" : ""
+            lines.append("Accounts that aren't linked: \(names.isEmpty ? "none" : names)\(rest)")
+            members.append(("unlinked", array(unlinked.map { JSONValue(.string($0)) })))
         }
         admin.say(lines.joined(separator: "\n"), object(members))
     }

@@ -423,6 +423,13 @@ struct UserCommands {
 }
 
 extension AccountInfo {
+    private var identity: JSONValue.Content {
+        guard let identity = row.identity else { return .null }
+        return object([
+            ("issuer", .string(identity.issuer)), ("subject", .string(identity.subject)),
+        ]).content
+    }
+
     fileprivate var json: JSONValue {
         object([
             ("account", number(account)), ("name", .string(row.name)),
@@ -431,6 +438,7 @@ extension AccountInfo {
             ("is_administrator", .boolean(row.isAdministrator)),
             ("is_auditor", .boolean(row.isAuditor == true)),
             ("has_second_factor", .boolean(row.hasSecondFactor)),
+            ("sso_identity", identity),
             ("created", .string(date(row.created))), ("revision", number(row.revision)),
         ])
     }

@@ -22,6 +22,8 @@ package struct FailedLogin: Sendable {
     /// password typed into the wrong field.
     package let name: String?
     package let address: String
+    /// The error of a failed single sign-on, such as an expired client secret.
+    package var detail: String?
 }
 
 // Checks passwords and one-time codes.

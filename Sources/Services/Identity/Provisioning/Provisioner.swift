@@ -94,7 +94,9 @@ package struct Provisioner: Sendable {
     }
 
     package func create(_ entry: DirectoryEntry) async throws -> UInt64 {
-        try await save(entry, formerMembers: [])
+        do { return try await save(entry, formerMembers: []) } catch let error as ControlError {
+            throw try await explained(error)
+        }
     }
 
     /// Changes an entry. If another request changes it meanwhile, `change` is called again.
@@ -108,10 +110,34 @@ package struct Provisioner: Sendable {
             do {
                 if after != before { _ = try await save(after, formerMembers: before.members) }
                 return
-            } catch let error as ControlError where error.code == .changed {}
+            } catch let error as ControlError {
+                if error.code == .changed { continue }
+                // A leaver loses access even if the rest of the request is refused.
+                if before.isActive, !after.isActive { try await deactivate(before) }
+                throw try await explained(error)
+            }
         }
         throw ServiceError(
             .tooManyRequests, "changed", "too many requests change this entry; try again later")
+    }
+
+    private func deactivate(_ user: DirectoryEntry) async throws {
+        var user = user
+        user.isActive = false
+        _ = try await save(user, formerMembers: [])
+    }
+
+    /// An administrator reads this error in the provider's log, and can't choose another address.
+    private func explained(_ error: ControlError) async throws -> any Error {
+        guard error.code == .emailTaken,
+            let owner = try await authenticator.account(AccountQuery(account: error.subject))?
+                .account.row
+        else { return error }
+        return ServiceError(
+            .conflict, error.code.name,
+            "the account \(owner.name) has this email address; if that is the same person, link it to "
+                + "single sign-on, and otherwise run `cairn admin user set \(owner.name) --email ''`"
+        )
     }
 
     /// Removes a group, or disables an account and hides it from the provider.

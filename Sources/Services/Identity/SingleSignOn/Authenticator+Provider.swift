@@ -85,7 +85,23 @@ extension Authenticator {
                 "refuses the client; check its ID, its secret, and its redirect URI \(site.redirectURL)"
             )
         }
+        // A change isn't refused for this, because it may be the repair of an outage.
+        if try await storedProvider() == provider { try await checkLocalAdministrator() }
         return provider
+    }
+
+    /// Only a gateway may read credentials, so `cairn admin settings` can't check this.
+    private func checkLocalAdministrator() async throws {
+        let values = try await settings()
+        guard values[.ssoRequired].flag == true, let name = values[.ssoLocalAdministrator].text,
+            let found = try await account(AccountQuery(name: name)),
+            let stored = try await credentials(of: found.account.account)?.credentials,
+            stored.passkeys.isEmpty, stored.password == nil || stored.password?.isTemporary == true
+        else { return }
+        throw ServiceError(
+            .conflict, "last_login_method",
+            "the provider works, but the local administrator has no password for an outage; "
+                + "run `cairn admin user password \(name)`, and open the link")
     }
 
     func storedProvider() async throws -> IdentityProviderRow? {
@@ -124,10 +140,12 @@ extension IdentityProviderRow {
     fileprivate var problem: String? {
         if SiteAddress(issuer)?.isSecure != true || issuer.contains(where: "?#".contains) {
             "the issuer must be a URL with https, such as https://login.example.org"
+        } else if issuer.hasSuffix("/.well-known/openid-configuration") {
+            "the issuer is this URL without /.well-known/openid-configuration"
         } else if client.isEmpty {
             "the client ID is missing"
         } else if scopes?.split(separator: " ").contains("openid") == false {
-            "the scopes must include openid"
+            "the scopes must include openid, and be separated by spaces"
         } else if administratorGroup != nil, groupsClaim == nil {
             "a group of administrators needs the name of the groups claim"
         } else if ["email", "name", "preferred_username"].contains(subjectClaim) {

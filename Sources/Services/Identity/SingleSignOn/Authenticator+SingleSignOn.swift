@@ -69,7 +69,8 @@ extension Authenticator {
         let claims: UserClaims
         do { claims = try await redeem(code, secrets, at: provider, for: guest) } catch {
             options.onFailedLogin(
-                FailedLogin(reason: .providerFailed, name: nil, address: guest.address))
+                FailedLogin(
+                    reason: .providerFailed, name: nil, address: guest.address, detail: "\(error)"))
             throw error
         }
         // Not every provider states the time. Glewlwyd sends 0 for that.
@@ -111,9 +112,9 @@ extension Authenticator {
             let url = try await providerClient.metadata(of: provider.issuer, for: guest.client)
                 .userInfoURL
         else { return claims }
-        claims.userInfo = try await providerClient.get(
-            url, headers: ["Authorization: Bearer \(access)"], for: guest.client)
-        guard claims.userInfo?["sub"]?.string == subject else {
+        claims.userInfo = try await providerClient.userInfo(
+            at: url, accessToken: access, for: guest.client)
+        if let profile = claims.userInfo, profile["sub"]?.string != subject {
             throw SignedToken.refusal("its profile belongs to another user")
         }
         return claims

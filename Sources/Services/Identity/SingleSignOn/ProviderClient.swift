@@ -121,9 +121,25 @@ final class ProviderClient: Sendable {
             metadata.tokenURL, headers, Array(Self.form(fields).utf8), for: client)
     }
 
-    func get(_ url: String, headers: [String] = [], for client: ClientID) async throws -> JSONValue
+    /// Returns nil if the provider refuses the token that it has just issued, as Glewlwyd 2.7 can.
+    /// Other failures throw, because an outage must not take a user's groups away.
+    func userInfo(at url: String, accessToken: String, for client: ClientID) async throws
+        -> JSONValue?
     {
-        let (status, json) = try await send(url, headers, nil, for: client)
+        let (status, json) = try await send(
+            url, ["Authorization: Bearer \(accessToken)"], nil, for: client)
+        if status == 401 { return nil }
+        return try Self.document(json, at: url, status: status)
+    }
+
+    private func get(_ url: String, for client: ClientID) async throws -> JSONValue {
+        let (status, json) = try await send(url, [], nil, for: client)
+        return try Self.document(json, at: url, status: status)
+    }
+
+    private static func document(_ json: JSONValue?, at url: String, status: Int) throws
+        -> JSONValue
+    {
         guard status == 200, let json else {
             throw Self.failure("has no JSON document at \(url) (status \(status))")
         }
@@ -142,7 +158,11 @@ final class ProviderClient: Sendable {
             let (status, body) = try await transport(
                 url, headers + ["Accept: application/json"], body)
             return (status, JSONValue(untrusted: body))
-        } catch { throw Self.failure("can't be reached (\(error)); try again later") }
+        } catch {
+            throw Self.failure(
+                "can't be reached (\(error)); try again later, or check its address and certificate"
+            )
+        }
     }
 
     static func form(_ fields: [(String, String)]) -> String {

@@ -84,12 +84,23 @@ function editProvider(api, provider, site, reload) {
             "Register a client with these addresses at your provider, then enter its details.",
         ),
         form(fields, "Save", async (values) => {
-            await sendConfirmed(api, "PUT", "admin/sso", {
-                ...values,
-                client_secret: values.client_secret || undefined,
-            });
-            close();
-            await reload();
+            const save = async () => {
+                await sendConfirmed(api, "PUT", "admin/sso", {
+                    ...values,
+                    client_secret: values.client_secret || undefined,
+                });
+                close();
+                await reload();
+            };
+            const keepsLinks = values.issuer === provider.issuer &&
+                (values.subject_claim || "sub") === (provider.subject_claim || "sub");
+            if (!provider.issuer || keepsLinks) return save();
+            confirmAction(
+                "Change the issuer or subject claim?",
+                "Linked users may get new, empty accounts until they are linked again.",
+                "Change",
+                save,
+            );
         }),
     ]);
 }
