@@ -33,7 +33,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
     private let service: NativeService
     private let loop: EventLoop
     private let link: any MessageConnection
-    private let origin: String
+    let origin: String
     private var state = State.greeting
     private var timer: (any LaneTimer)?
     private var waitingCount = 0
@@ -257,82 +257,6 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
             else { return host.ask(body, ticket: ticket, client: self) }
             // Backups and `cairn admin jobs` need every shard, but may know only one node.
             host.forward(body, to: group) { self.answer(ticket, $0) }
-        }
-    }
-
-    /// Authorises a request, and makes it run as the connection's account (invariant 2 of
-    /// `NativeService`).
-    private func allow(
-        _ body: ClientRequestBody, to account: UInt64
-    ) -> Result<ClientRequestBody, Schema.Failure> {
-        func isOpen(_ group: UInt64) -> Bool {
-            group == StateMachineFactory.control || group == StateMachineFactory.map
-        }
-        let refusal = Schema.Failure.notDone(
-            .noAccess, "this group can't be accessed directly; use a gateway")
-        do throws(SchemaError) {
-            switch body {
-            case .command(var command) where !isOpen(command.group):
-                guard let allowed = Self.jobCommand(command.operation, by: account) else {
-                    return .failure(refusal)
-                }
-                command.operation = try allowed.encoded()
-                return .success(.command(command))
-            case .read(let read) where !isOpen(read.group):
-                return Self.isForAdministrators(read.query) ? .success(body) : .failure(refusal)
-            case .command(var command):
-                if command.group == StateMachineFactory.control {
-                    var asked = try ControlCommand(decoding: command.operation)
-                    asked.actor = account
-                    asked.origin = origin
-                    command.operation = try asked.encoded()
-                }
-                return .success(.command(command))
-            case .read(var read):
-                if read.group == StateMachineFactory.control {
-                    var asked = try ControlQuery(decoding: read.query)
-                    asked.actor = account
-                    read.query = try asked.encoded()
-                }
-                return .success(.read(read))
-            case .open, .status, .report, .locate, .readChunks, .verifyChunks, .tierRound,
-                .transfer, .mark,
-                .export, .page, .log, .mail, .checkProvider, .searchIndexes, .testBackups:
-                return .success(body)
-            case .recoveryReports, .recover, .skipEntry:
-                return .failure(
-                    .notDone(.noAccess, "this request needs a connection in recovery mode"))
-            case .join, .renew, .standing:
-                return .failure(.notDone(.noAccess, "this request is only for nodes"))
-            }
-        } catch {
-            return .failure(.notDone(.malformed, "the request is not valid in this version"))
-        }
-    }
-
-    /// Returns a shard's command if it only manages dead jobs or the quarantine. The content of
-    /// files stays out of reach.
-    static func jobCommand(_ operation: [UInt8], by account: UInt64) -> DriveCommand? {
-        guard case .job(var job)? = (try? DriveCommand(decoding: operation))?.body else {
-            return nil
-        }
-        switch job.step {
-        case .retry, .drop: break
-        case .review(var review):
-            review.administrator = account
-            job.step = .review(review)
-        default: return nil
-        }
-        return DriveCommand(body: .job(job))
-    }
-
-    /// Whether a shard's query only lists jobs or audit rows, counts changes, or asks which chunks
-    /// are in use.
-    static func isForAdministrators(_ query: [UInt8]) -> Bool {
-        switch (try? ShardQuery(decoding: query))?.question {
-        case .jobs, .footprint, .references: true
-        case .drive(let query): if case .audit = query.question { true } else { false }
-        default: false
         }
     }
 
