@@ -291,3 +291,19 @@ def test_a_backup_has_the_cold_chunks_and_its_restore_has_no_cold_store(site, pr
     site.check_files(cluster.user("anna"))
     site.wait_for("none")
     assert proxy.requests == []
+
+
+def test_locate_follows_a_chunk_through_the_tiers(start_cluster, bucket, proxy):
+    site = Site(start_cluster(3), bucket, proxy.endpoint).add()
+    locate = "chunk", "locate", hashlib.sha256(site.contents["random"]).hexdigest()
+    site.admin("storage", "coding", "4+2", "--accept-less")
+    site.admin("settings", "set", "tier.warm-after", "1s")
+    site.wait(lambda tiers: tiers["hot_bytes"] < 360_000, "storage", "tiers", "--now")
+    site.wait(lambda found: sorted(f["node"] for f in found["fragments"] if f["has_fragment"]) == [1, 1, 2, 2, 3, 3], *locate)
+    site.cluster.run("kill", 3)
+    print(text := site.admin(*locate))
+    assert "Found 4 of 6" in text and text.count("unreachable\n") == 3 and "cold store: none" in text
+    site.cluster.run("up", 3)
+    site.cool(left=360_000).wait(lambda found: found["cold_object"] == "present", *locate)
+    proxy.fault = lambda *_: None
+    assert site.json(*locate)["cold_object"] == "unavailable"

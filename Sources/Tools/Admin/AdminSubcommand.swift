@@ -93,7 +93,8 @@ package enum AdminSubcommand: Sendable {
         case .storageTiers: try await TierCommands(admin: AdminCommands(settings)).showTiers()
         case .coldAdd, .coldStatus, .coldVerify, .coldCredentials, .coldRemove:
             try await ColdCommands(admin: AdminCommands(settings)).run(self)
-        case .storageStatus, .storageList, .storageVerify, .storageGarbage, .chunkLocate,
+        case .chunkLocate: try await LocateCommand(admin: AdminCommands(settings)).run()
+        case .storageStatus, .storageList, .storageVerify, .storageGarbage,
             .storageDrain, .storageWeight, .storageRepair:
             try await StorageCommands(admin: AdminCommands(settings)).run(self)
         case .jobs, .jobsDead, .jobsRetry, .jobsDrop:

@@ -196,6 +196,28 @@ final class ClusterConnection: ControlCommandClient {
         try BackupConnection(addresses, token: token, timeout: timeout, on: loop)
     }
 
+    /// A client for requests that may wait for dead nodes or the cold store. The caller closes it.
+    func slowClient(at addresses: [Endpoint]) throws -> ClusterClient {
+        try ClusterClient(
+            addresses, token: token, timeout: max(timeout, .seconds(120)), silenceMax: .seconds(70),
+            on: loop)
+    }
+
+    /// Like `slowClient(at:)`, for any node of a region.
+    func slowClient(in region: UInt32?) async throws -> ClusterClient {
+        let all = try await nodes().filter { $0.row.state != .removed }
+        if all.allSatisfy({ $0.row.region == region }) { return try slowClient(at: addresses) }
+        for node in all.inRegion(region) {
+            if let address = node.row.addressForClients,
+                await ClusterStatus.look(at: node, self).report != nil
+            {
+                return try slowClient(at: [address])
+            }
+        }
+        throw AdminCommands.Refused(
+            description: "no node of the region is reachable; see `cairn admin region list`")
+    }
+
     /// Asks one node with a short timeout, since it may be down.
     func ask(_ endpoint: Endpoint, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
         try await ask(Route(endpoint: endpoint, isAlone: isAlone), body)

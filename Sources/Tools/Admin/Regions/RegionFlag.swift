@@ -18,22 +18,6 @@ enum RegionFlag {
         return try await cluster.regions().region(named: name)
     }
 
-    /// Sends a request to any node of the region.
-    static func ask(
-        _ body: ClientRequestBody, _ settings: Settings, _ cluster: ClusterConnection
-    ) async throws -> ClientAnswerBody {
-        let region = try await region(settings, cluster)
-        let all = try await cluster.nodes().filter { $0.row.state != .removed }
-        if all.allSatisfy({ $0.row.region == region }) { return try await cluster.ask(body) }
-        let addresses = all.inRegion(region).compactMap(\.row.addressForClients)
-        guard !addresses.isEmpty else {
-            throw ControlError(code: .regionNotReady, name: settings[key])
-        }
-        let timeout = settings[ClusterConnectionFlags.timeout]
-        return try await cluster.ask(
-            addresses, body, isAlone: false, timeout: timeout, silenceMax: timeout)
-    }
-
     /// Warns that a backup leaves out other regions, unless the operator has named a region.
     static func noteOtherRegions(_ settings: Settings, _ cluster: ClusterConnection) async throws {
         guard settings[dataKey] == nil else { return }

@@ -1,7 +1,6 @@
 internal import Cluster
 internal import CommandLine
 internal import Control
-internal import Crypto
 internal import JSON
 internal import Placement
 internal import Schema
@@ -9,9 +8,6 @@ internal import World
 
 /// Commands that show replica health and locate chunks.
 struct StorageCommands {
-    private static let chunk = Key(
-        required: "hash", .string, help: "The chunk's SHA-256, as 64 hex digits.")
-
     private static let node = Key(
         "node", .string, default: "", help: "The node's ID or name. Defaults to all nodes.")
 
@@ -68,22 +64,12 @@ struct StorageCommands {
             ]),
         AdminCLICommand(
             group: "chunk", summary: "Inspect individual chunks.",
-            commands: [
-                Command(
-                    "locate",
-                    summary: "Show which nodes have a chunk, and whether files refer to it.",
-                    arguments: [chunk],
-                    sections: [
-                        HelpSection("Options", [RegionFlag.key]), ClusterConnectionFlags.section,
-                    ],
-                    action: .chunkLocate)
-            ]),
+            commands: [LocateCommand.command]),
     ]
 
     let admin: AdminCommands
 
     func run(_ job: AdminSubcommand) async throws {
-        if job == .chunkLocate { return try await locate() }
         let look =
             job == .storageStatus
             ? try await ClusterStatus.takeAfterReplicaCheck(admin.cluster)
@@ -308,71 +294,6 @@ struct StorageCommands {
             }
         }
         return (before, last)
-    }
-
-    private func locate() async throws {
-        guard let id = Digest(hex: admin.settings[Self.chunk]) else {
-            throw UsageError(description: "a chunk's hash must be 64 hex digits")
-        }
-        let question = ClientRequestBody.locate(ClientLocate(chunk: FixedBytes(bytes: id.bytes)))
-        guard
-            case .located(let found) = try await RegionFlag.ask(
-                question, admin.settings, admin.cluster)
-        else {
-            throw AdminCommands.Refused(description: "the node doesn't know where chunks are")
-        }
-        var table = Table(["node", "owner", "replica"])
-        for copy in found.copies {
-            table.add(["\(copy.node)", copy.isOwner ? "yes" : "", copy.text])
-        }
-        var reason =
-            switch found.isReferenced {
-            case true?: "Files refer to it."
-            case false?: "No file refers to it: the next garbage collection deletes it."
-            case nil: "Some shards are unreachable, so it is unknown whether files refer to it."
-            }
-        let hasReplica = found.copies.contains {
-            $0.state?.byteCount != nil || $0.state?.deleted != nil
-        }
-        let isInOtherTier = hasReplica || found.isReferenced == false ? nil : await isReadable(id)
-        if isInOtherTier == true { reason += " It is stored as fragments, or in the cold store." }
-        let copies = found.copies.map { copy in
-            object([
-                ("node", number(copy.node)), ("is_owner", .boolean(copy.isOwner)),
-                ("reachable", .boolean(copy.state != nil)),
-                ("has_replica", .boolean(copy.state?.byteCount != nil)),
-                ("condemned_until", copy.state?.condemnedUntil.map { .string(date($0)) } ?? .null),
-                ("deleted_at", copy.state?.deleted.map { .string(date($0)) } ?? .null),
-            ])
-        }
-        admin.say(
-            table.text + "\n\n" + reason,
-            object([
-                ("replicas", array(copies)),
-                ("is_referenced", found.isReferenced.map { .boolean($0) } ?? .null),
-                ("is_in_other_tier", isInOtherTier.map { .boolean($0) } ?? .null),
-            ]))
-    }
-
-    /// Whether some tier has the chunk, or nil if that isn't known.
-    private func isReadable(_ id: Digest) async -> Bool? {
-        // With an offset past the end, the answer has only the length.
-        let read = ClientReadChunks(chunks: id.array, offset: .max)
-        guard case .contents(let found) = try? await admin.cluster.ask(.readChunks(read)),
-            let byteCount = found.chunks.first?.byteCount, byteCount != .max
-        else { return nil }
-        return byteCount > 0
-    }
-}
-
-extension ChunkReplica {
-    fileprivate var text: String {
-        guard let state else { return "unreachable" }
-        if let end = state.condemnedUntil, state.byteCount != nil {
-            return "present, pending deletion unless it is uploaded again by \(date(end))"
-        }
-        if state.byteCount != nil { return "present" }
-        return state.deleted.map { "deleted \(date($0)), still retained" } ?? "none"
     }
 }
 
