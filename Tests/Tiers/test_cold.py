@@ -252,6 +252,7 @@ def test_only_a_removal_that_is_stuck_can_be_forced(site, proxy):
     proxy.fault = lambda *_: error(404, "NoSuchBucket")
     until_done(lambda: site.admin("cold", "remove"))
     until_done(lambda: site.admin("cold", "remove", "--accept-loss"))
+    assert "permanently loses up to" in site.output
     site.wait_for("none")
     assert len(site.objects()) == 2
 
@@ -307,3 +308,15 @@ def test_locate_follows_a_chunk_through_the_tiers(start_cluster, bucket, proxy):
     site.cool(left=360_000).wait(lambda found: found["cold_object"] == "present", *locate)
     proxy.fault = lambda *_: None
     assert site.json(*locate)["cold_object"] == "unavailable"
+
+
+def test_a_removal_warns_of_a_store_that_is_down(site, proxy):
+    site.add().cool().wait(lambda status: status["objects"] == 2, "cold", "status")
+    assert "warning" not in site.admin("cold", "remove", "-n")
+    proxy.fault = lambda *_: None
+    print(plan := site.admin("cold", "remove", "-n"))
+    assert "cold store is unavailable" in plan and re.search(r"would lose up to 5\d\d.* in 2 objects", plan)
+    site.cluster.run("down")
+    site.cluster.run("up", 1)
+    site.wait_for("unavailable")
+    assert "an unknown amount" in site.admin("cold", "remove", "-n")

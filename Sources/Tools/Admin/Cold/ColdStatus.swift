@@ -46,7 +46,7 @@ struct ColdStatus {
     private var silent: [UInt64] {
         nodes.filter { $0.report == nil }.map(\.number).filter(members.contains)
     }
-    private var isCounted: Bool {
+    var isCounted: Bool {
         members.allSatisfy(reports.filter { $0.cold.storedByteCount != nil }.map(\.node).contains)
     }
     private var objectCount: UInt64 { reports.reduce(0) { $0 + ($1.storage.coldCount ?? 0) } }
@@ -61,7 +61,7 @@ struct ColdStatus {
 
     // MARK: Problems
 
-    private var failures: [String] { sentences(\.failure) }
+    var failures: [String] { sentences(\.failure) }
     private var isUnreachable: Bool {
         !reports.isEmpty
             && reports.allSatisfy { $0.cold.failure != nil && $0.cold.milliseconds == nil }
@@ -119,6 +119,14 @@ struct ColdStatus {
                         + "spare \(shortByteCount(spare)); add disks or nodes first")
             }
         }
+    }
+
+    /// What forgetting the store would lose. Some objects' chunks may also be on the disks.
+    var dataAtRisk: String {
+        let counters = reports.filter { $0.storage.coldByteCount != nil }.map(\.node)
+        return members.allSatisfy(counters.contains)
+            ? "up to \(shortByteCount(byteCount)) in \(objectCount) objects, as last counted"
+            : "an unknown amount of data, because not all nodes have counted their objects"
     }
 
     /// Throws unless the removal has brought back all that it can.
