@@ -320,3 +320,14 @@ def test_a_removal_warns_of_a_store_that_is_down(site, proxy):
     site.cluster.run("up", 1)
     site.wait_for("unavailable")
     assert "an unknown amount" in site.admin("cold", "remove", "-n")
+
+
+def test_warming_names_the_store_that_is_down_or_slow(site, proxy):
+    site.add().cool()
+    for code, words, proxy.fault in (
+        (1, "is unavailable", lambda *_: None),
+        (0, "can take a while", lambda method, target, forward: time.sleep(3) or forward()),
+    ):
+        done = subprocess.run([os.environ["CAIRN"], "warm", "random"], env=os.environ | site.user.login, capture_output=True, text=True)
+        print(done.stderr)
+        assert done.returncode == code and words in done.stderr and "cold store" in done.stderr.splitlines()[0]

@@ -17,7 +17,7 @@ package final class APIClient: @unchecked Sendable {
     var gatewaysChecked: ContinuousClock.Instant?
     private(set) var isLearning = false
     /// Reports a slow request to the user. Set only for interactive commands.
-    private var reportWait: ((_ gateway: String) -> Void)?
+    private var reportWait: ((_ gateway: String, _ isColdStoreDown: Bool) -> Void)?
     /// The error from an outage that `refreshGateways` ran into. The next request fails with it,
     /// instead of waiting as long again.
     private var knownOutage: Refused?
@@ -53,10 +53,10 @@ package final class APIClient: @unchecked Sendable {
     /// Makes the client call `report` once if a request has had no answer for a few seconds, and
     /// give up sooner when the cluster has no quorum. Transfers don't do that, since they are
     /// expensive to restart.
-    package func failFast(reportingWaits report: @escaping (_ gateway: String) -> Void) {
+    package func failFast(reportingWaits report: @escaping (_ gateway: String, _ isColdStoreDown: Bool) -> Void) {
         var hasReported = false
-        reportWait = { gateway in
-            if !hasReported { report(gateway) }
+        reportWait = { gateway, isColdStoreDown in
+            if !hasReported { report(gateway, isColdStoreDown) }
             hasReported = true
         }
     }
@@ -140,7 +140,8 @@ package final class APIClient: @unchecked Sendable {
         var unavailable: HTTPConnection.Response?
         let start = ContinuousClock.now
         func reportIfSlow() {
-            if start.duration(to: .now) > Self.silentTime { reportWait?(gateways[0]) }
+            guard start.duration(to: .now) > Self.silentTime else { return }
+            reportWait?(gateways[0], unavailable.map(Self.awaitsColdStore) ?? false)
         }
         connection.whileWaiting = reportWait == nil ? nil : reportIfSlow
         defer { connection.whileWaiting = nil }
@@ -169,9 +170,8 @@ package final class APIClient: @unchecked Sendable {
             // Give up only after trying every gateway, because a single one may be cut off from the
             // others.
             if reportWait != nil, attempt >= gateways.count, let unavailable,
-                start.duration(to: .now) > Self.quorumTime,
-                Refused((try? Self.value(of: unavailable))?["error"], status: 503).code
-                    == "no_leader"
+                Self.awaitsColdStore(unavailable)
+                    || start.duration(to: .now) > Self.quorumTime && Self.code(of: unavailable) == "no_leader"
             {
                 return try Self.checked(unavailable)
             }
@@ -222,6 +222,10 @@ package final class APIClient: @unchecked Sendable {
     /// Whether every gateway would answer with this 503, so that failing over is pointless.
     static func isSameEverywhere(_ response: HTTPConnection.Response) -> Bool {
         awaitsScan(response) || response.status == 503 && code(of: response) == "cluster_read_only"
+    }
+
+    private static func awaitsColdStore(_ response: HTTPConnection.Response) -> Bool {
+        code(of: response) == "cold_store_unavailable"
     }
 
     /// Whether a file is held until its virus scan.

@@ -294,13 +294,15 @@ package enum FileCommands {
     }
 
     /// A client for a short command, which says so if it has to wait for the cluster.
-    package static func client(_ settings: Settings, for paths: [String] = []) throws -> APIClient {
+    package static func client(
+        _ settings: Settings, for paths: [String] = [],
+        waitReason: String = "the cluster is busy, electing a leader, or without a quorum"
+    ) throws -> APIClient {
         let client = try APIClient(login(settings, for: paths))
-        client.failFast { gateway in
+        client.failFast { gateway, isColdStoreDown in
+            let reason = isColdStoreDown ? "the cold store is unavailable" : waitReason
             Terminal.say(
-                Terminal.escaped(
-                    "\(settings.command): waiting for \(gateway); the cluster is busy, "
-                        + "electing a leader, or without a quorum") + "\n")
+                Terminal.escaped("\(settings.command): waiting for \(gateway); \(reason)") + "\n")
         }
         client.refreshGateways()
         return client
