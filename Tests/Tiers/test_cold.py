@@ -231,6 +231,7 @@ def test_a_lost_object_stops_the_moves_until_its_file_is_back(site):
     print(status := site.admin("status", code=1))
     assert "cold verify" in status
     assert hashlib.sha256(site.contents["random"]).hexdigest() in site.admin("storage", "status", code=1)
+    assert site.admin("storage", "lost", code=1) == "lost: anna: /random\nlost: anna: /text\n"
     for name in "random", "text":
         site.put(name)
     site.admin("settings", "set", "tier.cold-after", "1s")
@@ -316,6 +317,7 @@ def test_a_removal_warns_of_a_store_that_is_down(site, proxy):
     proxy.fault = lambda *_: None
     print(plan := site.admin("cold", "remove", "-n"))
     assert "cold store is unavailable" in plan and re.search(r"would lose up to 5\d\d.* in 2 objects", plan)
+    assert site.admin("storage", "lost", "--check-all", code=1) == "unavailable: anna: /random\nunavailable: anna: /text\n"
     site.cluster.run("down")
     site.cluster.run("up", 1)
     site.wait_for("unavailable")

@@ -57,7 +57,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} knows {{ $value }} chunks without a readable replica"
-          action: Some files cannot be downloaded. `cairn admin storage status` says whether nodes are down or a backup is needed.
+          action: Some files cannot be downloaded. `cairn admin storage status` says whether nodes are down or a backup is needed, and `cairn admin storage lost` lists the files.
 
   - name: cairn-high
     rules:

@@ -26,7 +26,7 @@ package enum AdminSubcommand: Sendable {
     case backupKeyList, backupKeyAdd, backupKeyRemove
     case backupUnfence
     case backupScheduleSet, backupScheduleShow, backupScheduleRun, backupScheduleOff
-    case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
+    case storageStatus, storageList, storageVerify, storageGarbage, storageLost, chunkLocate
     case storageDrain, storageWeight, storageRepair, storageCoding, storageTiers
     case coldAdd, coldStatus, coldVerify, coldCredentials, coldRemove
     case jobs, jobsDead, jobsRetry, jobsDrop
@@ -93,6 +93,7 @@ package enum AdminSubcommand: Sendable {
         case .storageTiers: try await TierCommands(admin: AdminCommands(settings)).showTiers()
         case .coldAdd, .coldStatus, .coldVerify, .coldCredentials, .coldRemove:
             try await ColdCommands(admin: AdminCommands(settings)).run(self)
+        case .storageLost: try await LostFilesCommand(admin: AdminCommands(settings)).run()
         case .chunkLocate: try await LocateCommand(admin: AdminCommands(settings)).run()
         case .storageStatus, .storageList, .storageVerify, .storageGarbage,
             .storageDrain, .storageWeight, .storageRepair:

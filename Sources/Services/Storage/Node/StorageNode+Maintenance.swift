@@ -110,7 +110,7 @@ extension StorageNode {
     }
 
     /// The maximum number of lost chunks in a report.
-    static let lostCountMax = 100
+    package static let lostCountMax = 100
 
     func markLost(_ id: Digest) {
         if lostChunks.count < Self.lostCountMax { lostChunks.insert(id) }

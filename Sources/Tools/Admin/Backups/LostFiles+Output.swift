@@ -2,18 +2,17 @@ package import Backup
 internal import CommandLine
 package import JSON
 
-extension LostFiles {
-    package var json: JSONValue.Content {
-        array(
-            versions.map { version in
-                object([
-                    ("owner", .string(version.owner)), ("path", .string(version.path)),
-                    ("version", number(version.number)),
-                    ("is_current", .boolean(version.isCurrent)),
-                    ("is_in_trash", .boolean(version.isInTrash)),
-                ])
-            })
+extension LostFiles.Version {
+    var jsonMembers: [(String, JSONValue.Content)] {
+        [
+            ("owner", .string(owner)), ("path", .string(path)), ("version", JSON.number(number)),
+            ("is_current", .boolean(isCurrent)), ("is_in_trash", .boolean(isInTrash)),
+        ]
     }
+}
+
+extension LostFiles {
+    package var json: JSONValue.Content { array(versions.map { object($0.jsonMembers) }) }
 
     /// Lists the files on standard error.
     package func report() {

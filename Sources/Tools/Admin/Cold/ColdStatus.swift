@@ -73,8 +73,8 @@ struct ColdStatus {
 
     var problems: [String] {
         let loss = row.loss.map {
-            "\(Terminal.escaped($0)), so no chunks move to the store; `cairn admin storage status` names lost "
-                + "chunks. Restore or delete their files, and run `cairn admin cold verify`"
+            "\(Terminal.escaped($0)), so no chunks move to the store; `cairn admin storage lost` lists the "
+                + "affected files. Restore or delete them, and run `cairn admin cold verify`"
         }
         return failures + slowness + [loss].compactMap(\.self)
             + obstacles.filter { !failures.contains($0) }

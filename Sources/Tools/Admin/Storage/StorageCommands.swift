@@ -31,7 +31,7 @@ struct StorageCommands {
                 Command(
                     "list", summary: "Show each node's disk usage, repair and scrub statistics.",
                     sections: [ClusterConnectionFlags.section], action: .storageList),
-                TierCommands.tiers, TierCommands.coding,
+                LostFilesCommand.command, TierCommands.tiers, TierCommands.coding,
                 Command(
                     "weight", summary: "Change a node's share of the chunks.",
                     arguments: [AdminCommands.node, weight], sections: lowering,

@@ -34,8 +34,8 @@ extension StorageSummary {
         return
             "\(count) chunks of files have no readable replica. Start all nodes, and check that "
             + "their disks are mounted. With a cold store, run `cairn admin cold verify`. "
-            + "If the data is lost, upload the files again from a "
-            + "backup (`cairn admin export`, `cairn put --force`): "
+            + "`cairn admin storage lost` lists the files. If the data is lost, upload them from a "
+            + "backup (`cairn admin export`, `cairn put --force`). The chunks include "
             + "\(lost.prefix(5).joined(separator: " "))"
     }
 

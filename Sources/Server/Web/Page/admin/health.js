@@ -53,7 +53,7 @@ export function replicaHealth({ storage, nodes }) {
         return {
             level: "error",
             title: `${countText(storage.chunks_lost, "chunk")} unreadable`,
-            text: "Start all nodes and check their disks. See “cairn admin storage status”.",
+            text: "Start all nodes and check their disks. “cairn admin storage lost” lists the files.",
         };
     }
     if (storage.state === "unknown") {

@@ -1,0 +1,47 @@
+"""An operator can learn which files need a lost chunk."""
+
+import json
+import os
+import shutil
+
+from test_tolerance import attempt
+
+
+def lose_all_chunks(cluster):
+    cluster.run("down")
+    shutil.rmtree(cluster.data(1) / "chunks")
+    cluster.run("up", 1)
+
+
+def put(user, name, size=50_000, folder="root"):
+    return user.put(folder, name, os.urandom(size), "application/octet-stream")
+
+
+def test_the_list_has_versions_large_files_and_the_trash_of_all_drives(start_cluster):
+    cluster = start_cluster()
+    anna, ben = cluster.user("anna"), cluster.user("ben")
+    put(anna, "film", 40 << 20, anna.create_folder("b", anna.create_folder("a")))
+    # These files are stored in their rows, which fill several pages of the shard's export.
+    for number in range(700):
+        put(anna, f"tiny-{number}", 3_000)
+    put(anna, "replaced")
+    ben.api("DELETE", f"files/{put(ben, 'trashed')}")
+    assert "No lost files" in cluster.admin("storage", "lost", "--check-all")
+    lose_all_chunks(cluster)
+    put(anna, "replaced")
+    for flags in [], ["--check-all"]:
+        run = attempt(cluster, "storage", "lost", *flags)
+        assert (run.returncode, sorted(run.stdout.splitlines())) == (1, [
+            "lost: anna: /a/b/film", "lost: anna: /replaced (earlier version 1)", "lost: ben: /trashed (in the trash)"])
+    assert "storage lost" in attempt(cluster, "status").stdout
+
+
+def test_an_incomplete_list_says_so(start_cluster):
+    cluster = start_cluster()
+    anna = cluster.user("anna")
+    for number in range(110):
+        put(anna, str(number))
+    lose_all_chunks(cluster)
+    for flags, expected in {"": (100, False), "--check-all": (110, True), "--check-all --limit 5": (5, False)}.items():
+        found = json.loads(attempt(cluster, "storage", "lost", "--json", *flags.split()).stdout)
+        assert (len(found["files"]), found["complete"]) == expected
