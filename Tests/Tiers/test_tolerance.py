@@ -9,6 +9,7 @@ import time
 
 import pytest
 from local_cluster import ROOT
+from stores import until_done
 
 SCALE = float(os.environ.get("SCALE", "0.04"))
 
@@ -49,6 +50,25 @@ def test_a_command_that_lowers_the_tolerance_needs_its_flag(start_cluster):
     cluster.admin("storage", "coding", "4+2", "--accept-less")
     assert "4+2" in cluster.admin("audit")
     assert "fragments need three" in refusal(cluster, "node", "drain", 3, "--accept-less")
+
+
+def test_a_returning_node_or_a_move_of_slots_needs_the_flag_to_depend_on_one_zone(start_cluster):
+    cluster = start_cluster(4)
+    cluster.admin("settings", "set", "shard.auto", "false")
+    for node, zone in enumerate("abca", 1):
+        cluster.admin("node", "set", node, "--zone", zone, "--accept-less")
+    shard = json.loads(cluster.admin("shard", "add", "--json"))["shard"]
+    cluster.admin("shard", "place", shard, "--on", "1,2,4", "--accept-less")
+
+    def is_refused(*words):
+        assert "but no zone" in refusal(cluster, *words)
+
+    until_done(lambda: is_refused("shard", "move", 0, "--to", shard))
+    is_refused("shard", "split", 1, "--to", shard)
+    cluster.admin("shard", "move", 0, "--to", shard, "--accept-less")
+    cluster.admin("node", "drain", 4)
+    is_refused("node", "undrain", 4)
+    cluster.admin("node", "undrain", 4, "--accept-less")
 
 
 def test_coding_pauses_on_fewer_nodes_and_can_be_turned_off(start_cluster):

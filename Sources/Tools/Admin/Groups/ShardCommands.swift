@@ -2,6 +2,7 @@ internal import Cluster
 internal import Control
 internal import JSON
 internal import CommandLine
+internal import Requests
 internal import Schema
 internal import World
 
@@ -46,7 +47,7 @@ struct ShardCommands {
                 "split", summary: "Move the upper half of a shard's slots to another one.",
                 arguments: [shard],
                 sections: [
-                    HelpSection("Options", [to, AdminCommands.dryRun]),
+                    HelpSection("Options", [to, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
                 action: .shardSplit),
@@ -54,7 +55,7 @@ struct ShardCommands {
                 "move", summary: "Move slots to another shard, online.",
                 arguments: [slots],
                 sections: [
-                    HelpSection("Options", [to, AdminCommands.dryRun]),
+                    HelpSection("Options", [to, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
                 action: .shardMove),
@@ -176,17 +177,19 @@ struct ShardCommands {
         try await plan(
             .splitShard(SplitShard(shard: shard, to: to)),
             "the upper half of the slots of shard \(shard), except those that are already moving,",
-            to)
+            from: [shard], to: to)
     }
 
     private func move() async throws {
         let to = UInt64(admin.settings[Self.to])
         let range = try Self.range(admin.settings[Self.slots])
         _ = try await serving(to)
+        let table = try await admin.cluster.slots()
+        let sources = Set(range.map { table.shard(of: HashSlots.firstDrive(of: $0)) })
         let slots = SlotRange(first: range.lowerBound, slotCount: UInt32(range.count))
         try await plan(
             .planMoves(PlanMoves(slots: [slots], to: to)),
-            "\(range.count) slots, starting at \(range.lowerBound),", to)
+            "\(range.count) slots, starting at \(range.lowerBound),", from: sources.sorted(), to: to)
     }
 
     private func keep() async throws {
@@ -280,7 +283,9 @@ struct ShardCommands {
         return shards
     }
 
-    private func plan(_ command: ControlCommandBody, _ what: String, _ to: UInt64) async throws {
+    private func plan(_ command: ControlCommandBody, _ what: String, from sources: [UInt64], to: UInt64) async throws {
+        try await admin.cluster.attempt(command)
+        try await ToleranceCheck(admin).checkMove(from: sources, to: to)
         let step =
             "move \(what) to shard \(to), a few at a time; writes to each slot pause briefly"
         guard let answer = try await change(command, step) else { return }

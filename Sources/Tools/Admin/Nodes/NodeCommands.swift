@@ -112,7 +112,7 @@ struct NodeCommands {
                 action: .nodeDrain),
             Command(
                 "undrain", summary: "Return a drained node to service.", arguments: [node],
-                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .nodeUndrain),
+                sections: [ToleranceCheck.options, ClusterConnectionFlags.section], action: .nodeUndrain),
         ])
 
     let admin: AdminCommands
@@ -409,6 +409,8 @@ struct NodeCommands {
 
     private func undrain() async throws {
         let node = try await present()
+        // A further voter can give its zone half of a group's votes.
+        try await ToleranceCheck(admin).check { $0.update(node.node) { $0.state = .active } }
         let back = SetNodeState(
             node: node.node, revision: node.row.revision, state: .active, isForced: false)
         let step = "return node \(node.node), which is \(node.row.state), to service"

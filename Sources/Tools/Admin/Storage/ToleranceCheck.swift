@@ -87,6 +87,18 @@ struct ToleranceCheck {
         try Self.accept(warnings, admin)
     }
 
+    /// Checks a move of slots. Shards survive different losses if an operator has pinned them.
+    func checkMove(from sources: [UInt64], to target: UInt64) throws {
+        let new = present.tolerance(of: [target], without: [])
+        let hasZones = present.nodes.contains { $0.row.zone != nil }
+        let warnings = sources.flatMap {
+            Self.warning(
+                "the drives that leave shard \($0)", from: present.tolerance(of: [$0], without: []),
+                to: new, hasZones: hasZones)
+        }
+        try Self.accept(warnings, admin)
+    }
+
     /// Throws unless there are no warnings, or the operator has accepted them. A dry run prints them.
     static func accept(_ warnings: [String], _ admin: AdminCommands) throws {
         guard !warnings.isEmpty else { return }
