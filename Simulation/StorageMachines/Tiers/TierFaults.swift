@@ -32,7 +32,7 @@ final class TierFaults: @unchecked Sendable {
     private var random: SeededGenerator
     private var changes: PlacementChanges
     private var traps: [Step: Strike] = [:]
-    /// The forms whose reads by users are held back, so that a conversion overtakes them.
+    /// Users' reads of these forms are delayed, to let a conversion overtake the read.
     private var slowReads: [Digest: (code: ErasureCode?, until: Instant)] = [:]
     /// Until when the holders of each kind of fragment give no lists.
     private var unlistedUntil: [PieceKind: Instant] = [:]

@@ -23,7 +23,7 @@ package struct PartitionDigests: Equatable, Sendable {
     mutating func add(_ id: Digest, byteCount: Int) { change(id, by: 1, byteCount) }
     mutating func remove(_ id: Digest, byteCount: Int) { change(id, by: -1, -byteCount) }
 
-    /// Adds the chunks of another disk, which must have none in common with this one.
+    /// Adds the chunks of another disk. The two disks must have no chunk in common.
     package mutating func merge(_ other: PartitionDigests) {
         for (number, partition) in other.partitions.enumerated() {
             partitions[number].count += partition.count

@@ -18,7 +18,7 @@ package enum ErasureCode: UInt8, CaseIterable, Comparable, Sendable, CustomStrin
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
-/// What a node holds of a chunk: all of it, or one fragment.
+/// The kind of a stored piece: a replica of the whole chunk, or a fragment.
 package enum PieceKind: Hashable, Comparable, Sendable, CustomStringConvertible {
     case replica
     /// The data fragments come first, and then the parity fragments.

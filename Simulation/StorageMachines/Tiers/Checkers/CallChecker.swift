@@ -20,7 +20,7 @@ final class CallChecker {
         var marks: [Holder: [UInt64: Instant]] = [:]
         /// When it asked for the latest successful confirmation.
         var confirmations: [Holder: Instant] = [:]
-        /// When it began to write the latest object that it has then seen in a listing.
+        /// The start of the latest write of an object that a listing has confirmed.
         var objectPutAt: Instant?
     }
 

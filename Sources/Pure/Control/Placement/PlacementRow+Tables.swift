@@ -81,8 +81,8 @@ extension PlacementAnswer {
 
     /// The members of the next placement, given all storage nodes. Nil if the placement must stay.
     ///
-    /// A failed disk is left out only if three other nodes remain. So is a lost node that may hold
-    /// fragments, because no other node could take them.
+    /// A failed disk is left out only if three other nodes remain. The same holds for a lost node
+    /// with fragments, because fragments need three holders.
     package func members(
         among all: [Schema.PlacementMember], lost: Set<UInt64>, failed: Set<UInt64>
     ) -> [Schema.PlacementMember]? {

@@ -7,7 +7,7 @@ package import Schema
 // 2. A new region reserves slots that have no account's drive. A slot only moves to a shard of its
 //    own region.
 // 3. A region gets accounts only after all its slots have arrived. An account's number names its
-//    region, and puts its drive into one of that region's slots. So only the region's shards ever
+//    region, and puts the drive into a slot of the region. So only the region's shards ever
 //    hold the drive, or refer to its chunks.
 // 4. Each region has its own chunk placement and backup schedule.
 extension Transaction {
@@ -155,7 +155,7 @@ extension Transaction {
     // MARK: Restores
 
     /// Merges all regions into the default one, for a restore of the `kept` region's backup. The
-    /// other regions' shards start empty, so their moves end and their users are disabled.
+    /// other regions' shards start empty. Their moves end, and their users are disabled.
     func mergeRegions(keeping kept: UInt32?) throws(Failure) {
         guard let table = try regionTable() else { return }
         var moves: [(UInt64, SlotMoveRow)] = []

@@ -2,8 +2,8 @@ internal import Cluster
 internal import Replication
 internal import Schema
 
-// A backup has the drives of one region. The other regions' shards are restored as empty ones, so
-// that every slot is served.
+// A backup has the drives of one region. The other regions' shards are restored empty, because
+// every slot needs a shard.
 extension ClusterRestore {
     /// Creates the shards that the backup lacks, and returns their numbers.
     static func addEmptyShards(

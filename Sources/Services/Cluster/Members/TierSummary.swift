@@ -69,7 +69,7 @@ package struct TierSummary {
         compressedAwayByteCount += report.byteCountSaved ?? 0
     }
 
-    /// The losses that files survive, which need both their chunks and their metadata.
+    /// The losses that files survive. A file needs both its chunks and its metadata.
     package var tolerance: LossTolerance { chunks.lesser(metadata) }
 
     /// The further disk space that uncompressed replicas of all chunks would take.

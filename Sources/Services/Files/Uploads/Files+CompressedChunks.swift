@@ -24,7 +24,7 @@ extension Files {
         let head = try await fillBuffer(
             upTo: min(bodyByteCountMax, settings.uploads.secondBufferByteCount), from: source,
             for: caller.client)
-        // The body and its content are charged in one step, so that requests can't deadlock.
+        // Reserving memory for the body and its content together prevents a deadlock.
         let hasMore = head.byteCountFree == 0 && head.byteCount < bodyByteCountMax
         let cost = (hasMore ? bodyByteCountMax : 0) + total * min(2, byteCounts.count)
         let lease = try await admission.memory.acquire(

@@ -126,9 +126,9 @@ package actor EdgeCache {
         }
     }
 
-    /// Drops expired volumes, and makes room on a disk that others have filled. Call it regularly.
+    /// Drops expired volumes, and frees space if other files have filled the disk. Call it regularly.
     package nonisolated func trim() {
-        change { (cache) throws(FileError) in _ = try cache.makeRoom(for: 0) }
+        change { (cache) throws(FileError) in _ = try cache.freeSpace(for: 0) }
     }
 
     // MARK: Volumes
@@ -174,7 +174,7 @@ package actor EdgeCache {
                 index(record.id, at: offset)
                 offset += record.recordByteCount
             }
-            _ = try makeRoom(for: 0)
+            _ = try freeSpace(for: 0)
         }
     }
 
@@ -188,7 +188,7 @@ package actor EdgeCache {
     private func append(_ id: Digest, _ content: RawSpan) throws(FileError) {
         guard !contains(id), SHA256.digest(of: content) == id else { return }
         let record = EdgeCacheRecord(id, content: content)
-        guard try makeRoom(for: record.recordByteCount) else {
+        guard try freeSpace(for: record.recordByteCount) else {
             return note(failure: "its disk is nearly full; free up space there")
         }
         if file == nil || volumes.last.map(isFinished) != false {
@@ -221,7 +221,7 @@ package actor EdgeCache {
     }
 
     /// Drops the oldest volumes until the limits allow this many more bytes. Returns whether they do.
-    private func makeRoom(for added: Int) throws(FileError) -> Bool {
+    private func freeSpace(for added: Int) throws(FileError) -> Bool {
         while true {
             let free = try files.byteCountFree()
             let entryCount = volumes.reduce(0) { $0 + $1.ids.count }

@@ -3,7 +3,7 @@ internal import World
 
 extension ColdBucket {
     /// Checks that the store does all that the cold tier relies on, and deletes the test's objects.
-    /// The bucket must have a key of its own, so that nodes ignore those objects.
+    /// The bucket must have a separate key, so that nodes ignore the test's objects.
     package func test() async throws(StorageError) {
         let bytes = random(4_096)
         let chunk = ChunkBuffer(in: AlignedBuffer(capacity: ChunkBuffer.capacity(for: bytes.count)))

@@ -10,7 +10,7 @@ internal import World
 //    store, because the wait outlasts restarts and placements.
 // 2. It waits by the clocks of all shards, for as long as deleted replicas are retained. By then no
 //    save relies on the pieces that the object has replaced.
-// 3. Then it asks all shards again, and deletes the object by its name. A reference removes the mark.
+// 3. The collector asks all shards again, and deletes the object by name. A reference removes the mark.
 extension StorageMaintenance {
     func collectColdGarbage() async -> Next {
         guard let view = latestView, let store = view.coldStore else {

@@ -8,7 +8,7 @@ internal import World
 //
 // 1. Each collector moves the objects of its partitions back to the disks.
 // 2. One node has the store forgotten, after it has listed it empty. All holders must know the
-//    removal's epoch before that listing, so that no late move can remove their pieces.
+//    removal's epoch before the listing. Otherwise a late move could remove pieces.
 // 3. The store's key is forgotten with it. So the listing isn't trusted alone: the disks must have
 //    every chunk that files need.
 extension StorageMaintenance {

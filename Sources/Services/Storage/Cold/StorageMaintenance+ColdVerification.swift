@@ -9,7 +9,7 @@ internal import World
 //
 // 1. It downloads the requested share of the objects. A damaged one is deleted only like any other:
 //    after its chunk is confirmed on the disks.
-// 2. It checks that every chunk that files need is in some tier.
+// 2. The node checks that every chunk of a file is in at least one tier.
 // 3. Without an answer there is no verdict. A download is repeated, because starting over is costly.
 extension StorageMaintenance {
     private enum Finding {

@@ -42,7 +42,7 @@ extension StorageMaintenance {
         return isSaved ? .after(.zero) : .retry()
     }
 
-    /// The next page of pieces. All kinds are merged in hash order, so that one hash is the progress.
+    /// The next page of pieces. All kinds are merged in hash order, so a hash marks the progress.
     private func scrubbedPieces(
         after last: Digest?
     ) async throws(StorageError) -> [(Digest, PieceKind, Int)] {

@@ -97,7 +97,7 @@ extension StorageNode {
             .refused(.disk), "chunk \(id) may be on a disk of node \(node) that is out of service")
     }
 
-    /// A search that visits one disk after another may miss a piece that moves between them.
+    /// A search visits the disks in turn, and may miss a piece that moves between disks.
     func checkMoves(since movesBefore: Int) throws(StorageError) {
         guard moveCount != movesBefore else { return }
         throw StorageError(.refused(.busy), "node \(node) is moving chunks between its disks")

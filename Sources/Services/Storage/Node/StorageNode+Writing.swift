@@ -147,7 +147,7 @@ extension StorageNode {
         Task(executorPreference: lane) { await self.writeBatch(to: number) }
     }
 
-    /// Writes the piece that has waited longest, and all others of its kind.
+    /// Writes the oldest waiting piece, and all waiting pieces of the same kind.
     private func writeBatch(to number: Int) async {
         var batch = exchange(&queues[number].waiting, with: [])
         let kind = batch[0].kind

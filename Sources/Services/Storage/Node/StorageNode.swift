@@ -14,8 +14,8 @@ package import World
 /// 2. Callers that know only an older placement are refused: they might write to former owners only.
 /// 3. Chunks in flight use buffers from one pool. When the pool is exhausted, callers are told to
 ///    retry.
-/// 4. A node whose disks have all failed confirms no chunk, so its replicas don't count. It still
-///    lists and reads them, because it may have the last one.
+/// 4. A node without a working disk confirms no chunk, so its replicas don't count. The node still
+///    lists and reads replicas, because it may have a chunk's last replica.
 /// 5. If only some disks are out of service, their pieces aren't listed or confirmed, so repair
 ///    refills the other disks. Nothing is deleted on such a disk, and no piece is called missing.
 package actor StorageNode {

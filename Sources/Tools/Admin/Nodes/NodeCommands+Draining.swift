@@ -3,8 +3,8 @@ internal import CommandLine
 internal import Schema
 
 extension NodeCommands {
-    /// Waits until the node is drained. It stays *draining* until other nodes have its chunks,
-    /// which may take days.
+    /// Waits until the node is drained. It stays *draining* until other nodes have its chunks.
+    /// Copying the chunks may take days.
     func waitUntilDrained(_ node: UInt64) async throws {
         var copiedCount: UInt64?
         while try await !isDrainedWithinMinute(node) {

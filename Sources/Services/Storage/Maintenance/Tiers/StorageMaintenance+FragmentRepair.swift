@@ -9,7 +9,7 @@ internal import World
 // 1. The collector of a partition compares the digests of its holders, and their lists only if
 //    these differ. It reads a chunk once, and sends all of its missing fragments.
 // 2. A chunk is below the target if no form is whole. Other incomplete forms are left to the next
-//    conversion, so that repair never undoes one.
+//    conversion, because repair must not undo a conversion.
 // 3. Unreferenced chunks are neither counted nor rebuilt, because a holder may have missed their
 //    deletion. If the shards don't answer, they are rebuilt.
 // 4. A holder replaces its damaged fragments itself.

@@ -6,7 +6,7 @@ internal import World
 
 // What the tasks for replicas need to know about the other tiers.
 extension StorageMaintenance {
-    /// The chunks of one partition that lack replicas only because they are whole in another tier.
+    /// Returns the chunks that are whole in another tier. The chunks must share a partition.
     func converted(among ids: [Digest], listedBy owners: [UInt64], _ view: PlacementView) async
         -> Set<Digest>
     {

@@ -7,7 +7,7 @@ internal import World
 // Taking over the fragments that the next placement assigns to this node.
 //
 // 1. The new holder needs the lists of three old holders, or of all that remain. A readable chunk
-//    lacks at most two fragments, so one of these lists has it. Holders that have given a list refuse
+//    lacks at most two fragments, and must appear in a list. Holders that have given a list refuse
 //    older epochs, so no conversion can finish afterwards.
 // 2. It copies or rebuilds each fragment. One that it has already counts only without a deletion
 //    mark, because a removal may be on its way.
@@ -19,7 +19,7 @@ extension StorageMaintenance {
         view.gainedFragments(client.own, partition).map { PieceHolder(kind: $0, node: client.own) }
     }
 
-    /// Returns those partitions in which this node now has all the fragments that it gains.
+    /// Returns the partitions in which this node now has every newly assigned fragment.
     func takeOverFragments(
         in partitions: [Int], _ summary: PieceSummary, _ view: PlacementView
     ) async -> [Int] {

@@ -9,7 +9,7 @@ extension DiskStores {
     package struct CopyProgress: Equatable, Sendable {
         package var pieceCount = 0
         package var byteCount = 0
-        /// Pieces that are damaged here, and that no other disk has.
+        /// The number of damaged pieces without a copy on another disk.
         package var unreadableCount = 0
     }
 

@@ -5,7 +5,7 @@ internal import Schema
 internal import Synchronization
 internal import World
 
-/// One disk of a running node. It has its own lanes, so that a slow disk doesn't delay the others.
+/// One disk of a running node. Separate lanes keep a slow disk from delaying the other disks.
 final class OpenDisk: Sendable {
     private struct State {
         var failure: String?
