@@ -84,7 +84,8 @@ let package = Package(
             "Admin", in: "Tools",
             uses: [
                 "Accounts", "Archives", "Backup", "BackupDriver", "Cluster", "CommandLine",
-                "Control", "Crypto", "Drive", "Embeddings", "Encryption", "JSON", "KeyValue", "NativeClient", "Outbound",
+                "Control", "Crypto", "Drive", "Embeddings", "Encryption", "JSON", "KeyValue",
+                "NativeClient", "Outbound",
                 "Placement", "Platform", "Raft", "Replication", "Requests", "Schema", "Storage",
                 "Usage", "World",
             ]),

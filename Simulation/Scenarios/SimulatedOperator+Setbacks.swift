@@ -30,7 +30,7 @@ extension SimulatedOperator {
         for other in cluster.nodes where other !== node {
             for (from, to) in [(node, other), (other, node)] {
                 if isMended {
-                    cluster.network.mend(from: from.machine.name, to: to.machine.name)
+                    cluster.network.heal(from: from.machine.name, to: to.machine.name)
                 } else {
                     cluster.network.cut(from: from.machine.name, to: to.machine.name)
                 }

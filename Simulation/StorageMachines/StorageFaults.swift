@@ -120,8 +120,8 @@ package final class StorageFaults: @unchecked Sendable {
             let name = machine.name
             let other = plan.peers.randomElement(using: &random) ?? name
             note("cut") { [machines] in
-                machines.network.mend(from: name, to: other)
-                machines.network.mend(from: other, to: name)
+                machines.network.heal(from: name, to: other)
+                machines.network.heal(from: other, to: name)
             }
             machines.network.cut(from: name, to: other)
             if random.chance(0.5) { machines.network.cut(from: other, to: name) }

@@ -441,7 +441,7 @@ package actor StorageHost {
             }
             (self.storage, self.client) = (storage, client)
             let maintenanceClient = StorageClient(
-                node, local: local, on: try world.makeLane("upkeep", false),
+                node, local: local, on: try world.makeLane("maintenance", false),
                 over: network, byteCountMax: limits.maintenanceByteCountMax, isForMaintenance: true,
                 limits: limits.client,
                 peerName: { _ in nil })

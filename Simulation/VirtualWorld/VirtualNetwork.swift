@@ -45,7 +45,7 @@ package final class VirtualNetwork: @unchecked Sendable {
         simulator.note("network: \(source) no longer reaches \(target)")
     }
 
-    package func mend(from source: String, to target: String) {
+    package func heal(from source: String, to target: String) {
         guard cuts.remove(DirectedMachinePair(source: source, target: target)) != nil else {
             return
         }

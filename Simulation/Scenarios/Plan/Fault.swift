@@ -308,6 +308,6 @@ extension VirtualNetwork {
     ) {
         let (source, target) = (source.machine.name, target.machine.name)
         cut(from: source, to: target)
-        simulator.schedule(after: duration) { self.mend(from: source, to: target) }
+        simulator.schedule(after: duration) { self.heal(from: source, to: target) }
     }
 }

@@ -74,7 +74,7 @@ final class TierFaults: @unchecked Sendable {
         machines.network.settings = NetworkSettings()
         machines.network.healAll()
         run.cold.bucket?.isDown = false
-        mendDisks()
+        repairDisks()
         for node in machines.numbers { machines.start(node) }
         if !machines.view.mayCode { machines.setCoding(machines.view.code) }
     }
@@ -236,7 +236,7 @@ final class TierFaults: @unchecked Sendable {
         switch random.index(below: 8) {
         case 0: machines.machine(node)?.freeze(for: duration)
         case 1:
-            begin("cut") { [machines] in machines.network.mend(from: "s\(node)", to: "s\(nodes[1])")
+            begin("cut") { [machines] in machines.network.heal(from: "s\(node)", to: "s\(nodes[1])")
             }
             machines.network.cut(from: "s\(node)", to: "s\(nodes[1])")
         case 2:
@@ -264,7 +264,7 @@ final class TierFaults: @unchecked Sendable {
         guard let node = run.victim, let base = machines.disks[node],
             let disk = run.disks(of: node).randomElement(using: &random)
         else { return }
-        guard !hasFaultyDisk else { return mendDisks() }
+        guard !hasFaultyDisk else { return repairDisks() }
         switch random.index(below: 12) {
         case 0 where movesPartitions && changes.canLoseNode: lose([node])
         case 1, 2: wipe([disk])
@@ -286,7 +286,7 @@ final class TierFaults: @unchecked Sendable {
         }
     }
 
-    private func mendDisks() {
+    private func repairDisks() {
         guard hasFaultyDisk, let node = run.victim else { return }
         hasFaultyDisk = false
         restart(node)

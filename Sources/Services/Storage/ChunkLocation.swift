@@ -43,7 +43,9 @@ extension ChunkLocation {
             if part.ticket == Self.coldTicket {
                 cold = holder
             } else {
-                guard let kind = PieceKind(number: UInt32(clamping: part.ticket)) else { return nil }
+                guard let kind = PieceKind(number: UInt32(clamping: part.ticket)) else {
+                    return nil
+                }
                 fragments.append((kind, holder))
             }
         }
@@ -59,7 +61,10 @@ extension StorageClient {
         for holder in holders.sorted(by: { ($0.kind, $0.node) < ($1.kind, $1.node) }) {
             let states = await states(of: id, at: [holder.node], kind: holder.kind)
             location.fragments.append(
-                (holder.kind, ChunkReplica(node: holder.node, isOwner: true, state: states[holder.node])))
+                (
+                    holder.kind,
+                    ChunkReplica(node: holder.node, isOwner: true, state: states[holder.node])
+                ))
         }
         if view.coldStore != nil {
             let objects = try? await coldObjects(of: id, until: now + .seconds(10))

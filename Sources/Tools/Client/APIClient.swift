@@ -53,7 +53,9 @@ package final class APIClient: @unchecked Sendable {
     /// Makes the client call `report` once if a request has had no answer for a few seconds, and
     /// give up sooner when the cluster has no quorum. Transfers don't do that, since they are
     /// expensive to restart.
-    package func failFast(reportingWaits report: @escaping (_ gateway: String, _ isColdStoreDown: Bool) -> Void) {
+    package func failFast(
+        reportingWaits report: @escaping (_ gateway: String, _ isColdStoreDown: Bool) -> Void
+    ) {
         var hasReported = false
         reportWait = { gateway, isColdStoreDown in
             if !hasReported { report(gateway, isColdStoreDown) }
@@ -171,7 +173,8 @@ package final class APIClient: @unchecked Sendable {
             // others.
             if reportWait != nil, attempt >= gateways.count, let unavailable,
                 Self.awaitsColdStore(unavailable)
-                    || start.duration(to: .now) > Self.quorumTime && Self.code(of: unavailable) == "no_leader"
+                    || start.duration(to: .now) > Self.quorumTime
+                        && Self.code(of: unavailable) == "no_leader"
             {
                 return try Self.checked(unavailable)
             }

@@ -15,7 +15,8 @@ enum WarmCommand {
         action: CommandAction { try run($0) })
 
     private static func run(_ settings: Settings) throws {
-        let client = try FileCommands.client(settings, waitReason: "reading from the cold store can take a while")
+        let client = try FileCommands.client(
+            settings, waitReason: "reading from the cold store can take a while")
         let isDryRun = settings[FileCommands.dryRun]
         var operands = PathArgumentRunner(settings)
         var (fileCount, byteCount) = (0, 0)

@@ -245,7 +245,7 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
         let targets = storage.machines.numbers.shuffled(using: &random).dropFirst().map { "s\($0)" }
         for target in targets { network.cut(from: source, to: target) }
         simulator.schedule(after: .milliseconds(100)) {
-            for target in targets { network.mend(from: source, to: target) }
+            for target in targets { network.heal(from: source, to: target) }
         }
     }
 }

@@ -33,7 +33,11 @@ package struct ExportedRows {
         var (low, high) = (0, rows.count)
         while low < high {
             let middle = (low + high) / 2
-            if key.lexicographicallyPrecedes(rows[middle].key) { high = middle } else { low = middle + 1 }
+            if key.lexicographicallyPrecedes(rows[middle].key) {
+                high = middle
+            } else {
+                low = middle + 1
+            }
         }
         return rows[low...].first
     }

@@ -136,7 +136,10 @@ struct ColdCommands {
             ChangeColdStore(number: 0, region: region, step: .add(add)))
         try await admin.cluster.attempt(command)
         if admin.isDryRun {
-            return admin.plan(["test \(location.url), and make it the cold store", "move unused chunks there; the store then has their only copy"])
+            return admin.plan([
+                "test \(location.url), and make it the cold store",
+                "move unused chunks there; the store then has their only copy",
+            ])
         }
         try await Self.test(store, isNew: true)
         try await admin.cluster.control(command)
@@ -216,13 +219,15 @@ struct ColdCommands {
 
     // MARK: Removing
 
-    private static let filesAdvice = "`cairn admin storage lost --check-all` lists the affected files"
+    private static let filesAdvice =
+        "`cairn admin storage lost --check-all` lists the affected files"
 
     private func warnOfObstacles(_ status: ColdStatus) async throws {
         for problem in status.problems { Terminal.say("warning: \(problem)\n") }
         if status.failures.isEmpty {
             // The reports may be a minute old. Locating any chunk makes a node try the store now.
-            let found = try await admin.cluster.locate(FixedBytes { _ in 0 }, in: status.region.number)
+            let found = try await admin.cluster.locate(
+                FixedBytes { _ in 0 }, in: status.region.number)
             guard let store = found.cold, store.state == nil else { return }
         }
         Terminal.say(
@@ -241,7 +246,8 @@ struct ColdCommands {
             (step, plan) = (.remove(RemoveColdStore(isCancelled: true)), "keep \(url)")
         case (false, true):
             try status.requireStuckRemoval()
-            Terminal.say("warning: this permanently loses \(status.dataAtRisk); \(Self.filesAdvice)\n")
+            Terminal.say(
+                "warning: this permanently loses \(status.dataAtRisk); \(Self.filesAdvice)\n")
             (step, plan) = (
                 .forget(ForgetColdStore()),
                 "forget \(url) and its key, and lose the chunks that are only there"

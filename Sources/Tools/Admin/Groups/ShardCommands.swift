@@ -189,7 +189,8 @@ struct ShardCommands {
         let slots = SlotRange(first: range.lowerBound, slotCount: UInt32(range.count))
         try await plan(
             .planMoves(PlanMoves(slots: [slots], to: to)),
-            "\(range.count) slots, starting at \(range.lowerBound),", from: sources.sorted(), to: to)
+            "\(range.count) slots, starting at \(range.lowerBound),", from: sources.sorted(), to: to
+        )
     }
 
     private func keep() async throws {
@@ -283,7 +284,9 @@ struct ShardCommands {
         return shards
     }
 
-    private func plan(_ command: ControlCommandBody, _ what: String, from sources: [UInt64], to: UInt64) async throws {
+    private func plan(
+        _ command: ControlCommandBody, _ what: String, from sources: [UInt64], to: UInt64
+    ) async throws {
         try await admin.cluster.attempt(command)
         try await ToleranceCheck(admin).checkMove(from: sources, to: to)
         let step =

@@ -112,7 +112,8 @@ struct NodeCommands {
                 action: .nodeDrain),
             Command(
                 "undrain", summary: "Return a drained node to service.", arguments: [node],
-                sections: [ToleranceCheck.options, ClusterConnectionFlags.section], action: .nodeUndrain),
+                sections: [ToleranceCheck.options, ClusterConnectionFlags.section],
+                action: .nodeUndrain),
         ])
 
     let admin: AdminCommands

@@ -75,7 +75,9 @@ extension ChunkLocation {
 
     fileprivate var json: JSONValue {
         let copies = replicas.copies.map {
-            $0.json(adding: [("is_owner", .boolean($0.isOwner)), ("has_replica", .boolean($0.isPresent))])
+            $0.json(adding: [
+                ("is_owner", .boolean($0.isOwner)), ("has_replica", .boolean($0.isPresent)),
+            ])
         }
         let pieces = fragments.compactMap { kind, holder -> JSONValue? in
             guard case .fragment(let code, let index) = kind else { return nil }

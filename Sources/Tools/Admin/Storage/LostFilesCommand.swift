@@ -38,10 +38,14 @@ struct LostFilesCommand {
         let status = try await ClusterStatus.takeAfterReplicaCheck(admin.cluster)
         let slots = try await admin.cluster.slots()
         var report = Report()
-        if !checksAll, let gap = Self.gap(in: status) { report.gaps.append("\(gap); use --check-all") }
-        for shard in try await admin.cluster.shards() where shard.row.slotCount > 0 && !report.isCut {
+        if !checksAll, let gap = Self.gap(in: status) {
+            report.gaps.append("\(gap); use --check-all")
+        }
+        for shard in try await admin.cluster.shards() where shard.row.slotCount > 0 && !report.isCut
+        {
             do { try await search(shard, slots, status, into: &report) } catch {
-                report.gaps.append("the search of shard \(shard.shard) has failed: \(explained(error))")
+                report.gaps.append(
+                    "the search of shard \(shard.shard) has failed: \(explained(error))")
             }
         }
         if report.isCut { report.gaps.append("the search has reached its limit; raise --limit") }
@@ -62,7 +66,8 @@ struct LostFilesCommand {
         if storage.searched == nil || storage.belowTargetCount > 0 {
             return "the nodes haven't finished their search for lost chunks"
         }
-        return storage.reports.contains { $0.cold?.failure != nil } ? "the cold store is unavailable" : nil
+        return storage.reports.contains { $0.cold?.failure != nil }
+            ? "the cold store is unavailable" : nil
     }
 
     private func search(
@@ -71,7 +76,9 @@ struct LostFilesCommand {
         let reported = status.nodes.filter { $0.node.row.region == shard.row.region }
             .flatMap { $0.report?.storage?.lost ?? [] }.compactMap { Digest(hex: $0) }
         guard checksAll || !reported.isEmpty else { return }
-        guard let address = try status.group(shard.shard).leader.flatMap(status.addressForClients(of:))
+        guard
+            let address = try status.group(shard.shard).leader.flatMap(
+                status.addressForClients(of:))
         else { throw AdminCommands.Refused(description: "it has no leader") }
         let leader = try admin.cluster.slowClient(at: [address])
         let search = LostFileSearch(
@@ -100,7 +107,10 @@ struct LostFilesCommand {
                     : "No lost files were found.")
         }
         let files = report.found.map { version, cause in
-            object(version.jsonMembers + [("state", .string(cause.state.rawValue)), ("chunk", .string("\(cause.chunk)"))])
+            object(
+                version.jsonMembers + [
+                    ("state", .string(cause.state.rawValue)), ("chunk", .string("\(cause.chunk)")),
+                ])
         }
         admin.say(
             lines.map { Terminal.escaped($0) }.joined(separator: "\n"),

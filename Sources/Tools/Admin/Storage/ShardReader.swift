@@ -20,7 +20,8 @@ final class ShardReader {
     /// The next drive that has rows, or the first drive if `last` is nil.
     func drive(after last: UInt64?) async throws -> UInt64? {
         let keys = DriveKeys(drive: last ?? 0).all
-        guard let start = last == nil ? keys.lower : keys.upper, let row = try await row(after: start),
+        guard let start = last == nil ? keys.lower : keys.upper,
+            let row = try await row(after: start),
             row.key.first == keys.lower.first
         else { return nil }
         var reader = KeyReader(row.key.dropFirst())
@@ -84,7 +85,8 @@ final class ShardReader {
             export = opened.export
         }
         guard let export,
-            case .page(let page) = try await member.ask(.page(ExportedRows.request(after: key, in: export)))
+            case .page(let page) = try await member.ask(
+                .page(ExportedRows.request(after: key, in: export)))
         else { throw DriveError(code: .malformed) }
         return try ExportedRows(page, after: key)
     }
