@@ -128,6 +128,17 @@ import World
         host.run { try host.expectFinished($0) }
     }
 
+    @Test func `the retired volumes of an empty store aren't missing afterwards`() {
+        let host = Host(seed: 1)
+        host.run { store in
+            try store.remove(host.contents.map(id))
+            try store.purge(host.contents.map(id))
+            host.retired = try host.machine.disk.list(".")
+        }
+        host.run { store in while try store.continueRetirement(at: 8) != .finished {} }
+        host.run { #expect($0.missingVolumes.isEmpty) }
+    }
+
     @Test func `a chunk that is deleted during a pass isn't lost`() {
         let host = Host(seed: 2)
         host.run { store in

@@ -165,6 +165,8 @@ struct ChunkIndex: Sendable {
 
     /// Changes the deletion marks or last uses of stored chunks.
     func update(_ chunks: [(id: Digest, entry: Entry)]) throws(ChunkError) {
+        // A full disk refuses even an empty batch, which would block work on the node's other disks.
+        guard !chunks.isEmpty else { return }
         var batch = WriteBatch()
         for (id, entry) in chunks { batch.put(key(id), entry.bytes) }
         try write(batch)
@@ -188,6 +190,7 @@ struct ChunkIndex: Sendable {
     // MARK: Deleted chunks
 
     func delete(_ chunks: [(id: Digest, entry: Entry)], at time: UInt64) throws(ChunkError) {
+        guard !chunks.isEmpty else { return }
         var batch = WriteBatch()
         for (id, entry) in chunks {
             remove(id, in: &batch)

@@ -159,6 +159,11 @@ extension ChunkStore {
     }
 
     private func removeVolumes(_ volumes: Set<UInt32>) throws(ChunkError) {
+        // The next start would report a volume as missing if the index still named it. A later
+        // volume also keeps the numbers from being reused.
+        try writeEmptyRecord()
+        let incomplete = try index.incompleteVolumes().filter { !volumes.contains($0.key) }
+        try index.drop([], incompleteVolumes: incomplete)
         // After this, a crash can't bring back an index that points into the volumes.
         try checkpoint()
         do throws(FileError) {

@@ -376,17 +376,21 @@ package final class ChunkStore {
         guard failure == nil, let count = probeFailureCount else { return }
         do throws(ChunkError) {
             try catchUp()
-            let volume = try currentVolume(for: RecordHeader.blockByteCount, sparing: 0)
-            let place = ChunkLocation(
-                volume: volume.number, block: volume.position.blockCount, byteCount: 0)
-            let none: [ChunkRemovalRecord.Removal] = []
-            try finish([ChunkRemovalRecord.make(of: none, at: place)], ChunkIndex.Changes())
+            try writeEmptyRecord()
             probeFailureCount = count > 1 ? count - 1 : nil
         } catch {
             guard error.isDiskFault else { return }
             probeFailureCount = count + 1
             if count + 1 >= settings.probeFailureCountMax { failure = error }
         }
+    }
+
+    func writeEmptyRecord() throws(ChunkError) {
+        let volume = try currentVolume(for: RecordHeader.blockByteCount, sparing: 0)
+        let place = ChunkLocation(
+            volume: volume.number, block: volume.position.blockCount, byteCount: 0)
+        let none: [ChunkRemovalRecord.Removal] = []
+        try finish([ChunkRemovalRecord.make(of: none, at: place)], ChunkIndex.Changes())
     }
 
     /// Starts test writes if the error may be the disk's fault. Returns the error, for the caller
