@@ -43,19 +43,32 @@ extension NodeCommands {
         return false
     }
 
+    /// A node that doesn't answer may still have chunks.
+    private func storage(of node: ClusterNodeInfo) async throws -> StorageReport? {
+        for _ in 0..<15 {
+            let report = await ClusterStatus.look(at: node, cluster).report
+            if report != nil || node.row.state == .joining { return report?.storage }
+            try await Task.sleep(for: .seconds(1))
+        }
+        throw AdminCommands.Refused(
+            description: "node \(node.node) doesn't answer, and may have the last replicas of "
+                + "chunks; bring it back, and repeat this command. If it is lost for good, use "
+                + "`node remove --dead`")
+    }
+
     /// Waits until other nodes have the node's chunks, which may take hours. Removing it earlier
     /// would lose replicas, and removing the next node might lose the last.
     func waitUntilChunksMoved(_ node: ClusterNodeInfo) async throws {
         var least = UInt64.max
         var quietSeconds = 0
-        while let storage = await ClusterStatus.look(at: node, cluster).report?.storage,
-            storage.chunkCount > 0 || storage.disks.contains(where: { $0.failure != nil })
+        while let storage = try await storage(of: node),
+            storage.chunkCount > 0 || storage.hasDiskOutOfService
         {
             guard storage.chunkCount > 0 else {
                 throw AdminCommands.Refused(
                     description: "a disk of node \(node.node) is out of service, and may have the "
-                        + "last replicas of chunks; bring it back, or forget it with `cairn disk "
-                        + "remove --dead`, and repeat this command")
+                        + "last replicas of chunks; bring it back, and repeat this command. If it is "
+                        + "lost for good, use `cairn disk remove --dead` or `node remove --dead`")
             }
             if least == .max {
                 Terminal.say(
