@@ -1,5 +1,6 @@
 import Chunks
 import Crypto
+import Dispatch
 import KeyValue
 import Placement
 import Platform
@@ -39,6 +40,22 @@ final class TestDisk: FileSystem {
         }
         place.isForFragments = condition.withLock { $0.isForFragments }
         return place
+    }
+
+    /// Starts `work`, and returns once it hangs in opening a file. The semaphore ends that.
+    func hang<Answer: Sendable>(
+        in work: @escaping @Sendable () async throws -> Answer
+    ) async -> (task: Task<Answer, any Error>, end: DispatchSemaphore) {
+        let (end, began) = (DispatchSemaphore(value: 0), AsyncStream<Void>.makeStream())
+        set {
+            $0.whenOpening = {
+                began.continuation.finish()
+                end.wait()
+            }
+        }
+        let task = Task { try await work() }
+        for await _ in began.stream {}
+        return (task, end)
     }
 
     /// Destroys the first record of this kind.
@@ -91,6 +108,7 @@ struct DiskRack {
         var settings = StorageNode.Settings()
         settings.chunks.reservedByteCount = Self.reservedByteCount
         settings.chunks.preallocationByteCount = 1 << 16
+        settings.silentCheckCountMax = 1
         settings.chunks.probeFailureCountMax = 1
         (settings.listCountMax, settings.readerCount) = (3, 1)
         let node = try await StorageNode.start(
@@ -124,7 +142,7 @@ extension StorageNode {
     /// The number of pieces on each open disk.
     func pieceCounts() async -> [Int] {
         var counts: [Int] = []
-        for disk in disks { counts.append(await disk.writer.look { $0.pieceCount }) }
+        for disk in disks { counts.append(await disk.writer.look { $0.pieceCount } ?? 0) }
         return counts
     }
 

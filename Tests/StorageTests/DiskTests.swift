@@ -160,6 +160,58 @@ import World
         #expect(try await node.read(ids[2], for: .maintenance, kind: kind).lastUse == 100)
     }
 
+    // MARK: Disks that hang
+
+    @Test(arguments: DiskRack.kinds)
+    func `a write leaves a disk that hangs, which returns when it responds`(kind: PieceKind)
+        async throws
+    {
+        let old = try await rack.start().put(1, kind)
+        let node = try await rack.start()
+        let number = try await node.condemn([old], 1, kind: kind)[0]
+        let (write, end) = await rack.first.hang { try await node.put(2, kind) }
+        #expect(await node.watchDisks().isEmpty)
+        #expect(await node.watchDisks().map(\.failure) == [StorageNode.hangingDiskFailure])
+        let id = try await write.value
+        #expect(try await node.confirm([id], 1, kind: kind) == [true])
+        #expect(try await node.read(old, for: .request, kind: kind).id == old)
+        #expect(await node.byteCountToRetire != nil)
+        try await node.remove([(old, number)], 1, kind: kind)
+        try await node.checkpoint()
+        end.signal()
+        while await node.watchDisks().isEmpty { await Task.yield() }
+        #expect(await node.pieceCounts() == [2, 1])
+        try await node.removeAllDuplicates()
+        #expect(await node.pieceCounts() == [2, 0])
+        #expect(try await node.confirm([id], 1, kind: kind) == [true])
+    }
+
+    @Test(arguments: DiskRack.kinds)
+    func `a piece whose read hangs is neither missing nor damaged`(kind: PieceKind) async throws {
+        let node = try await rack.start()
+        let id = try await node.put(1, kind)
+        let (read, end) = await rack.first.hang {
+            try await node.read(id, for: .request, kind: kind)
+        }
+        for _ in 0..<2 { await node.watchDisks() }
+        #expect(await refusal { try await read.value } == .disk)
+        #expect(await node.takeDamaged(kind: kind).isEmpty)
+        end.signal()
+    }
+
+    @Test func `a node whose last disk hangs doesn't claim to be empty`() async throws {
+        rack.second.set { $0.isMounted = false }
+        let node = try await rack.start()
+        let (write, end) = await rack.first.hang { try await node.put(1) }
+        let digests = Task { try await node.confirmedDigests() }
+        for _ in 0..<2 { await node.watchDisks() }
+        #expect(await refusal { try await write.value } == .disk)
+        #expect(await refusal { try await digests.value } == .disk)
+        end.signal()
+        while await node.watchDisks().isEmpty { await Task.yield() }
+        try await node.put(2)
+    }
+
     // MARK: The steps of a conversion
 
     @Test(arguments: DiskRack.kinds)

@@ -1,10 +1,12 @@
 """Nodes with several disks, which are added, filled, unmounted, broken and removed."""
 
+import contextlib
 import fcntl
 import hashlib
 import json
 import os
 import random
+import signal
 import struct
 import subprocess
 import time
@@ -213,6 +215,53 @@ def test_repair_replaces_a_failing_disk_which_later_returns(mount, start_cluster
     node.start()
     eventually(lambda: node.disks("pieces") == [8, 2] and node.storage()["healthy"])
     node.check_files()
+
+
+@contextlib.contextmanager
+def frozen(disk):
+    """Lets all writes to a file system hang."""
+    assert disk.is_mount()
+    subprocess.run(["/sbin/fsfreeze", "--freeze", disk], check=True)
+    try:
+        yield
+    finally:
+        subprocess.run(["/sbin/fsfreeze", "--unfreeze", disk], check=True)
+
+
+def test_a_disk_that_hangs_stalls_neither_the_node_nor_its_stop(mount, start_cluster, tmp_path):
+    a, b, image = tmp_path / "a", tmp_path / "b", tmp_path / "image"
+    subprocess.run(["/sbin/mkfs.ext4", "-q", image, "600M"], check=True, capture_output=True)
+    mount(a, "-o", "loop", image)
+    node = Node(start_cluster(3))
+    node.use(a, b)
+    node.upload(3)
+    log = node.data.parent / "log"
+    with frozen(a):
+        node.upload(2)
+        eventually(lambda: "disk out of service" in log.read_text(), seconds=60)
+        assert f"{a} is out of service (it doesn't respond)" in node.cairn("admin", "status", fails=None)
+        eventually(lambda: node.disks("pieces") == [0, 5])
+        node.check_files()
+    eventually(lambda: node.disks("state") == ["in service"] * 2 and sum(node.disks("pieces")) == 5)
+    with frozen(a):
+        node.upload(1)
+        os.kill(int((node.data.parent / "pid").read_text()), signal.SIGTERM)
+        eventually(lambda: '"stopped"' in log.read_text(), seconds=25)
+    node.start()
+    node.check_files()
+
+
+def test_a_node_that_falls_silent_with_its_chunks_is_not_removed(start_cluster):
+    node = Node(start_cluster(4))
+    node.upload(48, size=1_000_000)
+    for setting in "repair.bytes-per-second", "repair.bytes-per-second-busy":
+        node.cluster.admin("settings", "set", setting, "1MiB")
+    words = [CAIRN, "admin", "node", "remove", "4", "--data", node.data]
+    with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as removal:
+        assert any("is moving" in line for line in removal.stdout)
+        node.cluster.run("kill", 4)
+        assert "may have the last replicas" in removal.stdout.read()
+    assert removal.returncode == 1
 
 
 def test_encryption_covers_fragments_and_waits_for_a_disk_that_is_away(start_cluster, tmp_path):

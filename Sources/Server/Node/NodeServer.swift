@@ -157,6 +157,7 @@ package final class NodeServer: Sendable {
             storageLogger.warning(
                 "maintenance failed", ["step": .text($0.rawValue), "reason": .text($1)])
         }
+        await storage.maintenance.observeDisks { storageLogger.note($0) }
         let native = NativeService(
             record, replicas, metrics, software: settings.software, admission: admission,
             storage: storage, registry: registry,
@@ -249,11 +250,20 @@ package final class NodeServer: Sendable {
             look.process = ProcessStatistics()
             look.room = DiskSpace(of: folder.path)
             look.disks = await storage.disk.diskReports()
-            if look.disks.isEmpty { look.chunkSpace = DiskSpace(of: storage.disk.firstDiskName) }
-            look.encryption = await encryptionReport(of: folder, storage)
             look.chunkDiskFailure = await storage.disk.diskFailure
+            if look.disks.isEmpty, look.chunkDiskFailure == nil {
+                look.chunkSpace = DiskSpace(of: storage.disk.firstDiskName)
+            }
+            look.encryption = await encryptionReport(of: folder, storage)
             let failures = await storage.maintenance.failures
             look.maintenanceProblems = failures.problems(at: SystemClock.shared.now())
+            if look.encryption?.isConverting == true,
+                let missing = await storage.disk.missingVolumes.first
+            {
+                look.maintenanceProblems.append(
+                    "encryption can't finish, because volumes are missing on \(missing.disk); the "
+                        + "node's log says what to do")
+            }
             look.maintenanceFailureCount = failures.count
             look.coldProblems = await storage.maintenance.coldProblems
             look.edgeCache = storage.client.edgeCache?.statistics
@@ -292,6 +302,13 @@ package final class NodeServer: Sendable {
 }
 
 extension Logger {
+    fileprivate func note(_ disk: DiskReport) {
+        guard let failure = disk.failure else {
+            return info("disk back in service", ["disk": .text(disk.path)])
+        }
+        warning("disk out of service", ["disk": .text(disk.path), "reason": .text(failure)])
+    }
+
     fileprivate func note(_ notice: NodeEvent) {
         switch notice {
         case .linkRefused(let remote, let reason):

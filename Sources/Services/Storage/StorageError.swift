@@ -30,6 +30,12 @@ package struct StorageError: Error, Equatable, Sendable, CustomStringConvertible
     /// Whether every node that was asked has answered that it has no good replica.
     package var isLoss: Bool { kind == .refused(.missing) || kind == .refused(.damaged) }
 
+    /// Adds the node to an error of its disk, because all nodes may use the same paths.
+    func naming(_ node: UInt64) -> StorageError {
+        guard kind == .refused(.disk) || kind == .refused(.full) else { return self }
+        return StorageError(kind, "node \(node): \(description)")
+    }
+
     var failure: StorageFailure {
         guard case .refused(let code) = kind else {
             return StorageFailure(code: .disk, message: String(description.prefix(300)))

@@ -140,7 +140,7 @@ package struct Health: Sendable {
             add(
                 "disk", .high,
                 "the disk with the chunks is out of service, and its replicas don't count "
-                    + "(\(failure)); repair or replace it, and restart the node")
+                    + "(\(failure)); \(Self.advice(forDiskFailure: failure))")
         } else {
             for problem in look.maintenanceProblems { add("disk", .warning, problem) }
         }
@@ -179,14 +179,21 @@ package struct Health: Sendable {
         }
     }
 
+    private static func advice(forDiskFailure failure: String) -> String {
+        failure == StorageNode.hangingDiskFailure
+            ? "check it (dmesg), and the node uses it again as soon as it responds"
+            : "fix or replace it, and restart the node"
+    }
+
     private mutating func checkChunkDisks(_ disks: [DiskReport]) {
         let hasSpace = disks.contains { $0.failure == nil && !$0.isFull }
         for disk in disks {
             if let failure = disk.failure {
                 add(
                     "disk", .high,
-                    "the disk \(disk.path) is out of service (\(failure)); fix that and restart the "
-                        + "node, or forget the disk with `cairn disk remove --dead`")
+                    "the disk \(disk.path) is out of service (\(failure)); "
+                        + Self.advice(forDiskFailure: failure)
+                        + "; only if its data is permanently lost, run `cairn disk remove --dead`")
             } else if disk.isFull {
                 let advice =
                     hasSpace ? "new chunks go to the other disks" : "add a disk, or delete files"

@@ -232,7 +232,14 @@ package final class NodeStorage: Sendable {
     func stop() async {
         await maintenance.end()
         await disk.stopListening()
+        // The checkpoint only shortens the next start, so a disk gets a fifth of its usual time.
+        let watchdog = Task { [disk] in
+            while (try? await Task.sleep(for: .milliseconds(200))) != nil {
+                await disk.watchDisks()
+            }
+        }
         try? await disk.checkpoint()
+        watchdog.cancel()
     }
 
     // MARK: Placement

@@ -49,6 +49,7 @@ extension StorageMaintenance {
             start(every: short) { maintenance, _ in await maintenance.recheckLostChunks() },
             start(every: Self.interval) { maintenance, _ in await maintenance.node.probeDisk() },
             start { await $0.runColdTasks() },
+            start { await $0.watchDisks() },
         ]
         checkpointed = await client.now
         await run(after: .zero) { await $0.checkpointIfDue() }

@@ -115,6 +115,7 @@ package actor StorageMaintenance {
     var scrubPace = ScrubPace.usual
     package internal(set) var failures = MaintenanceFailures()
     var failureObserver: (@Sendable (MaintenanceFailures.Step, String) -> Void)?
+    private var diskObserver: (@Sendable (DiskReport) -> Void)?
     /// For each of the two bandwidth budgets, the time until which it is used up. The key is true
     /// for work that yields to user requests.
     private var budgetsUsedUntil: [Bool: Instant] = [:]
@@ -149,6 +150,17 @@ package actor StorageMaintenance {
     package func end() { isStopped = true }
 
     package func change(_ body: @Sendable (inout Settings) -> Void) { body(&settings) }
+
+    /// `observer` gets each disk that leaves or enters service.
+    package func observeDisks(_ observer: @escaping @Sendable (DiskReport) -> Void) {
+        diskObserver = observer
+    }
+
+    /// This is a task of its own, because all others may be waiting for a disk.
+    func watchDisks() async -> Next {
+        for disk in await node.watchDisks() { diskObserver?(disk) }
+        return .every(Self.interval)
+    }
 
     func checkpointIfDue() async -> Next {
         if let view = latestView { await node.follow(view.epoch) }
@@ -195,6 +207,10 @@ package actor StorageMaintenance {
         report.lost = await node.lostChunks.union(missing).union(lost).union(unreadable).sorted()
             .prefix(StorageNode.lostCountMax).map { "\($0)" }
         await addTiers(to: &report, view)
+        // The counts leave out a disk that has begun to hang meanwhile, which must not look empty.
+        if await node.hasHangingDisk {
+            (report.diskFailure, report.disks) = (await node.diskFailure, await node.diskReports())
+        }
         let now = await client.now
         for backlog in [backlogs.comparison, backlogs.placement, tiers.backlog].compactMap(\.self) {
             let doneCount = statistics.repairedCount - backlog.repairedCountBefore

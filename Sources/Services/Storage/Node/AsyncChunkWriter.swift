@@ -7,14 +7,14 @@ internal import World
 /// Writes pieces to one disk, on a serial executor that may block. Reads run on other
 /// executors (`AsyncChunkReader`).
 actor AsyncChunkWriter {
-    private let lane: any Lane
+    let lane: DiskLane
     private var opened: DiskStores?
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
-        unsafe lane.asUnownedSerialExecutor()
+        unsafe lane.base.asUnownedSerialExecutor()
     }
 
-    init(on lane: any Lane) {
+    init(on lane: DiskLane) {
         self.lane = lane
     }
 
@@ -26,9 +26,9 @@ actor AsyncChunkWriter {
     /// Opens the stores, which runs crash recovery. Each gets a reader for each reading executor.
     func open(
         _ disk: StorageNode.Disk, _ settings: ChunkStore.Settings, _ numbers: DeletionMarkNumbers,
-        readers lanes: [any Lane]
+        readers lanes: [DiskLane]
     ) throws(ChunkError) -> (readers: [PieceKind: [AsyncChunkReader]], inventory: ChunkInventory) {
-        opened = try DiskStores(disk, settings, numbers: numbers, at: lane.time)
+        opened = try DiskStores(disk, settings, numbers: numbers, at: lane.base.time)
         var readers: [PieceKind: [AsyncChunkReader]] = [:]
         for (kind, store) in stores.all {
             readers[kind] = lanes.map { AsyncChunkReader(store.reader(), on: $0) }
@@ -36,73 +36,108 @@ actor AsyncChunkWriter {
         return (readers, stores.replicas.inventory)
     }
 
+    var missingVolumes: [String] { stores.missingVolumes }
+
     /// All of the pieces are durable when this returns.
-    func write(
+    nonisolated func write(
         _ chunks: [ChunkBuffer], _ kind: PieceKind, areReplaced: Bool = false
-    ) throws(StorageError) {
-        try withStores { try $0.open(kind, at: $1).write(chunks, at: $1, areReplaced: areReplaced) }
+    ) async throws(StorageError) {
+        try await withStores {
+            try $0.open(kind, at: $1).write(chunks, at: $1, areReplaced: areReplaced)
+        }
     }
 
     /// Writes a piece in slices, so that other writes can run in between. Returns false if nothing
     /// was stored, and the caller must use `write`.
-    func writeInSlices(_ chunk: ChunkBuffer, _ kind: PieceKind) async throws(StorageError) -> Bool {
-        guard try withStore(kind, { try $0.beginSlices(of: chunk, at: $1) }) == true else {
+    nonisolated func writeInSlices(
+        _ chunk: ChunkBuffer, _ kind: PieceKind
+    ) async throws(StorageError) -> Bool {
+        do throws(ChunkError) {
+            return try await lane.callInSteps { try await self.writeSlices(chunk, kind) }
+        } catch { throw StorageError(error) }
+    }
+
+    private func writeSlices(_ chunk: ChunkBuffer, _ kind: PieceKind) async throws -> Bool {
+        guard let store = stores[kind], try store.beginSlices(of: chunk, at: lane.base.time) else {
             return false
         }
         while true {
-            let outcome = try withStore(kind) { store, _ in try store.writeSlice() }
+            let outcome = try store.writeSlice()
             guard outcome == .unfinished else { return outcome == .stored }
-            await lane.sleep(ForegroundLoad.slicePause)
+            await lane.base.sleep(ForegroundLoad.slicePause)
         }
     }
 
-    func look<Answer: Sendable>(_ body: @Sendable (DiskStores) -> Answer) -> Answer { body(stores) }
+    /// Returns nil if the disk hangs.
+    nonisolated func look<Answer: Sendable>(
+        _ body: @escaping @Sendable (DiskStores) -> Answer?
+    ) async -> Answer? {
+        try? await withStores { stores, _ in body(stores) }
+    }
 
     /// Runs `body` with the stores and the time, in nanoseconds since 1970.
-    func withStores<Answer: Sendable>(
-        _ body: @Sendable (DiskStores, UInt64) throws -> Answer
-    ) throws(StorageError) -> Answer {
-        try StorageError.translating { try body(stores, lane.time) }
+    nonisolated func withStores<Answer: Sendable>(
+        _ body: @escaping @Sendable (DiskStores, UInt64) throws -> Answer
+    ) async throws(StorageError) -> Answer {
+        do throws(ChunkError) {
+            return try await lane.call {
+                try self.assumeIsolated { try body($0.stores, $0.lane.base.time) }
+            }
+        } catch { throw StorageError(error) }
     }
 
     /// Returns nil if the disk has no store of this kind.
-    func withStore<Answer: Sendable>(
-        _ kind: PieceKind, _ body: @Sendable (ChunkStore, UInt64) throws -> Answer
-    ) throws(StorageError) -> Answer? {
-        guard let store = stores[kind] else { return nil }
-        return .some(try StorageError.translating { try body(store, lane.time) })
+    nonisolated func withStore<Answer: Sendable>(
+        _ kind: PieceKind, _ body: @escaping @Sendable (ChunkStore, UInt64) throws -> Answer
+    ) async throws(StorageError) -> Answer? {
+        try await withStores { stores, time in try stores[kind].map { try body($0, time) } }
     }
 }
 
 /// Reads chunks on its own serial executor, which may block.
 actor AsyncChunkReader {
-    private let lane: any Lane
+    let lane: DiskLane
     private let reader: ChunkReader
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
-        unsafe lane.asUnownedSerialExecutor()
+        unsafe lane.base.asUnownedSerialExecutor()
     }
 
-    init(_ reader: ChunkReader, on lane: any Lane) {
+    init(_ reader: ChunkReader, on lane: DiskLane) {
         self.reader = reader
         self.lane = lane
     }
 
-    func read(
+    nonisolated func read(
         _ id: Digest, _ pool: BufferPool, evenIfDeleted: Bool = false, inSlices: Bool = false
     ) async throws(ChunkError) -> ChunkBuffer? {
-        let reading = try reader.begin(id, evenIfDeleted: evenIfDeleted) {
+        if inSlices, !evenIfDeleted {
+            return try await lane.callInSteps { try await self.readSlices(id, pool) }
+        }
+        return try await withReader { reader in
+            try reader.read(id, evenIfDeleted: evenIfDeleted) {
+                pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0)
+            }
+        }
+    }
+
+    private func readSlices(_ id: Digest, _ pool: BufferPool) async throws -> ChunkBuffer? {
+        let reading = try reader.begin(id, evenIfDeleted: false) {
             pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0)
         }
         guard let reading else { return nil }
-        while inSlices, reader.readSlice(of: reading) {
-            await lane.sleep(ForegroundLoad.slicePause)
-        }
+        while reader.readSlice(of: reading) { await lane.base.sleep(ForegroundLoad.slicePause) }
         return try reader.finish(reading)
     }
 
     /// Returns nil if the range can't be read without the rest of its chunk.
-    func read(_ range: Range<Int>, of id: Digest, _ pool: BufferPool) -> ChunkBytes? {
+    nonisolated func read(_ range: Range<Int>, of id: Digest, _ pool: BufferPool) async
+        -> ChunkBytes?
+    {
+        try? await lane.call { self.assumeIsolated { $0.readPart(range, of: id, pool) } }
+    }
+
+    private func readPart(_ range: Range<Int>, of id: Digest, _ pool: BufferPool) -> ChunkBytes? {
         reader.read(range, of: id) { pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0) }
             .map { ChunkBytes(buffer: $0.buffer, range: $0.range) }
     }
@@ -113,11 +148,14 @@ actor AsyncChunkReader {
         _ range: Range<Int>, of id: Digest, isWhole: Bool, isCached: Bool, _ pool: BufferPool,
         whenDone: @escaping @Sendable (ChunkBytes?) -> Void
     ) {
-        lane.run {
+        lane.beginWork()
+        lane.base.run {
+            defer { self.lane.endWork() }
             whenDone(
                 self.assumeIsolated {
                     isWhole
-                        ? $0.readWhole(id, isCached: isCached, pool) : $0.read(range, of: id, pool)
+                        ? $0.readWhole(id, isCached: isCached, pool)
+                        : $0.readPart(range, of: id, pool)
                 })
         }
     }
@@ -131,10 +169,18 @@ actor AsyncChunkReader {
     }
 
     /// Runs a query of the index.
-    func query<Answer: Sendable>(
-        _ body: @Sendable (ChunkReader) throws -> Answer
-    ) throws(StorageError) -> Answer {
-        try StorageError.translating { try body(reader) }
+    nonisolated func query<Answer: Sendable>(
+        _ body: @escaping @Sendable (ChunkReader) throws -> Answer
+    ) async throws(StorageError) -> Answer {
+        do throws(ChunkError) { return try await withReader(body) } catch {
+            throw StorageError(error)
+        }
+    }
+
+    private nonisolated func withReader<Answer: Sendable>(
+        _ body: @escaping @Sendable (ChunkReader) throws -> Answer
+    ) async throws(ChunkError) -> Answer {
+        try await lane.call { try self.assumeIsolated { try body($0.reader) } }
     }
 }
 

@@ -17,9 +17,11 @@ extension StorageNode {
     /// Prepares a compressed record on the maintenance lane, where no upload waits for it.
     @discardableResult func compress(_ piece: ChunkBuffer) async -> Bool {
         let hasTiers = lastUseGranularity != nil
-        guard hasTiers, let reader = disksInService.first?.reader(of: .replica, for: .maintenance)
+        // A disk that hangs may still use the buffer.
+        guard hasTiers, !hasHangingDisk,
+            let reader = disksInService.first?.reader(of: .replica, for: .maintenance)
         else { return false }
-        return await reader.compress(piece)
+        return (try? await reader.lane.call { piece.compress() }) ?? false
     }
 
     /// The disk space that compression saves.
@@ -27,15 +29,9 @@ extension StorageNode {
         get async {
             var byteCount = 0
             for disk in disksInService where lastUseGranularity != nil {
-                byteCount += await disk.writer.look {
-                    $0.all.reduce(0) { $0 + $1.store.byteCountSaved }
-                }
+                byteCount += await disk.writer.look { $0.byteCountSaved } ?? 0
             }
             return byteCount
         }
     }
-}
-
-extension AsyncChunkReader {
-    fileprivate func compress(_ piece: ChunkBuffer) -> Bool { piece.compress() }
 }

@@ -9,7 +9,7 @@ extension StorageNode {
     /// Runs `body` with each store of this kind and the time, on the lane of the store's disk.
     @discardableResult
     func withStores<Answer: Sendable>(
-        _ kind: PieceKind, _ body: @Sendable (ChunkStore, UInt64) throws -> Answer
+        _ kind: PieceKind, _ body: @escaping @Sendable (ChunkStore, UInt64) throws -> Answer
     ) async throws(StorageError) -> [Answer] {
         var answers: [Answer] = []
         for disk in disksInService where disk.hasStore(for: kind) {
@@ -24,9 +24,11 @@ extension StorageNode {
     package func probeDisk() async {
         await saveLastUse()
         for disk in disksInService {
-            if disks.count > 1 { disk.byteCountFree = await disk.writer.look { $0.byteCountFree } }
+            if disks.count > 1 {
+                disk.byteCountFree = await disk.writer.look { $0.byteCountFree } ?? 0
+            }
             if disks.count > 1, disk.takeSuspicion() {
-                await disk.writer.look { $0.replicas.beginProbing() }
+                _ = await disk.writer.look { $0.replicas.beginProbing() }
             }
             if let error = await disk.writer.look({ $0.probe() }) { takeOutOfService(disk, error) }
         }
@@ -37,7 +39,7 @@ extension StorageNode {
             var (byteCount, devices) = (0, Set<UInt64>())
             for disk in disksInService {
                 if let device = disk.place.device, !devices.insert(device).inserted { continue }
-                byteCount += await disk.writer.look { $0.byteCountFree }
+                byteCount += await disk.writer.look { $0.byteCountFree } ?? 0
             }
             return byteCount
         }
@@ -52,10 +54,11 @@ extension StorageNode {
                 reports.append(DiskReport(of: disk.place.name, failure: failure))
                 continue
             }
-            var report = DiskReport(of: disk.place.name, failure: nil)
-            (report.pieceCount, report.byteCount, report.byteCountFree) = await disk.writer.look {
+            let counts = await disk.writer.look {
                 (UInt64($0.pieceCount), UInt64(clamping: $0.byteCount), UInt64($0.byteCountFree))
             }
+            var report = DiskReport(of: disk.place.name, failure: disk.failure)
+            (report.pieceCount, report.byteCount, report.byteCountFree) = counts ?? (0, 0, 0)
             reports.append(report)
         }
         return reports.sorted { $0.path < $1.path }
@@ -89,6 +92,7 @@ extension StorageNode {
         get async { await digests(of: .replica) }
     }
 
+    /// Leaves out a disk that hangs, even if it is the last one.
     package func digests(of kind: PieceKind) async -> PartitionDigests {
         var sum: PartitionDigests?
         for disk in disksInService where disk.hasStore(for: kind) {
@@ -105,6 +109,7 @@ extension StorageNode {
         try checkDisk()
         let movesBefore = moveCount
         let digests = await digests(of: kind)
+        try checkDisk()
         try checkMoves(since: movesBefore)
         return digests
     }
@@ -153,9 +158,10 @@ extension StorageNode {
         get async {
             var counts = unavailableDisks.map { _ in 0 }
             for disk in disks {
-                counts += await disk.writer.look {
+                let known = await disk.writer.look {
                     $0.all.compactMap { $0.store.byteCountToRetire }
                 }
+                counts += known ?? [0]
             }
             return counts.isEmpty ? nil : counts.reduce(0, +)
         }
@@ -163,21 +169,18 @@ extension StorageNode {
 
     /// The volume files that had pieces and were absent at the start, with the names of their disks.
     package var missingVolumes: [(disk: String, names: [String])] {
-        get async {
-            var missing: [(disk: String, names: [String])] = []
-            for disk in disks {
-                missing.append((disk.place.name, await disk.writer.look { $0.missingVolumes }))
-            }
-            return missing.filter { !$0.names.isEmpty }
-        }
+        disks.filter { !$0.missingVolumes.isEmpty }.map { ($0.place.name, $0.missingVolumes) }
     }
 
     /// Works on one store at a time. One that is blocked or fails goes to the end of the line.
     func continueRetirement() async throws(StorageError) -> ChunkStore.RetirementStep {
         while !retiring.isEmpty {
             let (disk, kind) = retiring.removeFirst()
-            guard disksInService.contains(where: { $0 === disk }) else { continue }
+            guard disk.isHanging || disksInService.contains(where: { $0 === disk }) else {
+                continue
+            }
             retiring.append((disk, kind))
+            guard !disk.isHanging else { throw StorageError(DiskLane.timeout) }
             switch try await disk.writer.withStore(kind, { try $0.continueRetirement(at: $1) }) {
             case .moved(let byteCount):
                 retiring.insert(retiring.removeLast(), at: 0)
@@ -261,7 +264,7 @@ extension StorageNode {
     }
 
     private func withOwedReplicas<Answer: Sendable>(
-        _ body: @Sendable (HintedHandoffQueue) throws -> Answer
+        _ body: @escaping @Sendable (HintedHandoffQueue) throws -> Answer
     ) async throws(StorageError) -> Answer {
         try await disksInService[0].writer.withStores { stores, _ in
             try body(HintedHandoffQueue(stores.index))

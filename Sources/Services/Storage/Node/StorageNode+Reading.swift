@@ -81,7 +81,7 @@ extension StorageNode {
         disks.count == 1 || kind != .replica || disk.inventory.contains(id)
     }
 
-    private func copy(of chunk: ChunkBuffer) -> ChunkBuffer {
+    func copy(of chunk: ChunkBuffer) -> ChunkBuffer {
         let capacity = ChunkBuffer.capacity(for: chunk.byteCount)
         let copy = ChunkBuffer(
             chunk.id, in: pool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity))
@@ -147,7 +147,7 @@ extension StorageNode {
     /// Queries the index of each disk in service that has a store of this kind.
     func query<Answer: Sendable>(
         _ kind: PieceKind, for purpose: ReadPurpose,
-        _ body: @Sendable (ChunkReader) throws -> Answer
+        _ body: @escaping @Sendable (ChunkReader) throws -> Answer
     ) async throws(StorageError) -> [Answer] {
         var answers: [Answer] = []
         for disk in disksInService {

@@ -125,6 +125,7 @@ extension StorageNode {
         _ chunk: ChunkBuffer, _ kind: PieceKind, _ mode: WriteMode, to disk: OpenDisk
     ) async throws(StorageError) {
         if kind != .replica { try await disk.createStoreIfMissing(for: kind) }
+        let chunk = unshared(chunk)
         defer { byteCountUnsaved += chunk.byteCount }
         if mode == .replacing {
             return try await disk.writer.write([chunk], kind, areReplaced: true)
@@ -139,6 +140,15 @@ extension StorageNode {
             writeNext(to: number)
         }
         if let error { throw error }
+    }
+
+    /// A write puts the record's location into the buffer. A disk that hangs may do so at any time
+    /// for an earlier attempt, which would corrupt the record on another disk.
+    private func unshared(_ chunk: ChunkBuffer) -> ChunkBuffer {
+        guard hasHangingDisk else { return chunk }
+        let copy = copy(of: chunk)
+        copy.lastUse = chunk.lastUse
+        return copy
     }
 
     private func writeNext(to number: Int) {

@@ -18,6 +18,7 @@ package import World
 ///    lists and reads replicas, because it may have a chunk's last replica.
 /// 5. If only some disks are out of service, their pieces aren't listed or confirmed, so repair
 ///    refills the other disks. Nothing is deleted on such a disk, and no piece is called missing.
+/// 6. A disk that hangs is out of service until it responds again (`DiskLane`).
 package actor StorageNode {
     package struct Settings: Sendable {
         package var chunks = ChunkStore.Settings()
@@ -30,6 +31,8 @@ package actor StorageNode {
         package var listCountMax = 1_000
         /// The size of the pieces in which the node sends a chunk.
         package var pieceByteCount = StorageFrame.pieceByteCount
+        /// The number of calls of `watchDisks` during which a disk may finish none of its work.
+        package var silentCheckCountMax = 30
 
         package init() {}
     }
@@ -76,7 +79,7 @@ package actor StorageNode {
     var queues: [WriteQueue]
     /// The pieces that are being written, each with the writes that wait for it.
     var writeLocks: [PieceName: [CheckedContinuation<Void, Never>]] = [:]
-    /// Counts the pieces that have moved to another disk.
+    /// Counts the pieces that have moved to another disk, and the disks that have returned.
     var moveCount = 0
     var duplicates = DuplicateSearch()
     /// The stores that may still have volumes to retire.
@@ -92,6 +95,8 @@ package actor StorageNode {
     var lostChunks: Set<Digest> = []
     /// The error that took the last disk out of service (rule 4).
     package private(set) var diskFailure: String?
+    /// The changes of the disks' states that `watchDisks` has yet to return.
+    private var diskEvents: [DiskReport] = []
     var callers: [ObjectIdentifier: InboundStorageConnection] = [:]
     var listener: (any Listener)?
     var frame = StorageFrame()
@@ -208,13 +213,38 @@ package actor StorageNode {
     /// Whether rule 5 applies.
     var isDegraded: Bool { hasSeveralDisks && hasDiskOutOfService }
 
+    var hasHangingDisk: Bool { disks.contains { $0.isHanging } }
+
+    /// The failure of a disk that returns to service by itself (rule 6).
+    package static let hangingDiskFailure = "it doesn't respond"
+
     /// The disk stays out of service until the next start.
     func takeOutOfService(_ disk: OpenDisk, _ error: ChunkError) {
         guard disk.failure == nil else { return }
-        disk.failure = String("\(error)".prefix(250))
-        guard disksInService.count > 1 else { return diskFailure = disk.failure }
-        disksInService.removeAll { $0 === disk }
-        readOrder = readOrder.filter { $0 !== disk } + [disk]
+        disk.fail(String("\(error)".prefix(250)))
+        updateService(of: disk)
+    }
+
+    /// Applies rule 6, without waiting for any disk. Call this every second. Returns the disks that
+    /// have left or entered service since the last call.
+    @discardableResult package func watchDisks() -> [DiskReport] {
+        for disk in disks where disk.checkLanes(silentCountMax: settings.silentCheckCountMax) {
+            updateService(of: disk)
+        }
+        return exchange(&diskEvents, with: [])
+    }
+
+    private func updateService(of disk: OpenDisk) {
+        diskEvents.append(DiskReport(of: disk.place.name, failure: disk.failure))
+        let healthy = disks.filter { $0.failure == nil }
+        if !healthy.isEmpty { disksInService = healthy }
+        diskFailure = disksInService[0].failure
+        readOrder =
+            disksInService + disks.filter { other in !disksInService.contains { $0 === other } }
+        guard disk.failure == nil else { return }
+        // Searches in progress have skipped the disk, and repair has copied its pieces.
+        moveCount += 1
+        duplicates.isDue = true
     }
 }
 
@@ -227,13 +257,6 @@ extension StorageError {
             case .disk, .index: .disk
             }
         self.init(.refused(code), "\(error)")
-    }
-
-    /// Runs calls of a chunk store, and translates their errors.
-    static func translating<Result>(_ body: () throws -> Result) throws(StorageError) -> Result {
-        do { return try body() } catch let error as ChunkError {
-            throw StorageError(error)
-        } catch { preconditionFailure("\(error)") }
     }
 }
 

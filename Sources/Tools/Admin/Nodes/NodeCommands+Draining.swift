@@ -52,7 +52,7 @@ extension NodeCommands {
         }
         throw AdminCommands.Refused(
             description: "node \(node.node) doesn't answer, and may have the last replicas of "
-                + "chunks; bring it back, and repeat this command. If it is lost for good, use "
+                + "chunks; bring it back, and repeat this command. If it is permanently lost, use "
                 + "`node remove --dead`")
     }
 
@@ -68,7 +68,8 @@ extension NodeCommands {
                 throw AdminCommands.Refused(
                     description: "a disk of node \(node.node) is out of service, and may have the "
                         + "last replicas of chunks; bring it back, and repeat this command. If it is "
-                        + "lost for good, use `cairn disk remove --dead` or `node remove --dead`")
+                        + "permanently lost, use `cairn disk remove --dead` or `node remove --dead`"
+                )
             }
             if least == .max {
                 Terminal.say(

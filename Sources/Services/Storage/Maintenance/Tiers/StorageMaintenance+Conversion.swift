@@ -112,7 +112,7 @@ extension StorageMaintenance {
         }
         var done = chunks.subtracting(marks.failed)
         for case (let removal, .failure(let error)) in results {
-            record(error, of: .converting)
+            record(error.naming(removal.key.node), of: .converting)
             done.subtract(removal.value.map(\.id))
         }
         return done

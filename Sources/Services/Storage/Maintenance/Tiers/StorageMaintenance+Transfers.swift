@@ -110,7 +110,7 @@ extension StorageMaintenance {
         for case (let piece, .failure(let error)) in results where error.kind != .refused(.busy) {
             tiers.refusals[piece.0.node] = client.lane.clock.now()
         }
-        for (_, result) in results { try result.get() }
+        for case (let piece, .failure(let error)) in results { throw error.naming(piece.0.node) }
     }
 
     /// Whether a write to the holder has failed since that time. A round then leaves it alone: it

@@ -58,6 +58,8 @@ package final class DiskStores {
         all.reduce(0) { $0 + $1.store.digests.byteCount - $1.store.byteCountSaved }
     }
 
+    var byteCountSaved: Int { all.reduce(0) { $0 + $1.store.byteCountSaved } }
+
     /// The free space that is available for replicas.
     package var byteCountFree: Int { replicas.byteCountFree }
 

@@ -9,6 +9,7 @@ internal import World
 final class OpenDisk: Sendable {
     private struct State {
         var failure: String?
+        var isHanging = false
         var byteCountFree = 0
         /// For each kind that has a store, a reader on each of `lanes`.
         var readers: [PieceKind: [AsyncChunkReader]] = [:]
@@ -20,8 +21,10 @@ final class OpenDisk: Sendable {
     let writer: AsyncChunkWriter
     /// The disk's replicas. Fragments have no inventory.
     let inventory: ChunkInventory
+    /// The volume files that had pieces, and were absent at the start.
+    let missingVolumes: [String]
     /// The lanes that read. The last one is for maintenance.
-    private let lanes: [any Lane]
+    private let lanes: [DiskLane]
     private let state = Mutex(State())
 
     init(
@@ -29,18 +32,29 @@ final class OpenDisk: Sendable {
         makeLane: World.LaneFactory
     ) async throws {
         self.place = place
-        writer = AsyncChunkWriter(on: try makeLane("chunks", true))
+        writer = AsyncChunkWriter(on: DiskLane(try makeLane("chunks", true)))
         let names = (0..<settings.readerCount).map { "chunk-reader-\($0)" } + ["chunk-repair"]
-        lanes = try names.map { try makeLane($0, true) }
+        lanes = try names.map { DiskLane(try makeLane($0, true)) }
         let opened = try await writer.open(place, settings.chunks, numbers, readers: lanes)
         inventory = opened.inventory
+        missingVolumes = await writer.missingVolumes
         state.withLock { $0.readers = opened.readers }
     }
 
-    /// The error that took the disk out of service.
+    /// Why the disk is out of service.
     var failure: String? {
-        get { state.withLock { $0.failure } }
-        set { state.withLock { $0.failure = newValue } }
+        state.withLock { $0.failure ?? ($0.isHanging ? StorageNode.hangingDiskFailure : nil) }
+    }
+
+    func fail(_ reason: String) { state.withLock { $0.failure = $0.failure ?? reason } }
+
+    var isHanging: Bool { state.withLock { $0.isHanging } }
+
+    /// Returns whether `isHanging` has changed.
+    func checkLanes(silentCountMax: Int) -> Bool {
+        var isHanging = writer.lane.check(silentCountMax: silentCountMax)
+        for lane in lanes where lane.check(silentCountMax: silentCountMax) { isHanging = true }
+        return state.withLock { exchange(&$0.isHanging, with: isHanging) } != isHanging
     }
 
     /// An estimate of the free space, for choosing among several disks.
