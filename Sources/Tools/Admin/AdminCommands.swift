@@ -66,6 +66,11 @@ extension Settings {
     var isDryRun: Bool { self[AdminCommands.dryRun] }
 }
 
+/// An ID for JSON output. From 2^53 it is a string, because jq and JavaScript would round a number.
+func identifier(_ id: UInt64) -> JSONValue.Content {
+    id < 1 << 53 ? number(id) : .string("\(id)")
+}
+
 /// Formats a cluster timestamp for text and JSON output.
 func date(_ nanoseconds: UInt64) -> String {
     WallTime(nanosecondsSince1970: Int64(clamping: nanoseconds)).text

@@ -32,7 +32,7 @@ struct ErasureCommands {
         guard let found = try await run(.purge, "the deleted data of") else { return }
         admin.say(
             "Purging the deleted data of \(found.row.name). Garbage collection frees its space.",
-            object([("account", number(found.account)), ("done", .boolean(true))]))
+            object([("account", identifier(found.account)), ("done", .boolean(true))]))
     }
 
     func erase() async throws {
@@ -49,7 +49,7 @@ struct ErasureCommands {
         admin.say(
             lines.joined(separator: "\n"),
             object([
-                ("account", number(found.account)), ("done", .boolean(true)),
+                ("account", identifier(found.account)), ("done", .boolean(true)),
                 ("chunks_expire", .string(date(chunks))),
                 ("backups_expire", backups.map { .string(date($0)) } ?? .null),
             ]))

@@ -48,6 +48,6 @@ extension UserCommands {
         guard try await admin.change(.createTeam(create), step) != nil else { return }
         admin.say(
             "Removed \(user.row.name). In a few seconds, \(name) can open the drive as team:\(team).",
-            object([("account", number(user.account)), ("team", .string(team))]))
+            object([("account", identifier(user.account)), ("team", .string(team))]))
     }
 }

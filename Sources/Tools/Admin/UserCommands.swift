@@ -192,20 +192,24 @@ struct UserCommands {
 
     private func list() async throws {
         let accounts = try await accounts().filter { $0.row.team == nil }
-        var table = Table(["account", "name", "status", "administrator", "email", "created"])
+        let regions = try await admin.cluster.regions()
+        let columns = ["account", "name", "status", "administrator", "email", "created"]
+        var table = Table(columns + (regions.regions.isEmpty ? [] : ["region"]))
         for item in accounts {
-            table.add([
+            let cells = [
                 "\(item.account)", item.row.name,
                 item.row.isContained ? "contained" : "\(item.row.status)",
                 item.row.isAdministrator ? "yes" : "", item.row.email ?? "", date(item.row.created),
-            ])
+            ]
+            table.add(cells + (item.region(in: regions).map { [$0] } ?? []))
         }
-        admin.say(table.text, JSONValue(.array(accounts.map(\.json))))
+        admin.say(table.text, JSONValue(.array(accounts.map { $0.json(regions) })))
     }
 
     private func describe() async throws {
         let found = try await named()
-        guard case .object(var members) = found.account.json.content else { return }
+        let regions = try await admin.cluster.regions()
+        guard case .object(var members) = found.account.json(regions).content else { return }
         members.append(JSONMember("quota", JSONValue(number(found.byteCountMax))))
         members.append(
             JSONMember(
@@ -214,11 +218,6 @@ struct UserCommands {
             JSONMember(
                 "locked_until",
                 JSONValue(found.lockedUntil.map { .string(date($0)) } ?? .null)))
-        let regions = try await admin.cluster.regions()
-        if !regions.regions.isEmpty {
-            let name = regions.name(of: regions.region(ofAccount: found.account.account))
-            members.append(JSONMember("region", JSONValue(.string(name))))
-        }
         let value = JSONValue(.object(members))
         admin.say(value.indentedText, value)
     }
@@ -261,7 +260,7 @@ struct UserCommands {
         admin.say(
             text,
             object([
-                ("account", number(account)), ("login_link", link.map { .string($0) } ?? .null),
+                ("account", identifier(account)), ("login_link", link.map { .string($0) } ?? .null),
                 ("password", .string(password)), ("expires", .string(end)),
                 ("mailed_to", address.map { .string($0) } ?? .null),
             ]))
@@ -373,7 +372,7 @@ struct UserCommands {
         admin.say(
             "Account \(fact).",
             object([
-                ("account", number(account.account)), ("done", .boolean(true)),
+                ("account", identifier(account.account)), ("done", .boolean(true)),
                 ("revision", answer.revision.map { number($0) } ?? .null),
             ]))
     }
@@ -418,7 +417,7 @@ struct UserCommands {
         }
         admin.say(
             "The token of \(found.row.name), which is shown only this once:\n\n    \(token)",
-            object([("account", number(found.account)), ("token", .string(token))]))
+            object([("account", identifier(found.account)), ("token", .string(token))]))
     }
 }
 
@@ -430,9 +429,14 @@ extension AccountInfo {
         ]).content
     }
 
-    fileprivate var json: JSONValue {
-        object([
-            ("account", number(account)), ("name", .string(row.name)),
+    /// Nil if the cluster has only the default region.
+    fileprivate func region(in table: RegionTable) -> String? {
+        table.regions.isEmpty ? nil : table.name(of: table.region(ofAccount: account))
+    }
+
+    fileprivate func json(_ regions: RegionTable) -> JSONValue {
+        var members: [(String, JSONValue.Content)] = [
+            ("account", identifier(account)), ("name", .string(row.name)),
             ("display_name", .string(row.displayName)),
             ("email", row.email.map { .string($0) } ?? .null), ("status", .string("\(row.status)")),
             ("is_administrator", .boolean(row.isAdministrator)),
@@ -440,6 +444,8 @@ extension AccountInfo {
             ("has_second_factor", .boolean(row.hasSecondFactor)),
             ("sso_identity", identity),
             ("created", .string(date(row.created))), ("revision", number(row.revision)),
-        ])
+        ]
+        if let name = region(in: regions) { members.append(("region", .string(name))) }
+        return object(members)
     }
 }

@@ -74,7 +74,7 @@ struct ContainCommand {
             To return the account to its owner: cairn admin user contain \(name) --undo
             """,
             object([
-                ("account", number(found.account)), ("done", .boolean(true)),
+                ("account", identifier(found.account)), ("done", .boolean(true)),
                 ("rewinds", array(items)),
             ]))
     }

@@ -153,10 +153,10 @@ extension AuditLogEntry {
         func text(_ text: String?) -> JSONValue.Content { text.map { .string($0) } ?? .null }
         return object([
             ("id", text("\(position)")), ("change", number(position.sequence)),
-            ("time", text(date(position.time))), ("account", number(account)), ("user", text(user)),
+            ("time", text(date(position.time))), ("account", identifier(account)), ("user", text(user)),
             ("from", text(address)), ("action", text(action)), ("drive", text(drive)),
-            ("file", text(file)), ("subject", subject.map { number($0) } ?? .null),
-            ("name", text(name)), ("value", value.map { number($0) } ?? .null),
+            ("file", text(file)), ("subject", subject.map(identifier) ?? .null),
+            ("name", text(name)), ("value", value.map(identifier) ?? .null),
             ("details", text(details)),
         ])
     }
@@ -166,11 +166,11 @@ extension AuditRowInfo {
     var json: JSONValue {
         object([
             ("change", number(sequence)), ("time", .string(date(row.time))),
-            ("account", number(row.actor)), ("from", row.origin.map { .string($0) } ?? .null),
+            ("account", identifier(row.actor)), ("from", row.origin.map { .string($0) } ?? .null),
             ("action", .string("\(row.kind)")),
-            ("subject", row.subject.map { number($0) } ?? .null),
+            ("subject", row.subject.map(identifier) ?? .null),
             ("name", row.name.map { .string($0) } ?? .null),
-            ("value", row.value.map { number($0) } ?? .null),
+            ("value", row.value.map(identifier) ?? .null),
         ])
     }
 }
