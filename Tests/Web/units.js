@@ -431,6 +431,10 @@ Deno.test("the cluster is called healthy only on evidence, and the worst problem
     );
     const backups = { state: "overdue", needs_operator: true, last_error: { reason: "no disk" } };
     assertEqual(titles({ backups }), "Degraded: backups are overdue | Fully replicated | Idle");
+    assertEqual(
+        titles({ region_backups: { default: { state: "healthy" }, eu: backups } }),
+        "Degraded: backups in eu are overdue | Fully replicated | Idle",
+    );
     assertEqual(backupHealth({ backups }).text, "No backup yet. Error: no disk");
     assertEqual(titles({}, { state: "unknown" }), "Checking replicas | Not known yet | Idle");
     assertEqual(

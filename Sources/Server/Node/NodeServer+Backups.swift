@@ -28,6 +28,18 @@ extension NodeServer {
         return await backupSchedule().map { BackupHealth($0, at: now) }
     }
 
+    /// The backups of each region that can hold drives. Empty if there is only the default region.
+    func backupHealth(of regions: RegionTable) async -> [(name: String, health: BackupHealth?)] {
+        guard regions.regions.contains(where: \.isReady) else { return [] }
+        let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
+        var all: [(name: String, health: BackupHealth?)] = []
+        for region in regions.numbers where regions[region]?.isReady != false {
+            let health = await backupSchedule(of: region).map { BackupHealth($0, at: now) }
+            all.append((regions.name(of: region), health))
+        }
+        return all
+    }
+
     /// The token with which the holder of the backup lease reads from all nodes.
     package func token(forLease secret: [UInt8]) throws -> AccessToken {
         let authority = try fingerprint(ofAuthority: folder.readCertificates().authority)

@@ -40,15 +40,19 @@ extension NodeServer {
                 tiers.append((regions.name(of: region), figures.json.content))
             }
             let backups = await backupHealth()
+            let regional = await backupHealth(of: regions)
+            let hasAlarm = ([backups] + regional.map(\.health)).contains { $0?.needsOperator == true }
+            let regionBackups = object(regional.map { ($0.name, $0.health?.json.content ?? .null) })
             let isWell = areNodesWell && !nodes.isEmpty && summary.state == .healthy
             return object([
-                ("healthy", .boolean(isWell && backups?.needsOperator != true)),
+                ("healthy", .boolean(isWell && !hasAlarm)),
                 ("failure_tolerance", number(spareCounts.min() ?? 0)),
                 ("file_data_failure_tolerance", number(summary.failureTolerance(of: placements))),
                 ("nodes", array(nodes.map { Self.json(of: $0, problems[$0.node]) })),
                 ("storage", Self.json(of: summary).content),
                 ("tiers", object(tiers).content),
                 ("backups", backups?.json.content ?? .null),
+                ("region_backups", regionBackups.content),
             ])
         }
     }

@@ -1,7 +1,13 @@
 // Renders the cluster's status: overall health, replicas, repair, disk usage, backups and the nodes.
 import { h, icon } from "../base/dom.js";
 import { sizeText } from "../base/format.js";
-import { backupHealth, overallHealth, repairProgress, replicaHealth } from "./health.js";
+import {
+    backupHealth,
+    backupSchedules,
+    overallHealth,
+    repairProgress,
+    replicaHealth,
+} from "./health.js";
 import { table } from "./table.js";
 import { renderTiers } from "./tiers.js";
 
@@ -29,7 +35,7 @@ export function renderClusterStatus(status) {
             card("Copies of files", replicaHealth(status)),
             card("Repair", repairProgress(status)),
             card("Disk usage", diskUsage(status.nodes)),
-            card("Backups", backupHealth(status)),
+            ...backupSchedules(status).map((one) => card(`Backups${one.suffix}`, backupHealth(one))),
         ),
         ...renderTiers(status.tiers),
         h("h2", {}, "Nodes"),

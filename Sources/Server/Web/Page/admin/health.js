@@ -25,8 +25,9 @@ export function overallHealth(status) {
     if (troubledCount > 0) {
         return result("warning", `Degraded: problems on ${countText(troubledCount, "node")}`);
     }
-    if (status.backups?.needs_operator) {
-        return result("warning", `Degraded: backups ${backupAlarms[status.backups.state]}`);
+    for (const { backups, suffix } of backupSchedules(status)) {
+        if (!backups?.needs_operator) continue;
+        return result("warning", `Degraded: backups${suffix} ${backupAlarms[backups.state]}`);
     }
     return status.healthy ? result("ok", "Healthy") : result("unknown", "Checking replicas");
 }
@@ -72,11 +73,19 @@ export function replicaHealth({ storage, nodes }) {
     return { level: "warning", title, text };
 }
 
-export function backupHealth({ backups }) {
+// Returns one entry for each region, as the argument of `backupHealth`.
+export function backupSchedules(status) {
+    const regions = Object.entries(status.region_backups ?? {});
+    if (regions.length === 0) return [{ backups: status.backups, suffix: "" }];
+    return regions.map(([region, backups]) => ({ backups, region, suffix: ` in ${region}` }));
+}
+
+export function backupHealth({ backups, region }) {
     if (!backups) return { level: "unknown", title: "Unknown", text: "" };
     const { state, last_backup: last, last_verification: verified, last_error: error } = backups;
     if (state === "off") {
-        const text = "Turn them on with “cairn admin backup schedule set”.";
+        const flag = region ? ` --data-region ${region}` : "";
+        const text = `Turn them on with “cairn admin backup schedule set${flag}”.`;
         return { level: "unknown", title: "Not scheduled", text };
     }
     const verification = verified ? `Verified: ${timeText(verified.at)}` : "Not verified yet";
