@@ -49,11 +49,15 @@ def found(folder):
     return words
 
 
+def attempt(cluster, *words):
+    return subprocess.run(
+        [f"{ROOT}/cluster/local", "cairn", "admin", *map(str, words)], env=os.environ | cluster.variables,
+        capture_output=True, text=True)
+
+
 def ask(cluster, *words):
     """The JSON output of an admin command, whatever its exit code."""
-    run = subprocess.run(
-        [f"{ROOT}/cluster/local", "cairn", "admin", *map(str, words), "--json"], env=os.environ | cluster.variables,
-        capture_output=True)
+    run = attempt(cluster, *words, "--json")
     assert run.stdout, run.stderr
     return json.loads(run.stdout)
 
@@ -74,7 +78,7 @@ def download(user, file, node=1):
 def cluster(start_cluster):
     cluster = start_cluster()
     cluster.admin("settings", "set", "shard.settle-time", "1s")
-    cluster.admin("region", "add", "eu")
+    cluster.admin("region", "add", "eu", "--yes")
     with refused("can't hold drives yet"):
         cluster.admin("user", "add", "early", "--region", "eu")
     local("up", "2", **in_eu(cluster))
@@ -242,3 +246,48 @@ def test_each_region_has_its_own_archive_and_is_restored_alone(cluster, tmp_path
         assert download(other, other.put("root", "new", data[region], BINARY)) == data[region]
         assert other.names("root") == ["new"]
         cluster.run("down")
+
+
+def test_commands_say_which_regions_a_backup_leaves_out(cluster, tmp_path):
+    archive = "--backups", tmp_path / "archive"
+    store = "s3://cold/eu", "--endpoint", "http://127.0.0.1:1", "--credentials", "/dev/null"
+    for words in ("backup", "create", *archive), ("backup", "schedule", "set", *archive), ("cold", "add", *store):
+        with refused("--data-region eu or --data-region default"):
+            cluster.admin(*words, "--region", "eu")
+    cluster.admin("backup", "create", *archive, "--new", "--region", "eu", "--data-region", "default")
+    for words in ("backup", "verify"), ("backup", "restore", "-n", "--data", tmp_path / "new"), ("export", "--to", tmp_path / "out"):
+        run = attempt(cluster, *words, *archive)
+        assert run.returncode == 0 and "only the drives of region default, and none of: eu." in run.stderr
+    for words in ("backup", "schedule", "set", *archive), ("backup", "schedule", "run"), ("cold", "status"):
+        assert "leaves out region eu" in attempt(cluster, *words).stderr
+    assert "region eu: no scheduled backup" in attempt(cluster, "status").stdout
+    for node in 1, 2:
+        backups = cluster.user("anna").api("GET", "admin/status", node=node)["region_backups"]
+        assert backups["default"]["destination"] and backups["eu"]["state"] == "off"
+
+
+def test_account_numbers_survive_a_parser_with_floating_point(cluster):
+    account = User("eva", **in_eu(cluster)).api("GET", "me")["user_id"]
+    for words in ("user", "list"), ("user", "describe", "eva"), ("audit",):
+        numbers, text = [], attempt(cluster, *words, "--json").stdout
+        json.loads(text, parse_int=numbers.append)
+        assert f'"{account}"' in text and max(map(int, numbers)) < 2**53
+    assert [user["name"] for user in ask(cluster, "user", "list") if user["region"] == "eu"] == ["eva"]
+
+
+def test_the_status_names_the_sites_that_the_cluster_depends_on(cluster):
+    assert "can't be renamed or removed" in attempt(cluster, "region", "add", "typo", "--dry-run").stdout
+    cluster.admin("region", "add", "typo", "--yes")
+    with refused("is already used; choose"):
+        cluster.admin("region", "add", "typo", "--yes")
+    local("up", "3", **cluster.variables)
+    cluster.admin("node", "set", 1, "--zone", "rome")
+    cluster.admin("group", "prefer-zone", 1, "rome")
+    for node, zone in (1, "bern"), (2, "oslo"), (3, "oslo"):
+        cluster.admin("node", "set", node, "--zone", zone, "--accept-less")
+    eventually(lambda: len(ask(cluster, "status")["groups"][0]["voters"]) == 3)
+    cluster.run("kill", 2)
+    text = attempt(cluster, "status").stdout
+    assert re.findall("stops without (.*?),", text) == ["zone oslo", "region default"]
+    assert re.search("node-2 .* oslo +eu", text) and "prefers zone rome" in text
+    assert "Region eu: degraded" in text and "Region typo: unused" in text and "--region typo" not in text

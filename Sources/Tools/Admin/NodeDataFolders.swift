@@ -14,10 +14,10 @@ package protocol NodeDataFolders: Sendable {
     /// Throws unless a new node may use the folder, which may be missing.
     func requireEmpty(_ folder: String) throws
 
-    /// Throws unless a backup has all shards that its control group names.
+    /// Throws unless a backup has all shards that its control group names. Returns its regions.
     func requireShards(
         of manifest: BackupManifest, in archive: BackupArchive
-    ) async throws
+    ) async throws -> RegionTable
 
     /// Creates a single-node cluster in an empty folder, from a backup's state at `time`. With a
     /// `key`, the folder is encrypted.

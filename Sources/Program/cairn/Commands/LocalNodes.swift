@@ -22,7 +22,7 @@ struct LocalNodes: NodeDataFolders {
 
     func requireShards(
         of manifest: BackupManifest, in archive: BackupArchive
-    ) async throws {
+    ) async throws -> RegionTable {
         try await ClusterRestore.requireShards(of: manifest, in: archive)
     }
 

@@ -207,6 +207,10 @@ struct StandbyCommands {
                 object([("promoted", .boolean(false))]))
         }
         let promotion = try StandbyPromotion(folder)
+        // If the copied backup is damaged, the archive may have a newer one.
+        if let regions = try? await promotion.regions() {
+            settings.noteRegions(regions, missingFrom: try promotion.backup())
+        }
         try settings.confirm(
             "replaces the old cluster, which turns read-only; changes after its last backup are lost"
         )

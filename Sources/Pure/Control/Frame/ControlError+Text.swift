@@ -136,6 +136,8 @@ extension ControlError: CustomStringConvertible {
         case .nameMalformed:
             "\(name) is not a valid name; use 1 to \(limit) letters, digits, '.', '_' and '-', "
                 + "starting with a letter or a digit"
+        case .nameTaken where self.subject == nil:
+            "the name \(name) is already used; choose another"
         case .nameTaken: "the name \(name) is already used by number \(subject); choose another"
         case .versionMalformed:
             "the version range \(value) to \(limit) is invalid; check the node's binary"

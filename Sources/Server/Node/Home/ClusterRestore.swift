@@ -150,21 +150,22 @@ package struct ClusterRestore {
     }
 
     /// Restores only the control group, in memory, to check that the backup has all shards that
-    /// existed at its point in time.
+    /// existed at its point in time. Returns the cluster's regions.
     package static func requireShards(
         of manifest: BackupManifest, in archive: BackupArchive
-    ) async throws {
+    ) async throws -> RegionTable {
         let lane = try EventLoop(name: "verify", mayBlock: true)
         defer { lane.stop() }
-        try await onLane(lane) {
+        return try await onLane(lane) {
             // No snapshots are restored here, so the `Applier` creates no files.
             let files = try OSFileSystem(root: "/")
             let applier = Self.applier(on: MemoryStore(on: InMemoryDisk()), files, lane)
-            try applier.assumeIsolated { applier in
+            return try applier.assumeIsolated { applier in
                 for group in manifest.groups where group.group == StateMachineFactory.control {
                     try archive.restore(group, at: manifest.time, into: applier)
                 }
                 try requireShards(of: manifest, applier)
+                return try slots(applier).regions ?? RegionTable.empty
             }
         }
     }

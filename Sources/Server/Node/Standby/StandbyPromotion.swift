@@ -23,6 +23,11 @@ package struct StandbyPromotion {
         return manifest
     }
 
+    /// The regions of the original cluster.
+    package func regions() async throws -> RegionTable {
+        try await ClusterRestore.requireShards(of: backup(), in: mirror.copy)
+    }
+
     /// Writes the mark that makes the original cluster read-only.
     package func fence(_ archive: BackupArchive, at time: UInt64) throws {
         // The old cluster wouldn't see a mark in the mount point of a missing disk.

@@ -204,6 +204,7 @@ struct BackupCommands {
         let key = try ArchiveFlags.key(settings)
         try await Self.requireConsent(for: key, settings, cluster)
         let region = try await RegionFlag.region(settings, cluster, key: RegionFlag.dataKey)
+        try await RegionFlag.requireUnambiguous(settings, cluster)
         try await RegionFlag.noteOtherRegions(settings, cluster)
         if settings.isDryRun { return try await plan(cluster, key: key) }
         let lock = try await storage.waitForLock()
@@ -353,7 +354,7 @@ struct BackupCommands {
         var verdict = try archive.verify(name, settingAside: true)
         if verdict.findings.isEmpty {
             do {
-                try await nodeFolders.requireShards(of: archive.manifest(name), in: archive)
+                try await checkRegions(of: archive.manifest(name), in: archive)
             } catch let error as RestoreError {
                 verdict.findings.append(
                     BackupFinding(group: StateMachineFactory.control, reason: "\(error)"))
@@ -383,6 +384,12 @@ struct BackupCommands {
                 ("chunks_absent", number(absentCount)), ("findings", array(findings)),
             ]))
         if !findings.isEmpty { fail(releasing: lock) }
+    }
+
+    /// Throws unless the backup has all shards of its region, and warns of other regions.
+    private func checkRegions(of manifest: BackupManifest, in archive: BackupArchive) async throws {
+        let regions = try await nodeFolders.requireShards(of: manifest, in: archive)
+        settings.noteRegions(regions, missingFrom: manifest)
     }
 
     private func remove() async throws {
@@ -444,6 +451,8 @@ struct BackupCommands {
         let lock = try await storage.waitForLock()
         defer { lock.release() }
         let (backup, moment) = try chosen(in: archive)
+        // A damaged backup may still have the wanted files.
+        try? await checkRegions(of: backup.manifest, in: archive)
         let folder = settings[Self.to]
         let files = try await nodeFolders.export(
             archive, backup.manifest, at: moment, to: folder, account: settings[Self.user],
@@ -470,6 +479,8 @@ struct BackupCommands {
         let lock = try await settings.isDryRun ? nil : storage.waitForLock()
         defer { lock?.release() }
         let (backup, moment) = try chosen(in: archive)
+        // The restore reports damage itself, and may need only the log before it.
+        try? await checkRegions(of: backup.manifest, in: archive)
         let path = settings[InitFlags.data]
         if settings.isDryRun {
             try nodeFolders.requireEmpty(path)

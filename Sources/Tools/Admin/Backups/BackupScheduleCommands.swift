@@ -80,6 +80,7 @@ struct BackupScheduleCommands {
 
     func run(_ job: AdminSubcommand) async throws {
         let schedule = try await admin.cluster.backupSchedule(of: region)
+        try await RegionFlag.noteOtherRegions(settings, admin.cluster)
         switch job {
         case .backupScheduleSet: try await set()
         case .backupScheduleRun: try await runNow(schedule)
@@ -112,7 +113,7 @@ struct BackupScheduleCommands {
                 description: "--backups must be an absolute path on the node's machine")
         }
         try await BackupCommands.requireConsent(for: key, settings, admin.cluster)
-        try await RegionFlag.noteOtherRegions(settings, admin.cluster)
+        try await RegionFlag.requireUnambiguous(settings, admin.cluster)
         let nodes = try await candidates(isFolder: destination.endpoint == nil)
         if settings[Self.node] != nil || destination.endpoint == nil {
             destination.node = nodes.first?.node

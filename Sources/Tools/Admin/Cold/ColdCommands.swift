@@ -83,6 +83,7 @@ struct ColdCommands {
     func run(_ job: AdminSubcommand) async throws {
         try await admin.requireFinishedUpgrade(to: FormatVersion.tiers)
         let region = try await RegionFlag.region(settings, admin.cluster, key: RegionFlag.dataKey)
+        try await RegionFlag.noteOtherRegions(settings, admin.cluster)
         if case .coldAdd = job { return try await add(to: region) }
         guard let status = try await ColdStatus.take(admin.cluster, region) else {
             guard case .coldStatus = job else { throw ControlError(code: .noColdStore) }
@@ -116,6 +117,7 @@ struct ColdCommands {
     // MARK: Setting up
 
     private func add(to region: UInt32?) async throws {
+        try await RegionFlag.requireUnambiguous(settings, admin.cluster)
         let location = ColdLocation(
             url: settings[Self.url], endpoint: settings[Self.endpoint],
             region: settings[ArchiveFlags.region], storageClass: settings[Self.storageClass])

@@ -16,8 +16,13 @@ struct RegionCommands {
                 "add", summary: "Create a region.",
                 discussion:
                     "Then add nodes, users and teams to it with --region. Existing ones stay "
-                    + "in the default region. A region can't be renamed or removed.",
-                arguments: [name], sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                    + "in the default region. A region can't be renamed or removed. It needs its own "
+                    + "backups, which restore only as a separate cluster.",
+                arguments: [name],
+                sections: [
+                    HelpSection("Options", [Terminal.yes, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
+                ],
                 action: .regionAdd),
             Command(
                 "list", summary: "List the regions, and what each still needs.",
@@ -31,11 +36,17 @@ struct RegionCommands {
             throw AdminCommands.Refused(
                 description: "regions need a finished upgrade; see `cairn admin upgrade status`")
         }
-        let name = admin.settings[Self.name]
+        let name = admin.settings[Self.name].lowercased()
         let add = ControlCommandBody.addRegion(AddRegion(name: name))
-        guard try await admin.change(add, "create region \(name)") != nil else { return }
+        let limits =
+            "can't be renamed or removed, and its backups restore only as a separate cluster"
+        try await admin.cluster.attempt(add)
+        if admin.isDryRun { return admin.plan(["create region \(name); it \(limits)"]) }
+        try admin.settings.confirmOnTerminal("creates region \(name). It \(limits)")
+        try await admin.cluster.control(add)
         admin.say(
-            "Created region \(name). Add its nodes with `cairn admin node add --region \(name)`.",
+            "Created region \(name). Add its nodes with `cairn admin node add --region \(name)`, and "
+                + "then back it up with `cairn admin backup schedule set --data-region \(name)`.",
             object([("region", .string(name)), ("done", .boolean(true))]))
     }
 

@@ -32,7 +32,12 @@ struct RegionStatus: Sendable {
         return all
     }
 
-    private var state: String { row?.isReady == false ? "starting" : "ready" }
+    var isReady: Bool { row?.isReady != false }
+
+    /// Whether the region was only named, perhaps by mistake.
+    var isUnused: Bool { !isReady && nodes.isEmpty }
+
+    private var state: String { isReady ? "ready" : isUnused ? "unused" : "starting" }
 
     var advice: [String] {
         var advice: [String] = []
@@ -60,8 +65,11 @@ struct RegionStatus: Sendable {
     }
 
     /// The line for `cairn admin status`.
-    var summary: String {
-        "Region \(name): \(state), with nodes \(nodes.map(\.node)); backups: "
+    func summary(_ groups: [ClusterStatus.Group]) -> String {
+        if isUnused { return "Region \(name): unused" }
+        let isDown = isReady && groups.contains { shards.contains($0.number) && $0.leader == nil }
+        return
+            "Region \(name): \(isDown ? "degraded" : state), with nodes \(nodes.map(\.node)); backups: "
             + (backups?.row.destination?.location ?? "not scheduled")
     }
 
@@ -82,6 +90,17 @@ extension ClusterStatus {
         layout.regions.compactMap { region in
             region.backups?.alarm.map { "\($0) in region \(region.name)" }
         }.first
+    }
+
+    var regionAdvice: [String] {
+        let regions = layout.regions.filter { !$0.isUnused }
+        let hasBackups = regions.contains { $0.backups?.row.destination != nil }
+        let forgotten = regions.filter { hasBackups && $0.isReady && $0.backups?.state == .off }
+        return regions.flatMap(\.advice)
+            + forgotten.map {
+                "region \($0.name): no scheduled backup has its drives; run `cairn admin backup "
+                    + "schedule set --data-region \($0.name)`"
+            }
     }
 
     /// Refuses to let a node leave if no other node of its region can take over its roles.

@@ -153,7 +153,8 @@ extension AuditLogEntry {
         func text(_ text: String?) -> JSONValue.Content { text.map { .string($0) } ?? .null }
         return object([
             ("id", text("\(position)")), ("change", number(position.sequence)),
-            ("time", text(date(position.time))), ("account", identifier(account)), ("user", text(user)),
+            ("time", text(date(position.time))), ("account", identifier(account)),
+            ("user", text(user)),
             ("from", text(address)), ("action", text(action)), ("drive", text(drive)),
             ("file", text(file)), ("subject", subject.map(identifier) ?? .null),
             ("name", text(name)), ("value", value.map(identifier) ?? .null),

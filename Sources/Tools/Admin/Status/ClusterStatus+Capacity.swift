@@ -64,7 +64,12 @@ extension ClusterStatus {
             "Failure tolerance: \(text(metadataTolerance)) for metadata, "
                 + "\(text(dataTolerance)) for file data."
         ]
-        let nodeCount = nodes.count(where: \.node.row.takesShards)
+        lines += siteLines
+        // A shard's voters are in one region, so the smallest region sets the limit.
+        let counts = layout.regions.filter(\.isReady).map {
+            $0.nodes.count(where: \.row.takesShards)
+        }
+        let nodeCount = counts.min() ?? nodes.count(where: \.node.row.takesShards)
         // The next odd number of voters is the first that tolerates another failure.
         let voterCount = (layout.policy.replicaCount + 1) | 1
         if metadataTolerance > 0, voterCount <= min(nodeCount, MembershipPlanner.voterCountMax) {

@@ -7,18 +7,22 @@ internal import World
 
 // The output about each node and each group.
 extension ClusterStatus {
+    /// Has columns for zones and regions if the cluster uses them.
     var nodeTable: String {
-        var table = Table([
-            "node", "name", "roles", "state", "health", "node address",
-            "admin address",
-        ])
+        let hasZones = nodes.contains { $0.node.row.zone != nil }
+        var columns = ["node", "name", "roles", "state", "health", "node address", "admin address"]
+        if hasZones { columns.append("zone") }
+        if !layout.regions.isEmpty { columns.append("region") }
+        var table = Table(columns)
         for node in nodes {
-            table.add([
-                "\(node.number)", node.node.row.name, node.node.row.roles.text,
-                "\(node.node.row.state)", node.health,
-                node.node.row.addressForNodes?.description ?? "-",
-                node.node.row.addressForClients?.description ?? "-",
-            ])
+            let row = node.node.row
+            var cells = [
+                "\(node.number)", row.name, row.roles.text, "\(row.state)", node.health,
+                row.addressForNodes?.description ?? "-", row.addressForClients?.description ?? "-",
+            ]
+            if hasZones { cells.append(row.zone ?? "-") }
+            if !layout.regions.isEmpty { cells.append(regionName(of: node) ?? "-") }
+            table.add(cells)
         }
         return table.text
     }

@@ -304,7 +304,7 @@ struct ClusterStatus: Sendable {
             advice.append("\(forecastWarning): add disk space; see `cairn admin forecast`")
         }
         advice += (backups?.problems ?? []).map { Terminal.escaped($0) }
-        advice += layout.regions.flatMap(\.advice)
+        advice += regionAdvice + zoneAdvice
         advice += jobs.flatMap(\.advice)
         if infectedCount > 0 {
             advice.append(
@@ -390,7 +390,8 @@ struct ClusterStatus: Sendable {
         // Show the Raft groups only while something is wrong.
         let groupLines =
             isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
-        let backupLines = (backups.map { [$0.summary] } ?? []) + layout.regions.map(\.summary)
+        let regionLines = layout.regions.map { $0.summary(groups) }
+        let backupLines = (backups.map { [$0.summary] } ?? []) + regionLines
         let lines =
             [isHealthy ? "Healthy" : caveat ?? halt ?? fence ?? trouble, "", nodeTable, ""]
             + toleranceLines + shardLines + encryptionLines + backupLines + groupLines
