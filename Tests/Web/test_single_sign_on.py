@@ -107,6 +107,15 @@ def test_the_first_login_creates_an_account_that_outlasts_an_outage(open_page, p
     assert me(page)["name"] == name
 
 
+def test_a_user_in_no_group_logs_in(open_page, provider, name):
+    provider.add_user(f"lone-{name}")
+    page = open_page(f"{SITE}/drive/starred", user=None)
+    click(page, "Continue with Glewlwyd")
+    log_in_at_provider(page, f"lone-{name}")
+    page.wait_for_url(f"{SITE}/drive/starred")
+    assert me(page)["name"] == f"lone-{name}"
+
+
 def test_an_owner_links_an_account_and_confirms_in_a_pop_up(open_page, provider, name, tmp_path):
     page = log_in_with_password(open_page, User(f"old-{name}"), "/drive/settings")
     click(page, "Link account")
