@@ -120,7 +120,12 @@ package final class StorageMachines: @unchecked Sendable {
     }
 
     fileprivate func nodeSettings() -> StorageNode.Settings {
-        drawsNodeSettings ? StorageNode.Settings(drawing: &random) : .simulated
+        var settings = drawsNodeSettings ? StorageNode.Settings(drawing: &random) : .simulated
+        guard tiers != nil else { return settings }
+        // Short pages and long probes would take most of a run's time.
+        settings.chunks.probeFailureCountMax = 2
+        if random.chance(0.6) { settings.listCountMax = 1_000 }
+        return settings
     }
 
     /// Checks a node that has just started.
@@ -410,6 +415,7 @@ package actor StorageHost {
     fileprivate func begin(_ world: World, _ machines: StorageMachines) async {
         do {
             let settings = machines.nodeSettings()
+            try await machines.tiers?.editDisks(of: node, settings.chunks, world)
             let disk = StorageNode.Disk(world.files) { [node] in machines.index(of: node) }
             let storage = try await StorageNode.start(
                 node, machines.tiers?.disks(of: node).map(\.configuration) ?? [disk], on: lane,

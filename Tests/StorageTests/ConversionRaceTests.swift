@@ -8,13 +8,16 @@ import World
 
 /// Each test plays an order of events that would lose a chunk if one rule of conversions were broken.
 @Suite struct ConversionRaceTests {
-    private static func startConversion(to form: ChunkForm, of listed: ChunkPieces, in cluster: CodingCluster)
+    private static func startConversion(
+        to form: ChunkForm, of listed: ChunkPieces, in cluster: CodingCluster
+    )
         throws
     {
         try cluster.run { maintenance, view in
             let lane = await maintenance.client.lane
             Task(executorPreference: lane) {
-                _ = await maintenance.convert([listed], to: form, view) { old, _ in old.form != form }
+                _ = await maintenance.convert([listed], to: form, view) { old, _ in old.form != form
+                }
             }
         }
     }

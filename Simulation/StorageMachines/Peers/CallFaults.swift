@@ -25,6 +25,10 @@ final class CallFaults: @unchecked Sendable {
         case abandonedCall(Duration)
         /// A fragment's bytes are changed, and no checksum reveals that.
         case forgery
+        /// The caller gets this error, and the node hears nothing.
+        case denial(StorageFailureCode)
+        /// The call is never answered.
+        case silence
     }
 
     private struct Rule {

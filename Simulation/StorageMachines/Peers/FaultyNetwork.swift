@@ -107,6 +107,13 @@ private final class FaultyConnection: MessageConnection, ConnectionHandler, @unc
             let reply = StorageReply(ticket: call.ticket, reply: faults.drawFailure())
             deliver(StorageWire.frame(reply), after: .microseconds(200))
             return .accepted
+        case (.denial(let code), _):
+            let failure = StorageFailure(code: code, message: "simulated denial")
+            deliver(
+                StorageWire.frame(StorageReply(ticket: call.ticket, reply: .failed(failure))),
+                after: .microseconds(200))
+            return .accepted
+        case (.silence, _): return .accepted
         case (.abandonedCall(let delay), _):
             let reply = StorageReply(ticket: call.ticket, reply: faults.drawFailure())
             deliver(StorageWire.frame(reply), after: .microseconds(200))

@@ -41,13 +41,13 @@ final class ColdStoreModel: @unchecked Sendable {
         run.machines.beginEpoch()
     }
 
-    func store(for node: UInt64) -> ColdStore? {
-        guard let bucket, let machine = run.machines.machine(node) else { return nil }
+    func store(for node: UInt64, clock: (any Clock)?) -> ColdStore? {
+        guard let bucket, let clock else { return nil }
         let client =
             clients[node]
             ?? ColdBucket(
                 SimulatedBucket.Connection(bucket: bucket, node: node), key: bucket.key,
-                clock: machine.clock,
+                clock: clock,
                 random: { [self] in
                     (0..<$0).map { _ in UInt8(truncatingIfNeeded: run.random.next()) }
                 })
@@ -84,7 +84,7 @@ final class ColdStoreModel: @unchecked Sendable {
         case .loss(let found):
             run.simulator.note("s\(node) reports: \(found.text)")
             loss = found.text
-            if !(run.names + run.spareNames).contains(where: {
+            if !run.allNames.contains(where: {
                 found.text.contains("\($0)") && run.maySeemLost($0)
             }) {
                 run.fail("s\(node) reports a loss that hasn't happened: \(found.text)")

@@ -12,8 +12,10 @@ internal import World
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class TierFaults: @unchecked Sendable {
     enum Step: CaseIterable {
-        case list, read, write, condemn, confirm, remove, delete
+        case digest, list, read, write, condemn, confirm, remove, delete
         case listObjects, getObject, putObject, deleteObject
+        /// A question to the shards.
+        case references
     }
 
     private enum Strike: CaseIterable {
@@ -28,14 +30,14 @@ final class TierFaults: @unchecked Sendable {
     var interception: ((ObservedCall) -> CallFaults.Effect?)?
     /// Until when each node hears nothing from the control group.
     var isolatedUntil: [UInt64: Instant] = [:]
-    private unowned let run: TierSimulation
+    var outages: [StepOutage] = []
+    unowned let run: TierSimulation
     private var random: SeededGenerator
     private var changes: PlacementChanges
     private var traps: [Step: Strike] = [:]
     /// Users' reads of these forms are delayed, to let a conversion overtake the read.
     private var slowReads: [Digest: (code: ErasureCode?, until: Instant)] = [:]
-    /// Until when the holders of each kind of fragment give no lists.
-    private var unlistedUntil: [PieceKind: Instant] = [:]
+
     private let movesPartitions: Bool
     private let storeFaultProbability: Double
 
@@ -59,6 +61,10 @@ final class TierFaults: @unchecked Sendable {
         machines.network.settings.breakProbability = random.pick(0, 0, 0.002)
         repeating(within: .seconds(random.pick(5, 15, 40))) { $0.disturb() }
         repeating(within: .seconds(8)) { $0.harmVictim() }
+        repeating(within: .seconds(random.pick(10, 60))) { faults in
+            faults.interrupt(Self.conversionSteps + Self.coldSteps)
+            faults.run.cold.bucket?.latePutProbability = 0.2
+        }
         let strikes = Strike.allCases.filter { _ in random.chance(0.6) }
         repeating(within: .seconds(random.pick(0.5, 1.5, 3))) { faults in
             let steps = Step.allCases + [.read, .condemn, .confirm, .remove]
@@ -68,7 +74,8 @@ final class TierFaults: @unchecked Sendable {
     }
 
     func heal() {
-        (isActive, isolatedUntil) = (false, [:])
+        (isActive, isolatedUntil, outages) = (false, [:], [])
+        run.cold.bucket?.latePutProbability = 0
         simulator.note("the faults end")
         machines.callFaults.heal()
         machines.network.settings = NetworkSettings()
@@ -94,11 +101,8 @@ final class TierFaults: @unchecked Sendable {
     // MARK: Aimed faults
 
     func effect(on call: ObservedCall) -> CallFaults.Effect? {
-        if case .listPieces = call.call, let end = unlistedUntil[call.holder.kind],
-            simulator.now < end
-        {
-            return .refusal
-        }
+        if call.caller == TierGateway.node { return run.gateway.effect(on: call) }
+        if let effect = call.step.flatMap({ outage(of: $0, at: call.holder) }) { return effect }
         guard isActive else { return interception?(call) }
         guard !call.isFromUser else {
             guard case .read = call.call, let slow = slowReads[call.ids[0]],
@@ -106,24 +110,17 @@ final class TierFaults: @unchecked Sendable {
             else { return nil }
             return .lateCall(slow.until - simulator.now)
         }
-        let step: Step? =
-            switch call.call {
-            case .listPieces: .list
-            case .read: .read
-            case .store: .write
-            case .condemn: .condemn
-            case .confirm: .confirm
-            case .remove: .remove
-            case .deleteChunks: .delete
-            default: nil
-            }
-        return step.flatMap { effect(at: $0, of: call.ids.first, by: call.caller, call.holder) }
+        return call.step.flatMap {
+            effect(at: $0, of: call.ids.first, by: call.caller, call.holder)
+        }
     }
 
     /// `holder` is nil for a request to the cold store.
     func effect(at step: Step, of id: Digest?, by caller: UInt64, _ holder: Holder? = nil)
         -> CallFaults.Effect?
     {
+        if caller == TierGateway.node { return run.gateway.effect(at: step) }
+        if holder == nil, let effect = outage(of: step) { return effect }
         guard isActive else { return nil }
         let isUnlucky = holder == nil && random.chance(storeFaultProbability)
         let isExposed =
@@ -181,7 +178,9 @@ final class TierFaults: @unchecked Sendable {
             isolatedUntil[node] = simulator.now + .seconds(4)
         }
         if run.cold.bucket != nil, random.chance(0.1) { return run.cold.verify() }
-        if random.chance(run.cold.isAccepting ? 0.4 : 0.2) { return run.cold.toggle() }
+        if run.neverCodes || random.chance(run.cold.isAccepting ? 0.4 : 0.2) {
+            return run.cold.toggle()
+        }
         let isOff = machines.view.code != nil && random.chance(0.5)
         machines.setCoding(
             isOff ? nil : ErasureCode.allCases.randomElement(using: &random),
@@ -197,6 +196,7 @@ final class TierFaults: @unchecked Sendable {
         }
         // A new holder must cope with old holders that are silent, down or behind.
         if isActive, random.chance(0.4) { withholdLists() }
+        if isActive, random.chance(0.4) { interrupt(Self.takeoverSteps) }
         for node in machines.numbers.shuffled(using: &random).prefix(
             isActive ? random.pick(0, 0, 1, 2, 3) : 0)
         {
@@ -208,14 +208,6 @@ final class TierFaults: @unchecked Sendable {
         }
         simulator.schedule(after: drawDuration()) { [self] in
             if run.areUsersActive { run.save(Array(run.names.shuffled(using: &random).prefix(3))) }
-        }
-    }
-
-    func withholdLists() {
-        for code in ErasureCode.allCases {
-            for kind in code.kinds.shuffled(using: &random).dropFirst(random.pick(1, 2, 3, 3, 3)) {
-                unlistedUntil[kind] = simulator.now + .seconds(4)
-            }
         }
     }
 

@@ -21,7 +21,7 @@ extension TierSimulation {
     func rest(after occasion: String) {
         var (seconds, quietSeconds) = (0, 0)
         wait(occasion) { reports in
-            if seconds % 10 == 0 { scrub() }
+            if seconds % 5 == 0 { scrub() }
             if cold.loss != nil, cold.verification.map({ $0.finished != nil }) ?? true {
                 cold.verify()
             }
@@ -39,7 +39,7 @@ extension TierSimulation {
         guard machines.isPlaced else { return "the placement still changes" }
         guard !cold.isRemoving else { return "the cold store isn't removed" }
         if let loss = cold.loss { return "the cold store is suspected: \(loss)" }
-        for id in names + spareNames {
+        for id in allNames {
             if let reason = unfinishedWork(on: id) { return "\(reason): \(ledger.describe(id))" }
         }
         guard let bucket = cold.bucket else { return nil }
@@ -61,7 +61,43 @@ extension TierSimulation {
         if let holder = holders.first(where: { !ledger[id, $0].intact.isNow }) {
             return "\(holder) is damaged"
         }
+        for holder in holders where content(of: id).isCompressible(as: holder.kind) {
+            let rows = ledger[id, holder].rows.values
+            guard rows.contains(where: { $0.mark == nil && $0.place.byteCount >= $0.byteCount })
+            else { continue }
+            return "\(holder) isn't compressed"
+        }
         return holders.first { ledger[id, $0].rows.count > 1 }.map { "\($0) is on two disks" }
+    }
+
+    private func wrongTotal(in report: StorageReport, of node: UInt64) -> String? {
+        let pieces = ledger.pieces(at: node).flatMap { id, holder in
+            ledger[id, holder].rows.values.map { (code: holder.code, row: $0) }
+        }
+        let byteCount = pieces.reduce(0) { $0 + $1.row.byteCount }
+        if report.chunkCount != pieces.count || report.byteCount != byteCount { return "pieces" }
+        for code in ErasureCode.allCases {
+            let sizes = pieces.filter { $0.code == code }.map(\.row.byteCount)
+            let totals = report.fragments.first { $0.dataCount == code.dataCount }
+            guard Int(totals?.count ?? 0) == sizes.count,
+                Int(totals?.byteCount ?? 0) == sizes.reduce(0, +)
+            else { return "fragments" }
+        }
+        let storedByteCount = pieces.reduce(0) { $0 + $1.row.place.byteCount }
+        if Int(report.byteCountSaved ?? 0) != byteCount - storedByteCount {
+            return "compressed bytes"
+        }
+        if !report.disks.isEmpty,
+            report.disks.reduce(0, { $0 + Int($1.byteCount) }) != storedByteCount
+        {
+            return "disks"
+        }
+        let free = disks(of: node).filter { $0.absentSince == nil }.reduce(0) {
+            $0 + $1.byteCountFree()
+        }
+        if abs(Int(report.byteCountFree) - free) > 1 << 20 { return "free space" }
+        if report.deletedCount > 0 || report.condemnedCount > 0 { return "garbage" }
+        return report.awaitedCount > 0 || report.missingCount ?? 0 > 0 ? "pending repairs" : nil
     }
 
     private func disagreement(with reports: [UInt64: StorageReport]) -> String? {
@@ -71,19 +107,18 @@ extension TierSimulation {
                 return "s\(node) reports: \(problem)"
             }
             if report.belowTargetCount > 0 { return "s\(node) reports chunks below the target" }
-            let pieces = ledger.pieces(at: node).filter { ledger[$0, $1].held.isNow }
-            let byteCount = pieces.reduce(0) {
-                $0 + content(of: $1.id).byteCount(of: $1.holder.kind)
+            if let total = wrongTotal(in: report, of: node) {
+                return "s\(node) miscounts its \(total)"
             }
-            let fragmentCount = report.fragments.reduce(0) { $0 + Int($1.count) }
-            guard report.chunkCount == pieces.count, report.byteCount == byteCount,
-                fragmentCount == pieces.count(where: { $0.holder.kind != .replica })
-            else { return "s\(node) reports other totals than its disks have" }
         }
-        let objectCount = files.keys.reduce(0) { $0 + cold.objects(of: $1).count }
-        if reports.values.reduce(0, { $0 + Int($1.coldCount ?? 0) }) != objectCount {
-            return "the nodes miscount the objects"
+        let objects = files.keys.flatMap(cold.objects).compactMap { cold.bucket?.puts[$0] }
+        func sum(_ part: (StorageReport) -> UInt64?) -> Int {
+            Int(reports.values.compactMap(part).reduce(0, +))
         }
+        guard sum(\.coldCount) == objects.count, sum(\.cold?.garbageCount) == 0,
+            sum(\.coldByteCount) == objects.reduce(0, { $0 + content(of: $1.id).bytes.count }),
+            sum(\.cold?.storedByteCount) == objects.reduce(0, { $0 + $1.byteCount })
+        else { return "the nodes miscount the objects" }
         let partitionCount = reports.values.reduce(0) { $0 + Int($1.partitionCount) }
         return partitionCount == PlacementTable.partitionCount
             ? nil : "the reports cover \(partitionCount) partitions"

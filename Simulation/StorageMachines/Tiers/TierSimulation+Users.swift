@@ -39,16 +39,18 @@ extension TierSimulation {
         using ids: [Digest],
         _ body: @escaping @Sendable (TierSimulation, StorageClient) async throws -> Void
     ) {
-        for id in ids {
-            ledger[id].firstUse = min(ledger[id].firstUse, date)
-            ledger[id].lastUseMax = max(
-                ledger[id].lastUseMax, date + (faults.isActive ? 40 : areUsersActive ? 6 : 3))
-        }
+        ids.forEach(noteUse)
         machines.numbers.compactMap(machines.host).randomElement(using: &random)?.run {
             [self] host in
             guard let client = host.client else { return }
             do { try await body(self, client) } catch { count("request failed") }
         }
+    }
+
+    func noteUse(of id: Digest) {
+        ledger[id].firstUse = min(ledger[id].firstUse, date)
+        ledger[id].lastUseMax = max(
+            ledger[id].lastUseMax, date + (faults.isActive ? 40 : areUsersActive ? 6 : 3))
     }
 
     func delete(_ id: Digest) {
@@ -182,7 +184,9 @@ extension TierSimulation {
 
 // A naive model of the shards, which sometimes answer late or not at all.
 extension TierSimulation: ChunkReferences {
-    private func drawIsAnswered() -> Bool { !faults.isActive || random.chance(0.93) }
+    private func drawIsAnswered() -> Bool {
+        faults.outage(of: .references) == nil && (!faults.isActive || random.chance(0.93))
+    }
 
     private func isReferenced(_ id: Digest) -> Bool {
         files[id] != nil || uploads[id].map { simulator.now < $0 } == true
@@ -202,7 +206,7 @@ extension TierSimulation: ChunkReferences {
     }
 
     func chunks(after last: Digest?, _ answer: @escaping @Sendable ([Digest]?) -> Void) {
-        let rest = (names + spareNames).filter { id in
+        let rest = allNames.filter { id in
             isReferenced(id) && last.map { $0 < id } ?? true
         }
         answer(drawIsAnswered() ? Array(rest.sorted().prefix(10)) : nil)
@@ -210,6 +214,6 @@ extension TierSimulation: ChunkReferences {
 
     func times(_ answer: @escaping @Sendable (ClosedRange<UInt64>?) -> Void) {
         let now = simulator.now.nanoseconds
-        answer(drawIsAnswered() ? now...now + 300_000_000 : nil)
+        answer(drawIsAnswered() ? now...(simulator.now + clockSkew).nanoseconds : nil)
     }
 }

@@ -9,7 +9,7 @@ internal import World
 /// within seconds, so they keep changing their tier while users save, read and delete them.
 ///
 /// A run has three phases: faults (`TierFaults`), a rest after which each chunk must have exactly its
-/// wanted pieces (`+Rest`), and a few drills on the healthy cluster (`+Drills`). `PieceLedger`,
+/// wanted pieces (`+Rest`), and a few drills on the healthy cluster (`Drills/`). `PieceLedger`,
 /// `CallChecker` and `SimulatedBucket` check every step of all phases.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
@@ -22,28 +22,39 @@ final class TierSimulation: @unchecked Sendable {
     /// network, where they are checked and may fail.
     let hasLocalCalls: Bool
     let beginsWithoutTiers: Bool
+    /// Whether the cold store is the only other tier.
+    let neverCodes: Bool
+    /// The difference between the shards' clocks.
+    let clockSkew: Duration
     /// The only node whose disks may lose data during the faults. Every table survives that.
-    let victim: UInt64?
+    private(set) var victim: UInt64?
     let names: [Digest]
     /// The chunks that only drills use.
     let spareNames: [Digest]
+    /// A long chunk, which is saved after the faults because it is costly to move.
+    let longName: Digest
     /// The chunks that files refer to, and since when.
     var files: [Digest: Instant] = [:]
     /// The chunks that uploads refer to, and until when.
     var uploads: [Digest: Instant] = [:]
     var areUsersActive = true
+    private var hasRested = false
+    var edits: [UInt64: DiskEdit] = [:]
     let hint = TierHint()
     private(set) lazy var ledger = PieceLedger(self)
     private(set) lazy var calls = CallChecker(self)
     private(set) lazy var cold = ColdStoreModel(self)
     private(set) lazy var faults = TierFaults(self)
+    private(set) lazy var gateway = TierGateway(self)
     private lazy var clock = machines.machine(1)?.clock
     private var nodeDisks: [UInt64: [TierDisk]] = [:]
     private var crashTimes: [UInt64: Instant] = [:]
 
     private static let contents = Dictionary(
-        uniqueKeysWithValues: ChunkContent.tiered.map { ($0.id, $0) })
+        uniqueKeysWithValues: (ChunkContent.tiered + ChunkContent.long).map { ($0.id, $0) })
 
+    var mayLackTiers: Bool { beginsWithoutTiers || neverCodes }
+    var allNames: [Digest] { names + spareNames + [longName] }
     var simulator: Simulator { machines.simulator }
     var settings: StorageMaintenance.Settings { machines.limits.maintenance }
 
@@ -58,6 +69,9 @@ final class TierSimulation: @unchecked Sendable {
         isCalm = random.chance(0.2)
         hasLocalCalls = random.chance(0.35)
         beginsWithoutTiers = random.chance(0.15)
+        neverCodes = random.chance(0.15)
+        clockSkew = .milliseconds(random.pick(300, 1_200))
+        longName = ChunkContent.long[random.pick(0, 1)].id
         let sizes = random.pick(3...3, 3...4, 3...4, 4...5, 4...5, 5...6, 6...7)
         let topology = StorageTopology(limits: sizes, mayShrink: false, using: &random)
         victim =
@@ -66,7 +80,7 @@ final class TierSimulation: @unchecked Sendable {
             nodes: topology.founders, in: simulator, VirtualNetwork(simulator: simulator),
             topology: topology, isEncrypted: Machine.encrypts(seed: seed))
         let all = ChunkContent.tiered.shuffled(using: &random)
-        names = all.prefix(random.pick(8, 16, 30)).map(\.id)
+        names = all.prefix(random.pick(8, 12, 20)).map(\.id)
         spareNames = all.filter { $0.bytes.count > 200 }.suffix(5).map(\.id)
         self.random = random
         machines.tiers = self
@@ -88,11 +102,11 @@ final class TierSimulation: @unchecked Sendable {
         settings.tierInterval = .seconds(1)
         settings.comparisonInterval = .seconds(3)
         settings.garbageCollectionInterval = .seconds(1)
-        settings.deletedTime = .seconds(5)
+        settings.deletedTime = .seconds(random.pick(3, 3, 5))
         settings.limits.confirmedCountMax = random.pick(500, 4_096)
         settings.limits.codedByteCountMin = 200
         settings.limits.convertedCountMax = random.pick(1, 3, 64)
-        settings.limits.surveyedCountMax = random.pick(5, 30, 4_000)
+        settings.limits.surveyedCountMax = random.pick(5, 30, 4_000, 4_000)
         machines.limits.maintenance = settings
         let members = machines.topology.members(Array(1...machines.topology.nodeCount))
         let zones = Dictionary(uniqueKeysWithValues: members.map { ("s\($0.node)", $0.zone) })
@@ -105,17 +119,28 @@ final class TierSimulation: @unchecked Sendable {
 
     func run() {
         if !beginsWithoutTiers {
-            machines.setCoding(ErasureCode.allCases.randomElement(using: &random))
-            if random.chance(0.5) { cold.toggle() }
+            if !neverCodes {
+                machines.setCoding(ErasureCode.allCases.randomElement(using: &random))
+            }
+            if neverCodes || random.chance(0.4) { cold.toggle() }
         }
         simulator.run(for: .milliseconds(200))
+        gateway.restart()
         for id in names where random.chance(0.8) { save([id]) }
         actLater()
         faults.begin()
-        for _ in 0..<30 where machines.flaw == nil { runOneSecond() }
+        for _ in 0..<random.pick(8, 20, 30) where machines.flaw == nil { runOneSecond() }
         areUsersActive = false
         faults.heal()
+        // Most drills need another tier.
+        if neverCodes, !cold.isAccepting { cold.toggle() }
+        if machines.view.code == nil, !cold.isAccepting, random.chance(0.7) {
+            machines.setCoding(ErasureCode.allCases.randomElement(using: &random))
+        }
+        runOneSecond()
+        if random.chance(0.5) { save([longName], isDeclared: true) }
         rest(after: "the faults")
+        (hasRested, victim) = (true, nil)
         runDrills()
         machines.stopMaintenance()
         simulator.run(for: .seconds(5))
@@ -135,7 +160,7 @@ final class TierSimulation: @unchecked Sendable {
         simulator.run(for: .milliseconds(500))
         let reports = machines.reports()
         let lost = Set(reports.values.flatMap(\.lost))
-        for id in names where !lost.isEmpty && lost.contains("\(id)") && !maySeemLost(id) {
+        for id in allNames where !lost.isEmpty && lost.contains("\(id)") && !maySeemLost(id) {
             fail("a chunk is reported as lost: \(ledger.describe(id))")
         }
         ledger.endExcuses()
@@ -150,7 +175,8 @@ final class TierSimulation: @unchecked Sendable {
 
     /// Whether a search for the chunk may have failed at some time, through no fault of the nodes.
     func maySeemLost(_ id: Digest) -> Bool {
-        ledger[id].excused.wasSometime(since: Instant(nanoseconds: 0))
+        if hasRested { return ledger[id].mayBeCalledLost || files[id] == nil }
+        return ledger[id].excused.wasSometime(since: Instant(nanoseconds: 0))
             || !ledger[id].unreferencedTimes.isEmpty
     }
 
@@ -181,7 +207,9 @@ final class TierSimulation: @unchecked Sendable {
         if !failed.isEmpty, node != ledger.unreliableNode { fail("s\(node) can't open \(failed)") }
         for disk in disks(of: node) {
             disk.absentSince = failed.contains(disk.name) ? simulator.now : nil
-            disk.index?.whenWritten = { [unowned self, unowned disk] in ledger.observe($0, on: disk)
+            disk.index?.whenWritten = { [unowned self, unowned disk] in
+                ledger.observe($0, on: disk)
+                disk.waitForStall()
             }
         }
         let open = disks(of: node).filter { $0.absentSince == nil }
@@ -210,7 +238,7 @@ final class TierSimulation: @unchecked Sendable {
         simulator.annotate(
             "s\(node) learns epoch \(view.epoch)\(view.next == nil ? "" : ", changing")")
         var view = view
-        view.coldStore = cold.store(for: node)
+        view.coldStore = cold.store(for: node, clock: machines.machine(node)?.clock)
         for member in view.current.members { view.zones[member.node] = member.zone }
         return view
     }

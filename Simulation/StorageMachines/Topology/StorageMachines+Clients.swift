@@ -63,6 +63,7 @@ extension StorageMachines {
                 for (id, isReferenced) in zip(chunks, answer ?? []) {
                     if !isReferenced {
                         ledger.noteUnreferenced(id, toldTo: node, askedAt: asked)
+                        tiers?.calls[node, id].unreferencedTimes.append(asked)
                     } else if ledger[id][node].isRetained, !ledger[id][node].held.isNow {
                         callFaults.hinderRevival(at: node)
                     }

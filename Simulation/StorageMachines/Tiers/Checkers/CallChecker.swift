@@ -22,6 +22,8 @@ final class CallChecker {
         var confirmations: [Holder: Instant] = [:]
         /// The start of the latest write of an object that a listing has confirmed.
         var objectPutAt: Instant?
+        /// When it asked the shards, and they found no reference.
+        var unreferencedTimes: [Instant] = []
     }
 
     /// A placement that has applied alone.
@@ -79,6 +81,17 @@ final class CallChecker {
                 return run.fail(
                     "\(call.holder) of chunk \(content.id.short) is sent with wrong bytes")
             }
+        case .deleteChunks(let deletion):
+            for (id, number) in zip(call.ids, deletion.numbers.numbers(of: 8)) {
+                let known = self[call.caller, id]
+                let due = known.marks[call.holder]?[number].map {
+                    $0 + run.settings.condemnedTime + run.clockSkew
+                }
+                if let due, known.unreferencedTimes.contains(where: { $0 >= due }) { continue }
+                run.fail(
+                    "s\(call.caller) deletes chunk \(id.short) without asking the shards after the grace period"
+                )
+            }
         case .remove(let removal):
             for (id, number) in zip(call.ids, removal.numbers.numbers(of: 8)) {
                 ledger[id, call.holder].quotedMarks.insert(number)
@@ -120,16 +133,13 @@ final class CallChecker {
     func check(_ reply: StorageReplyReply, to call: ObservedCall, isDelivered: Bool) {
         let (holder, since) = (call.holder, call.sentAt)
         if case .failed(let failure) = reply {
-            if failure.code == .missing, let id = call.ids.first,
-                ledger[id, holder].intact.wasAlways(since: since)
-                    || run.disks(of: holder.node).contains(where: { $0.isAbsent(since: since) })
-            {
-                run.fail("\(holder) of chunk \(id.short) is called missing, but may be on a disk")
-            }
+            if failure.code == .missing, let id = call.ids.first { requireAbsent(id, call) }
             return
         }
+        let served = earliestEnd(of: call, reply)
         if let epoch = call.epoch,
-            adoptions[holder.node]?.contains(where: { $0.epoch > epoch && $0.time < since }) == true
+            adoptions[holder.node]?.contains(where: { $0.epoch > epoch && $0.time < served })
+                == true
         {
             run.fail("s\(holder.node) serves a caller with the old epoch \(epoch)")
         }
@@ -150,9 +160,35 @@ final class CallChecker {
                 let latest = max(since, self[call.caller, id].confirmations[holder] ?? since)
                 if isDelivered { self[call.caller, id].confirmations[holder] = latest }
             }
+        case (.describe, .state(let state)) where state.byteCount == nil && state.deleted == nil:
+            requireAbsent(call.ids[0], call)
         case (.listPieces(let request), .pieces(let list)): check(list, request, call)
         default: break
         }
+    }
+
+    /// A call that has needed a stalled disk ends after the stall.
+    private func earliestEnd(of call: ObservedCall, _ reply: StorageReplyReply) -> Instant {
+        guard let stall = run.disks(of: call.holder.node).first?.stall, stall.contains(call.sentAt)
+        else { return call.sentAt }
+        let hasNeededDisk =
+            switch (call.call, reply) {
+            case (.store, .done): true
+            case (.condemn, .numbers(let marks)): marks.numbers.contains { $0 != 0 }
+            case (.confirm, .lengths(let lengths)): lengths.byteCounts.contains { $0 != 255 }
+            default: false
+            }
+        return hasNeededDisk ? stall.upperBound : call.sentAt
+    }
+
+    private func requireAbsent(_ id: Digest, _ call: ObservedCall) {
+        guard
+            ledger[id, call.holder].intact.wasAlways(since: call.sentAt)
+                || run.disks(of: call.holder.node).contains(where: {
+                    $0.isAbsent(since: call.sentAt)
+                })
+        else { return }
+        run.fail("\(call.holder) of chunk \(id.short) is called missing, but may be on a disk")
     }
 
     private func requireLive(_ id: Digest, _ call: ObservedCall) {
@@ -168,7 +204,7 @@ final class CallChecker {
         let items = list.pieces.items(of: 41)
         let ids = items.map { Digest(array: Array($0.prefix(Digest.byteCount))) }
         for (id, item) in zip(ids, items) where item[40] == 0 { requireLive(id, call) }
-        guard holder.node != run.victim else { return }
+        guard holder.node != run.victim, holder.node != ledger.unreliableNode else { return }
         let after = request.after.map { Digest(bytes: $0.bytes) }
         let last = list.hasMore ? ids.last : request.through.map { Digest(bytes: $0.bytes) }
         for id in run.names

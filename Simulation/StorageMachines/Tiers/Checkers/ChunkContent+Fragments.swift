@@ -1,6 +1,8 @@
+internal import Chunks
 internal import Crypto
 internal import Placement
 internal import VirtualWorld
+internal import World
 
 extension ChunkContent {
     /// Chunks of few partitions, whose sizes lie around the edges of fragments. The last ones have
@@ -15,15 +17,34 @@ extension ChunkContent {
             if partitions.contains(content.id.partitionNumber) { found.append(content) }
         }
         for byteCount in [5_000, 9_001, 17_000] {
-            let content = ChunkContent(byteCount: byteCount, &random)
             found += [
-                content,
-                ChunkContent(
-                    content.bytes.prefix(900) + [UInt8](repeating: 7, count: 2 * byteCount)),
+                ChunkContent(byteCount: byteCount, &random),
+                ChunkContent(byteCount: 2 * byteCount, &random).withFewSymbols,
             ]
         }
         return found
     }()
+
+    /// Chunks that span two frames of compression, and two blocks of the edge cache.
+    static let long: [ChunkContent] = {
+        var random = SeededGenerator(seed: 2)
+        let content = ChunkContent(byteCount: 70_001, &random)
+        return [content, content.withFewSymbols]
+    }()
+
+    /// Unlike a run of equal bytes, this compressible content shows a read at a wrong offset.
+    private var withFewSymbols: ChunkContent { ChunkContent(bytes.map { $0 & 3 }) }
+
+    /// Whether compression surely saves a block of the piece's record. Parities are noisier.
+    func isCompressible(as kind: PieceKind) -> Bool {
+        if case .fragment(let code, let index) = kind, index >= code.dataCount { return false }
+        return byteCount(of: kind) > 4_096 && bytes.prefix(20).allSatisfy { $0 < 4 }
+    }
+
+    func buffer(of kind: PieceKind) -> ChunkBuffer {
+        guard case .fragment(let code, let index) = kind else { return buffer }
+        return Fragments.encode(buffer, code)[index]
+    }
 
     /// One byte of a piece, computed without the nodes' own code. `Fragments` has the layout.
     func byte(at offset: Int, of kind: PieceKind) -> UInt8 {

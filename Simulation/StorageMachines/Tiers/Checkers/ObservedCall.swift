@@ -14,6 +14,22 @@ struct ObservedCall {
     /// The caller's epoch, if the holder must refuse an older one.
     private(set) var epoch: UInt64?
 
+    /// The step of maintenance that makes this call.
+    var step: TierFaults.Step? {
+        guard !isFromUser else { return nil }
+        return switch call {
+        case .digest, .digestPieces: .digest
+        case .list, .listPieces: .list
+        case .read(let read) where read.forMaintenance: .read
+        case .store: .write
+        case .condemn: .condemn
+        case .confirm: .confirm
+        case .remove: .remove
+        case .deleteChunks: .delete
+        default: nil
+        }
+    }
+
     init(_ head: StorageCall, from caller: UInt64, to node: UInt64, at time: Instant) {
         (call, self.caller, sentAt) = (head.call, caller, time)
         holder = Holder(head.kind.flatMap(PieceKind.init) ?? .replica, node)
@@ -21,6 +37,7 @@ struct ObservedCall {
         var hashes: [UInt8] = []
         switch call {
         case .read(let call): hashes = call.chunk.array
+        case .describe(let call): hashes = call.chunk.array
         case .store(let call): (hashes, epoch) = (call.chunk.array, call.epoch)
         case .stat(let call): (hashes, epoch) = (call.chunks, call.epoch)
         case .condemn(let call): (hashes, epoch) = (call.chunks, call.epoch)

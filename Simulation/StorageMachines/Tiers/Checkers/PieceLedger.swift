@@ -15,7 +15,9 @@ internal import World
 /// 3. A piece is deleted only if the chunk was unreferenced a grace period after that mark.
 /// 4. A restart loses no piece.
 /// 5. A last use lies between a user's first and latest request. Only large, old chunks change tier.
-/// 6. A new holder confirms a partition only with the fragments of all readable chunks.
+/// 6. A new holder confirms a partition only with the pieces of all readable chunks.
+/// 7. A deleted piece is retained for the whole time, unless a disk has been full.
+/// 8. A new piece goes to the emptiest disk for its tier. Fragments are compressed at once.
 final class PieceLedger {
     struct Piece {
         /// The piece's row on each mounted disk that has it.
@@ -26,6 +28,8 @@ final class PieceLedger {
         var intact = ReplicaLedger.Period()
         /// The disks that have the bytes of a deleted record.
         var retained: Set<Int> = []
+        /// When the oldest of these records was deleted, if that is known.
+        var deletedAt: Instant?
         /// A crash before this time undoes the latest write.
         var durableAt = Instant(nanoseconds: 0)
         var markTimes: [UInt64: Instant] = [:]
@@ -36,6 +40,10 @@ final class PieceLedger {
         var pieces: [Holder: Piece] = [:]
         /// A disk fault has taken a piece, and no form has been complete since.
         var excused = ReplicaLedger.Period()
+        /// A drill has left no readable form.
+        var isDestroyed = false
+        /// A drill has given the nodes a reason to report a loss.
+        var mayBeCalledLost = false
         /// When the shards were asked, and then called the chunk unreferenced.
         var unreferencedTimes: [Instant] = []
         /// When the last piece of a form, or an object, has vanished.
@@ -77,6 +85,10 @@ final class PieceLedger {
         .sorted { $0 < $1 }
     }
 
+    func lastUse(of id: Digest) -> UInt32 {
+        self[id].pieces.values.flatMap(\.rows.values).map(\.lastUse).max() ?? 0
+    }
+
     func describe(_ id: Digest) -> String {
         "chunk \(id.short) has \(holders(of: id)) and \(run.cold.objects(of: id).count) objects"
     }
@@ -94,6 +106,7 @@ final class PieceLedger {
         for (id, holder) in pieces(at: node) {
             self[id, holder].rows = [:]
             self[id, holder].retained = []
+            self[id, holder].deletedAt = nil
         }
         for disk in disks {
             for kind in PieceKind.all {
@@ -124,6 +137,7 @@ final class PieceLedger {
     func observe(_ batch: WriteBatch, on disk: TierDisk) {
         var removed: [(id: Digest, holder: Holder)] = []
         var deleted: Set<Digest> = []
+        var purged: [(id: Digest, holder: Holder)] = []
         batch.forEach { change, key, value in
             let start = key.byteCount - 1 - Digest.byteCount
             guard 0...1 ~= start, let id = Digest(copying: key.extracting((start + 1)...)),
@@ -137,12 +151,17 @@ final class PieceLedger {
                 if let row = rows.stored[id] { put(row, id, holder, disk) }
             case (1, .remove): removed.append((id, holder))
             case (4, .put):
+                if self[id, holder].retained.isEmpty { self[id, holder].deletedAt = now }
                 self[id, holder].retained.insert(disk.number)
                 deleted.insert(id)
-            case (4, .remove): self[id, holder].retained.remove(disk.number)
+            case (4, .remove):
+                if self[id, holder].retained.remove(disk.number) != nil {
+                    purged.append((id, holder))
+                }
             default: break
             }
         }
+        for (id, holder) in purged where !self[id, holder].held.isNow { checkPurge(id, holder) }
         for (id, holder) in removed { remove(id, holder, disk, isRetained: deleted.contains(id)) }
     }
 
@@ -154,12 +173,7 @@ final class PieceLedger {
             if holder.kind != .replica, !run.cold.wasCold(id) {
                 checkAge(of: id, run.settings.warmAfter)
             }
-            let isCoded = holder.kind != .replica
-            if run.isCalm, run.areUsersActive, disk.isForFragments != isCoded,
-                run.disks(of: disk.node).contains(where: { $0.isForFragments == isCoded })
-            {
-                run.fail("\(holder) of chunk \(id.short) is on a disk for the other tier")
-            }
+            if old == nil { checkNewRecord(row, id, holder, disk) }
         }
         if let mark = row.mark, mark != old?.mark {
             run.simulator.annotate("\(holder) of \(id.short) is condemned")
@@ -193,17 +207,17 @@ final class PieceLedger {
         checkDurability(of: id, "after \(event)")
         guard let marked = piece.markTimes[mark] else {
             // Without tiers, a former owner drops its replica without a mark.
-            if !run.beginsWithoutTiers || holder.kind != .replica {
+            if !run.mayLackTiers || holder.kind != .replica {
                 run.fail("\(event) without a deletion mark")
             }
             return
         }
         if isRetained {
-            let due = marked + run.settings.condemnedTime
+            let due = marked + run.settings.condemnedTime + run.clockSkew
             if !self[id].unreferencedTimes.contains(where: { $0 >= due }) {
                 run.fail("\(event), but wasn't unreferenced after the grace period")
             }
-        } else if !run.hasLocalCalls, !run.beginsWithoutTiers, !piece.quotedMarks.contains(mark) {
+        } else if !run.hasLocalCalls, !run.mayLackTiers, !piece.quotedMarks.contains(mark) {
             run.fail("\(event) under a mark that no removal has quoted")
         }
     }
@@ -235,7 +249,9 @@ final class PieceLedger {
 
     /// Checks invariant 1.
     func checkDurability(of id: Digest, _ occasion: @autoclosure () -> String) {
-        guard run.files[id] != nil, run.cold.objects(of: id).isEmpty else { return }
+        guard run.files[id] != nil, !self[id].isDestroyed, run.cold.objects(of: id).isEmpty else {
+            return
+        }
         let isKept =
             self[id].excused.isNow
             ? isDecodable(self[id].pieces.filter { $1.intact.isNow || !$1.retained.isEmpty }.keys)
@@ -270,22 +286,50 @@ final class PieceLedger {
         }
     }
 
+    /// Checks invariant 7.
+    private func checkPurge(_ id: Digest, _ holder: Holder) {
+        checkDurability(of: id, "after a purge")
+        guard let deleted = self[id, holder].deletedAt, holder.node != run.victim,
+            now - deleted < run.settings.deletedTime - .milliseconds(100),
+            !run.disks(of: holder.node).contains(where: \.wasFull)
+        else { return }
+        run.fail("\(holder) of chunk \(id.short) is purged after only \(now - deleted)")
+    }
+
+    /// Checks invariant 8.
+    private func checkNewRecord(
+        _ row: IndexRows.Stored, _ id: Digest, _ holder: Holder, _ disk: TierDisk
+    ) {
+        let isCoded = holder.kind != .replica
+        if isCoded, run.content(of: id).isCompressible(as: holder.kind),
+            row.place.byteCount >= row.byteCount
+        {
+            run.fail("\(holder) of chunk \(id.short) isn't compressed")
+        }
+        func rank(_ disk: TierDisk) -> (Int, Int) {
+            (disk.isForFragments == isCoded ? 1 : 0, disk.byteCountFree())
+        }
+        if run.isCalm, run.areUsersActive,
+            run.disks(of: disk.node).contains(where: { rank($0) > rank(disk) })
+        {
+            run.fail("\(holder) of chunk \(id.short) isn't on the emptiest disk for its tier")
+        }
+    }
+
     /// Checks invariant 6.
     func checkConfirmation(by node: UInt64, of partitions: [UInt8]) {
         let began = run.machines.changeBegan
         for id in chunks.keys.sorted()
         where partitions[id.partitionNumber / 8] & 1 << UInt8(id.partitionNumber % 8) != 0 {
-            for code in view.fragmentTables.keys.sorted() {
+            for code in view.forms {
                 let old = view.expectedHolders(of: id, code)
-                guard
-                    isDecodable(
-                        old.filter {
-                            $0.node != run.victim && self[id, $0].intact.wasAlways(since: began)
-                        })
-                else { continue }
+                let keptCount = old.count {
+                    $0.node != run.victim && self[id, $0].intact.wasAlways(since: began)
+                }
+                guard keptCount >= code?.dataCount ?? 2 else { continue }
                 for holder in view.expectedHolders(of: id, code, isNext: true)
                 where holder.node == node && !old.contains(holder) {
-                    run.count("fragment taken over")
+                    run.count("piece taken over")
                     guard !self[id, holder].live.wasSometime(since: began) else { continue }
                     run.fail(
                         "a partition is confirmed without an unmarked \(holder): \(describe(id))")

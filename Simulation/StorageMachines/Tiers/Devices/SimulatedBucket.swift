@@ -35,7 +35,10 @@ final class SimulatedBucket: @unchecked Sendable {
         }
 
         func get(_ name: String, until deadline: Instant) async throws -> [UInt8]? {
-            try await bucket.request(.getObject, name, node, deadline) { bucket.contents[name] }
+            try await bucket.request(.getObject, name, node, deadline, corrupt: { $0?[40] ^= 2 }) {
+                bucket.finishLatePuts(beside: name)
+                return bucket.contents[name]
+            }
         }
 
         func delete(_ name: String, until deadline: Instant) async throws {
@@ -57,6 +60,12 @@ final class SimulatedBucket: @unchecked Sendable {
     var contents: [String: [UInt8]] = [ColdBucket.marker: [1], foreignName: [2]]
     var isDown = false
     var truncatesObjects = false
+    var damagesObjects = false
+    /// How often a write fails, and takes effect only during the next transfer of the same chunk.
+    var latePutProbability = 0.0
+    /// Listings of the whole bucket leave these objects out.
+    var unlisted: Set<String> = []
+    private var latePuts: [Digest: [String: [UInt8]]] = [:]
     private(set) var puts: [String: Put] = [:]
     /// When each node began its latest listing of the whole bucket.
     private(set) var listingTimes: [UInt64: Instant] = [:]
@@ -92,15 +101,29 @@ final class SimulatedBucket: @unchecked Sendable {
                 run.fail("the cold store can read chunk \(id.short)")
             }
         }
+        if let id = puts[name]?.id, latePuts[id] == nil, run.random.chance(latePutProbability) {
+            latePuts[id] = [name: bytes]
+            throw NoAnswer()
+        }
         // A store may acknowledge an object, and drop it.
         let isDropped = run.faults.isActive && run.random.chance(0.04)
         try await request(.putObject, name, node, deadline) { [self] in
             guard !isDropped else { return }
             contents[name] = truncatesObjects ? bytes.dropLast() : bytes
+            if damagesObjects, !bytes.isEmpty { contents[name]?[40] ^= 1 }
+            finishLatePuts(beside: name)
             if let id = puts[name]?.id {
                 run.simulator.annotate("s\(node) writes object \(name.suffix(4)) of \(id.short)")
             }
         }
+    }
+
+    private func finishLatePuts(beside name: String) {
+        guard let id = puts[name]?.id, let late = latePuts.removeValue(forKey: id),
+            latePutProbability > 0
+        else { return }
+        run.count("object written late")
+        contents.merge(late) { $1 }
     }
 
     private func delete(_ name: String, _ node: UInt64, _ deadline: Instant) async throws {
@@ -124,8 +147,9 @@ final class SimulatedBucket: @unchecked Sendable {
         guard let listed = put.listings[node] else { return false }
         if run.calls[node, put.id].objectPutAt.map({ $0 >= listed }) == true { return true }
         let times = run.ledger[put.id].unreferencedTimes.filter { $0 >= put.time }
-        if let first = times.min(),
-            times.contains(where: { $0 - first >= run.settings.deletedTime })
+        if let first = times.min(), let seen = put.listings.values.min(),
+            let asked = run.calls[node, put.id].unreferencedTimes.max(),
+            asked >= max(first, seen + run.clockSkew) + run.settings.deletedTime
         {
             return true
         }
@@ -142,8 +166,9 @@ final class SimulatedBucket: @unchecked Sendable {
     {
         if prefix.isEmpty, after == nil { listingTimes[node] = now }
         let page = try await request(.listObjects, prefix, node, deadline) { [self] in
-            let found = contents.filter { $0.key.hasPrefix(prefix) && $0.key > after ?? "" }.sorted
-            { $0.key < $1.key }
+            let found = contents.filter { $0.key.hasPrefix(prefix) && $0.key > after ?? "" }
+                .filter { !prefix.isEmpty || !unlisted.contains($0.key) }
+                .sorted { $0.key < $1.key }
             return ObjectPage(
                 objects: found.prefix(pageCountMax).map { ($0.key, $0.value.count) },
                 hasMore: found.count > pageCountMax)
@@ -160,18 +185,19 @@ final class SimulatedBucket: @unchecked Sendable {
 
     private func request<Value: Sendable>(
         _ step: TierFaults.Step, _ name: String, _ node: UInt64, _ deadline: Instant,
-        _ body: @escaping () -> Value
+        corrupt: (inout Value) -> Void = { _ in }, _ body: @escaping () -> Value
     ) async throws -> Value {
         let simulator = run.simulator
         var arrival = run.random.duration(in: .milliseconds(1)...(.milliseconds(10)))
         var (answer, isAnswered, isServed) = (arrival * 2, true, true)
-        switch isDown ? .refusal : run.faults.effect(at: step, of: puts[name]?.id, by: node) {
-        case .refusal: isServed = false
-        case .lostReply, .corruption, .forgery: isAnswered = false
+        let effect = isDown ? .refusal : run.faults.effect(at: step, of: puts[name]?.id, by: node)
+        switch effect {
+        case .refusal, .denial, .silence: isServed = false
+        case .lostReply, .forgery: isAnswered = false
         case .lateCall(let delay): (arrival, answer) = (arrival + delay, answer + delay)
         case .lateReply(let delay): answer += delay
         case .abandonedCall(let delay): (arrival, isAnswered) = (arrival + delay, false)
-        case nil: break
+        case nil, .corruption: break
         }
         let value: Value? = await withCheckedContinuation { continuation in
             var result: Value?
@@ -180,7 +206,8 @@ final class SimulatedBucket: @unchecked Sendable {
                 continuation.resume(returning: isAnswered ? result : nil)
             }
         }
-        guard let value else { throw NoAnswer() }
+        guard var value else { throw NoAnswer() }
+        if effect == .corruption { corrupt(&value) }
         return value
     }
 }

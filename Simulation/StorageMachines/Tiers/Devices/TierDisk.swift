@@ -13,7 +13,10 @@ final class TierDisk: FileSystem, @unchecked Sendable {
     let isForFragments: Bool
     let device: InMemoryDisk
     var isMounted = true
-    var isFull = false
+    var isFull = false { didSet { wasFull = true } }
+    private(set) var wasFull = false
+    /// Reads of volumes and writes of the index don't end during this time.
+    var stall: Range<Instant>?
     var failsSyncs = false
     /// When the node last started, if it did so without this disk.
     var absentSince: Instant?
@@ -47,6 +50,13 @@ final class TierDisk: FileSystem, @unchecked Sendable {
         let index = ObservedIndex(base.injector.index(on: device))
         self.index = index
         return index
+    }
+
+    func waitForStall() {
+        let simulator = base.machine.simulator
+        if let stall, stall.contains(simulator.time) {
+            simulator.spend(stall.upperBound - simulator.time)
+        }
     }
 
     func isAbsent(since time: Instant) -> Bool { absentSince.map { $0 < time } == true }
@@ -86,7 +96,7 @@ final class TierDisk: FileSystem, @unchecked Sendable {
     func list(_ folder: String) throws(FileError) -> [String] { try files.list(full(folder)) }
     func remove(_ path: String) throws(FileError) { try files.remove(full(path)) }
     func syncFolder(_ path: String) throws(FileError) { try files.syncFolder(full(path)) }
-    func byteCountFree() -> Int { isFull ? 0 : 1 << 30 }
+    func byteCountFree() -> Int { isFull ? 0 : (1 + (number + Int(node)) % 3) << 30 }
 }
 
 private final class FailingFile: File {
@@ -111,6 +121,7 @@ private final class FailingFile: File {
     }
     func read(into buffer: AlignedBuffer, at offset: Int) throws(FileError) {
         try base.read(into: buffer, at: offset)
+        disk.waitForStall()
     }
     func byteCount() throws(FileError) -> Int { try base.byteCount() }
     func truncate(byteCount: Int) throws(FileError) { try base.truncate(byteCount: byteCount) }

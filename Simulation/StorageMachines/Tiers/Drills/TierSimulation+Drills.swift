@@ -8,17 +8,36 @@ internal import World
 
 // Experiments on a cluster at rest, whose outcomes are known exactly.
 extension TierSimulation {
-    private var coldChunks: [Digest] {
+    var largeFiles: [Digest] { files.keys.filter(isLarge).sorted() }
+    var coldChunks: [Digest] {
         files.keys.filter { !cold.objects(of: $0).isEmpty }.sorted()
     }
 
     func runDrills() {
-        let forTier =
-            cold.isAccepting
-            ? [loseColdStore, warmColdChunk, removeColdStore]
-            : [corruptFragment, losePieces, losePieces, overtakeReads, replaceNode, loseDisk]
-        let drills = ([stopNodes, keepChunksInUse] + forTier).shuffled(using: &random).prefix(2)
-        for drill in drills + [destroyChunk] where machines.flaw == nil { drill() }
+        run([
+            readWithOldPlacement, watchReads, disturbHolders, disturbColdReads, useEachChunk,
+            corruptFragment, cleanUpLeftovers,
+        ])
+        runOne(of: [stopNodes, stopNodes, keepChunksInUse, hideLastUse, hideLastUse])
+        if cold.isAccepting {
+            runOne(of: [
+                loseColdStore, warmColdChunk, warmOnRequest, damageNewObjects, restoreColdFile,
+            ])
+            if random.chance(neverCodes ? 0.8 : 0.5) { run([removeColdStore]) }
+        }
+        if !cold.isAccepting {
+            runOne(of: [losePieces, scrubOnce, overtakeReads, replaceNode])
+            runOne(of: [loseDisk, failDisk, countIncompleteChunks])
+        }
+        runOne(of: [destroyChunk, destroyChunk, useEdgeCache])
+    }
+
+    private func run(_ drills: [() -> Void]) {
+        for drill in drills where machines.flaw == nil { drill() }
+    }
+
+    private func runOne(of drills: [() -> Void]) {
+        run([drills[random.index(below: drills.count)]])
     }
 
     /// Reads the chunks, and returns the errors.
@@ -37,7 +56,7 @@ extension TierSimulation {
         return ids.map { id in results.withLock { $0[id] ?? nil } }
     }
 
-    private func readAll(_ occasion: String, _ methods: [ReadMethod] = ReadMethod.allCases) {
+    func readAll(_ occasion: String, _ methods: [ReadMethod] = ReadMethod.allCases) {
         let ids = files.keys.sorted()
         for case (let id, let error?) in zip(ids, failures(ofReading: ids, methods)) {
             fail("\(occasion), a read fails, and \(ledger.describe(id)): \(error)")
@@ -70,7 +89,7 @@ extension TierSimulation {
         }
         wait("nodes have stopped", seconds: 60) { reports in
             let count = reports.values.reduce(0) { $0 + Int($1.belowTargetCount) }
-            return count >= affectedCount
+            return count == affectedCount
                 ? nil : "\(count) of \(affectedCount) chunks are reported as below the target"
         }
         readAll("without the nodes \(nodes)")
@@ -78,6 +97,8 @@ extension TierSimulation {
         where random.chance(0.5) {
             machines.machine(node)?.kill()
         }
+        scrub()
+        for _ in 0..<2 { runOneSecond() }
         for case let error? in failures(ofReading: files.keys.sorted(), ReadMethod.allCases)
         where error.isLoss {
             fail("a chunk counts as lost while its holders are down: \(error)")
@@ -91,6 +112,7 @@ extension TierSimulation {
         let nodes = drawExpendableNodes()
         note("drill: pieces lost", "\(nodes)")
         let leftCount = Int(machines.topology.nodeCount) - machines.lost.count - nodes.count
+        if random.chance(0.5) { faults.interrupt(TierFaults.takeoverSteps + [.references]) }
         switch random.index(below: 3) {
         case 0 where leftCount >= machines.topology.sizes.lowerBound: faults.lose(nodes)
         case 1: faults.wipe(nodes.flatMap(disks))
@@ -102,10 +124,28 @@ extension TierSimulation {
         rest(after: "a loss at the nodes \(nodes)")
     }
 
+    /// One scrub finds all damage, and a repair that fails at first is repeated.
+    private func scrubOnce() {
+        let pieces = drawExpendableNodes().flatMap(ledger.pieces).filter {
+            ledger[$0, $1].held.isNow
+        }
+        note("drill: one scrub")
+        for (id, holder) in pieces { faults.damage(id, holder) }
+        faults.interrupt([.read])
+        scrub()
+        wait("a scrub", seconds: 20) { _ in
+            pieces.first { !ledger[$0, $1].intact.isNow }.map { "\($1) of \($0.short) is damaged" }
+        }
+        rest(after: "a scrub")
+    }
+
     /// A conversion removes the old fragments after a read has found no other form.
     private func overtakeReads() {
         guard let old = machines.view.code else { return }
         note("drill: reads overtaken")
+        // A new code must start a round by itself.
+        setTierInterval(.seconds(3_600))
+        defer { setTierInterval(settings.tierInterval) }
         let start = simulator.now + .seconds(2.5)
         faults.interception = { [simulator] call in
             guard case .read = call.call, call.holder.code == old else { return nil }
@@ -119,15 +159,53 @@ extension TierSimulation {
         rest(after: "a change of the code")
     }
 
-    /// A new holder gets all its fragments, although some old holders give no lists at first.
+    private func setTierInterval(_ interval: Duration) {
+        for node in machines.numbers {
+            machines.host(node)?.run { await $0.maintenance?.change { $0.tierInterval = interval } }
+        }
+    }
+
+    /// A new holder gets all its pieces, although a step fails at first.
     private func replaceNode() {
+        note("drill: node replaced", machines.view.code?.description ?? "")
+        if random.chance(0.3) { faults.withholdLists() } else { faults.interrupt([.read, .write]) }
+        replaceMember()
+        rest(after: "the replacement of a node")
+    }
+
+    func replaceMember() {
         let members = machines.view.current.members.map(\.node).shuffled(using: &random)
         let others = Set(1...machines.topology.nodeCount).subtracting(members + machines.lost)
-        guard let node = others.min() else { return }
-        note("drill: node replaced", machines.view.code?.description ?? "")
-        faults.withholdLists()
-        machines.place(on: (members.dropFirst() + [node]).sorted())
-        rest(after: "the replacement of a node")
+        if let node = others.min() { machines.place(on: (members.dropFirst() + [node]).sorted()) }
+    }
+
+    /// A disk that can't sync goes out of service. Its pieces no longer count, and are rebuilt.
+    private func failDisk() {
+        let pieces = machines.numbers.filter { disks(of: $0).count > 1 }.flatMap(ledger.pieces)
+        guard
+            let (id, holder) = pieces.filter({ ledger[$0, $1].held.isNow }).randomElement(
+                using: &random),
+            let number = ledger[id, holder].rows.keys.min()
+        else { return }
+        let (node, disk) = (holder.node, disks(of: holder.node)[number])
+        note("drill: disk failing", "\(number) of s\(node)")
+        (ledger.unreliableNode, disk.failsSyncs) = (node, true)
+        faults.damage(id, holder)
+        scrub()
+        wait("the failure of a disk", seconds: 60) { reports in
+            let failed = reports[node]?.disks.filter { $0.failure != nil }
+            return failed?.map(\.path) == [disk.name] ? nil : "it isn't reported"
+        }
+        disk.absentSince = simulator.now
+        disk.index?.whenWritten = { [unowned self] _ in
+            fail("a disk that is out of service changes")
+        }
+        ledger.adopt(disks(of: node).filter { $0 !== disk }, of: node)
+        rest(after: "the failure of a disk")
+        machines.machine(node)?.kill()
+        disk.failsSyncs = false
+        machines.start(node)
+        rest(after: "the return of a disk")
     }
 
     /// A node's other disks stand in for one that is full or unmounted.
@@ -164,6 +242,23 @@ extension TierSimulation {
         }
         readAll("with one absent and one wrong fragment")
         faults.interception = nil
+    }
+
+    /// Each kind of use is recorded, for replicas and for fragments.
+    private func useEachChunk() {
+        note("drill: uses recorded")
+        let (ids, began) = (diskChunks, date)
+        for id in ids {
+            if random.chance(0.3) {
+                save([id])
+            } else {
+                read(id, random.pick(.download, .range, .verified))
+            }
+        }
+        simulator.run(for: .seconds(2))
+        for id in ids where ledger.lastUse(of: id) < began {
+            fail("a use isn't recorded: \(ledger.describe(id))")
+        }
     }
 
     /// Each kind of use keeps a chunk in its tier, but a backup doesn't.
@@ -211,6 +306,7 @@ extension TierSimulation {
         }
         if random.chance(0.5) { (bucket.contents, bucket.isDown) = ([:], false) }
         scrub()
+        cold.verify()
         for error in failures(ofReading: ids, [.download, .verified]) where error?.isLoss == true {
             fail("a chunk counts as lost while the cold store is unavailable")
         }
@@ -243,28 +339,59 @@ extension TierSimulation {
         if cold.objects(of: id).count > 1 { fail("an older object stays: \(ledger.describe(id))") }
     }
 
+    /// A file comes back after its object was marked for deletion. The mark goes, and the object stays.
+    private func restoreColdFile() {
+        guard let id = coldChunks.randomElement(using: &random), let bucket = cold.bucket else {
+            return
+        }
+        note("drill: cold file restored")
+        let count = bucket.contents.count
+        delete(id)
+        wait("a deletion", seconds: 20) { _ in
+            bucket.contents.count > count ? nil : "no object is marked"
+        }
+        files[id] = simulator.now
+        let end = simulator.now + settings.deletedTime + .seconds(random.pick(0, 6))
+        faults.begin(StepOutage(step: .references, end: end))
+        rest(after: "the return of a file")
+    }
+
     private func removeColdStore() {
         note("drill: cold store removed")
         // The store can become empty without the nodes that collect no object.
         let collectors = ([0] + coldChunks.map(\.partitionNumber)).map {
             machines.view.current.owner(of: $0, copy: 0)
         }
-        for node in machines.numbers where !collectors.contains(node) {
-            faults.isolatedUntil[node] = simulator.now + .seconds(6)
+        switch random.index(below: 4) {
+        case 0:
+            for node in machines.numbers where !collectors.contains(node) {
+                faults.isolatedUntil[node] = simulator.now + .seconds(6)
+            }
+        case 1: faults.interrupt([.write, .confirm, .confirm, .getObject])
+        default:
+            cold.bucket?.unlisted = Set(coldChunks.prefix(1).flatMap(cold.objects))
+            simulator.schedule(after: .seconds(5)) { [bucket = cold.bucket] in bucket?.unlisted = []
+            }
         }
         cold.toggle()
+        overtakeColdReads()
         rest(after: "the removal of the cold store")
         readAll("without the cold store")
     }
 
     /// A lost chunk is reported, and its remaining pieces stay.
     private func destroyChunk() {
-        guard random.chance(0.4),
-            let id = files.keys.filter(isLarge).sorted().randomElement(using: &random)
-        else { return }
+        guard let id = largeFiles.randomElement(using: &random) else { return }
         note("drill: chunk destroyed", "\(id.short)")
-        let holders = ledger.holders(of: id)
-        for holder in holders.shuffled(using: &random).prefix(3) { faults.damage(id, holder) }
+        ledger[id].isDestroyed = true
+        ledger[id].mayBeCalledLost = true
+        let holders = ledger.holders(of: id).shuffled(using: &random)
+        let kept = holders.dropFirst(random.pick(3, 3, 6))
+        if random.chance(0.5) {
+            for holder in holders.dropLast(kept.count) { faults.damage(id, holder) }
+        } else if !holders.isEmpty {
+            stage([id: kept.map { StagedPiece(holder: $0) }])
+        }
         for name in cold.objects(of: id) {
             if random.chance(0.5) {
                 cold.bucket?.contents[name] = nil
@@ -273,6 +400,9 @@ extension TierSimulation {
             }
         }
         ledger[id].excused.set(true, at: simulator.now)
+        if random.chance(0.5) {
+            faults.interrupt(cold.isAccepting ? [.getObject, .references] : [.references])
+        }
         if cold.isAccepting { cold.verify() } else { scrub() }
         wait("the loss of chunk \(id.short)", seconds: 60) { reports in
             if cold.isAccepting, cold.loss == nil || cold.verification?.finished == nil {
@@ -283,7 +413,8 @@ extension TierSimulation {
         if failures(ofReading: [id], [.verified])[0]?.isLoss != true {
             fail("a read doesn't call chunk \(id.short) lost")
         }
-        guard cold.isAccepting, let other = coldChunks.first(where: { $0 != id }) else { return }
+        guard cold.isAccepting else { return outliveLoss(of: id, keeping: kept.map(\.kind)) }
+        guard let other = coldChunks.first(where: { $0 != id }) else { return }
         let objects = cold.objects(of: other)
         simulator.run(for: .seconds(2))
         read(other, .range)
@@ -291,5 +422,20 @@ extension TierSimulation {
         if cold.objects(of: other) != objects {
             fail("chunks move to a cold store that has lost data")
         }
+    }
+
+    /// A lost chunk doesn't block a placement change, and the next upload repairs it.
+    private func outliveLoss(of id: Digest, keeping kinds: [PieceKind]) {
+        guard random.chance(0.4) else { return }
+        replaceMember()
+        wait("a placement change beside a lost chunk") { _ in
+            machines.isPlaced ? nil : "it hasn't finished"
+        }
+        for _ in 0..<3 { runOneSecond() }
+        if !Set(ledger.holders(of: id).map(\.kind)).isSuperset(of: kinds) {
+            fail("a lost chunk's pieces don't stay: \(ledger.describe(id))")
+        }
+        save([id], sendsAll: true)
+        rest(after: "the upload of a lost chunk")
     }
 }
