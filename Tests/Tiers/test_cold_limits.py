@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from downloads import wait_until
 from test_cold import bucket, proxy, site  # noqa: F401
 
 
@@ -50,11 +51,23 @@ def test_copies_need_quota_first_and_take_turns(site, proxy):
     def copy(number):
         return ben.api("POST", f"files/{site.ids['random']}/copy", {"name": str(number), "parent_folder_id": "root"})
 
-    site.admin("user", "set", "ben", "--quota", "100kB")
+    def set_quota(size):
+        site.admin("user", "set", "ben", "--quota", size)
+        wait_until(has_space if size == "1GB" else lambda: not has_space())
+
+    def has_space():
+        """A drive learns of its new quota a moment later."""
+        try:
+            return ben.api("POST", "files/upload/init", {
+                "name": os.urandom(4).hex(), "parent_folder_id": "root", "size": 300_000, "chunk_hashes": ["1" * 64]})
+        except AssertionError as error:
+            assert "quota_exceeded" in str(error)
+
+    set_quota("100kB")
     with pytest.raises(AssertionError, match="quota_exceeded"):
         copy(0)
     assert downloads == []
-    site.admin("user", "set", "ben", "--quota", "1GB")
+    set_quota("1GB")
     at_once(copy)
     assert len(downloads) <= 2 and len(ben.names("root")) == 16
 
