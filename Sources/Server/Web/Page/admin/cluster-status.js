@@ -35,7 +35,9 @@ export function renderClusterStatus(status) {
             card("Copies of files", replicaHealth(status)),
             card("Repair", repairProgress(status)),
             card("Disk usage", diskUsage(status.nodes)),
-            ...backupSchedules(status).map((one) => card(`Backups${one.suffix}`, backupHealth(one))),
+            ...backupSchedules(status).map((one) =>
+                card(`Backups${one.suffix}`, backupHealth(one))
+            ),
         ),
         ...renderTiers(status.tiers),
         h("h2", {}, "Nodes"),

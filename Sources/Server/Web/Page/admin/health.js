@@ -54,7 +54,8 @@ export function replicaHealth({ storage, nodes }) {
         return {
             level: "error",
             title: `${countText(storage.chunks_lost, "chunk")} unreadable`,
-            text: "Start all nodes and check their disks. “cairn admin storage lost” lists the files.",
+            text:
+                "Start all nodes and check their disks. “cairn admin storage lost” lists the files.",
         };
     }
     if (storage.state === "unknown") {
