@@ -181,6 +181,8 @@ import World
         end.signal()
         while await node.watchDisks().isEmpty { await Task.yield() }
         #expect(await node.pieceCounts() == [2, 1])
+        // The disk comes last until a probe has measured its free space.
+        await node.probeDisk()
         try await node.removeAllDuplicates()
         #expect(await node.pieceCounts() == [2, 0])
         #expect(try await node.confirm([id], 1, kind: kind) == [true])
