@@ -124,6 +124,7 @@ package final class StorageMachines: @unchecked Sendable {
         guard tiers != nil else { return settings }
         // Short pages and long probes would take most of a run's time.
         settings.chunks.probeFailureCountMax = 2
+        settings.silentCheckCountMax = 3
         if random.chance(0.6) { settings.listCountMax = 1_000 }
         return settings
     }

@@ -256,8 +256,11 @@ final class TierFaults: @unchecked Sendable {
         guard let node = run.victim, let base = machines.disks[node],
             let disk = run.disks(of: node).randomElement(using: &random)
         else { return }
+        // A hanging disk returns by itself, and its node then runs on for a while.
+        let hangEnd = run.disks(of: node).compactMap(\.hangsUntil).max()
+        if let hangEnd, simulator.now < hangEnd + .seconds(2) { return }
         guard !hasFaultyDisk else { return repairDisks() }
-        switch random.index(below: 12) {
+        switch random.index(below: 15) {
         case 0 where movesPartitions && changes.canLoseNode: lose([node])
         case 1, 2: wipe([disk])
         case 3..<8 where run.disks(of: node).count > 1:
@@ -266,6 +269,10 @@ final class TierFaults: @unchecked Sendable {
             run.note(
                 disk.isMounted ? "disk failing" : "disk unmounted", "\(disk.number) of s\(node)")
             if !disk.isMounted { restart(node) }
+        case 9..<12:
+            (hasFaultyDisk, run.ledger.unreliableNode) = (true, node)
+            run.note("disk hanging", "\(disk.number) of s\(node)")
+            disk.hangsUntil = simulator.now + .seconds(random.pick(5, 6, 7))
         case 8:
             (hasFaultyDisk, run.ledger.unreliableNode) = (true, node)
             run.note("disk errors", "at s\(node)")
@@ -283,7 +290,9 @@ final class TierFaults: @unchecked Sendable {
         hasFaultyDisk = false
         restart(node)
         machines.disks[node]?.injector.errorProbability = 0
-        for disk in run.disks(of: node) { (disk.isMounted, disk.failsSyncs) = (true, false) }
+        for disk in run.disks(of: node) {
+            (disk.isMounted, disk.failsSyncs, disk.hangsUntil) = (true, false, nil)
+        }
     }
 
     func damage(_ id: Digest, _ holder: Holder) {

@@ -49,8 +49,8 @@ extension TierSimulation {
 
     func noteUse(of id: Digest) {
         ledger[id].firstUse = min(ledger[id].firstUse, date)
-        ledger[id].lastUseMax = max(
-            ledger[id].lastUseMax, date + (faults.isActive ? 40 : areUsersActive ? 6 : 3))
+        // A request may reach a holder just before its deadline, and is saved a second later.
+        ledger[id].lastUseMax = max(ledger[id].lastUseMax, date + (faults.isActive ? 40 : 6))
     }
 
     func delete(_ id: Digest) {

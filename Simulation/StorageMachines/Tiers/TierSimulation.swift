@@ -38,7 +38,7 @@ final class TierSimulation: @unchecked Sendable {
     /// The chunks that uploads refer to, and until when.
     var uploads: [Digest: Instant] = [:]
     var areUsersActive = true
-    private var hasRested = false
+    private(set) var hasRested = false
     var edits: [UInt64: DiskEdit] = [:]
     let hint = TierHint()
     private(set) lazy var ledger = PieceLedger(self)

@@ -184,6 +184,10 @@ final class PieceLedger {
         {
             self[id].lastUseMax = max(self[id].lastUseMax, run.date + 1)
         }
+        // A use gets the time at which it is saved, which a faulty disk delays.
+        if holder.node == unreliableNode {
+            self[id].lastUseMax = max(self[id].lastUseMax, row.lastUse)
+        }
         if row.lastUse < old?.lastUse ?? self[id].firstUse || row.lastUse > self[id].lastUseMax {
             run.fail(
                 "\(holder) of chunk \(id.short) has a wrong last use, \(Int(run.date) - Int(row.lastUse)) s ago"
@@ -301,7 +305,9 @@ final class PieceLedger {
         _ row: IndexRows.Stored, _ id: Digest, _ holder: Holder, _ disk: TierDisk
     ) {
         let isCoded = holder.kind != .replica
-        if isCoded, run.content(of: id).isCompressible(as: holder.kind),
+        // Beside a hanging disk, compression is left to the scrub.
+        if isCoded, holder.node != unreliableNode,
+            run.content(of: id).isCompressible(as: holder.kind),
             row.place.byteCount >= row.byteCount
         {
             run.fail("\(holder) of chunk \(id.short) isn't compressed")

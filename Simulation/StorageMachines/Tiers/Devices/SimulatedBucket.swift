@@ -147,9 +147,11 @@ final class SimulatedBucket: @unchecked Sendable {
         guard let listed = put.listings[node] else { return false }
         if run.calls[node, put.id].objectPutAt.map({ $0 >= listed }) == true { return true }
         let times = run.ledger[put.id].unreferencedTimes.filter { $0 >= put.time }
+        // Without faults, the first question follows the reading of the clocks at once.
+        let lead = run.isCalm || run.hasRested ? run.clockSkew - .milliseconds(10) : .zero
         if let first = times.min(), let seen = put.listings.values.min(),
             let asked = run.calls[node, put.id].unreferencedTimes.max(),
-            asked >= max(first, seen + run.clockSkew) + run.settings.deletedTime
+            asked >= max(first + lead, seen + run.clockSkew) + run.settings.deletedTime
         {
             return true
         }

@@ -17,6 +17,8 @@ final class TierDisk: FileSystem, @unchecked Sendable {
     private(set) var wasFull = false
     /// Reads of volumes and writes of the index don't end during this time.
     var stall: Range<Instant>?
+    /// Like a stall, but of this disk alone, and so long that the node stops waiting for it.
+    var hangsUntil: Instant?
     var failsSyncs = false
     /// When the node last started, if it did so without this disk.
     var absentSince: Instant?
@@ -52,7 +54,13 @@ final class TierDisk: FileSystem, @unchecked Sendable {
         return index
     }
 
+    private func waitWhileHanging() {
+        let simulator = base.machine.simulator
+        if let end = hangsUntil, simulator.time < end { simulator.spend(end - simulator.time) }
+    }
+
     func waitForStall() {
+        waitWhileHanging()
         let simulator = base.machine.simulator
         if let stall, stall.contains(simulator.time) {
             simulator.spend(stall.upperBound - simulator.time)
@@ -96,7 +104,10 @@ final class TierDisk: FileSystem, @unchecked Sendable {
     func list(_ folder: String) throws(FileError) -> [String] { try files.list(full(folder)) }
     func remove(_ path: String) throws(FileError) { try files.remove(full(path)) }
     func syncFolder(_ path: String) throws(FileError) { try files.syncFolder(full(path)) }
-    func byteCountFree() -> Int { isFull ? 0 : (1 + (number + Int(node)) % 3) << 30 }
+    func byteCountFree() -> Int {
+        waitWhileHanging()
+        return isFull ? 0 : (1 + (number + Int(node)) % 3) << 30
+    }
 }
 
 private final class FailingFile: File {

@@ -20,14 +20,13 @@ extension TierSimulation {
         ])
         runOne(of: [stopNodes, stopNodes, keepChunksInUse, hideLastUse, hideLastUse])
         if cold.isAccepting {
-            runOne(of: [
-                loseColdStore, warmColdChunk, warmOnRequest, damageNewObjects, restoreColdFile,
-            ])
+            runOne(of: [loseColdStore, restoreColdFile])
+            runOne(of: [warmColdChunk, warmOnRequest, damageNewObjects])
             if random.chance(neverCodes ? 0.8 : 0.5) { run([removeColdStore]) }
         }
         if !cold.isAccepting {
             runOne(of: [losePieces, scrubOnce, overtakeReads, replaceNode])
-            runOne(of: [loseDisk, failDisk, countIncompleteChunks])
+            runOne(of: [loseDisk, failDisk, hangDisk, countIncompleteChunks])
         }
         runOne(of: [destroyChunk, destroyChunk, useEdgeCache])
     }
@@ -177,6 +176,29 @@ extension TierSimulation {
         let members = machines.view.current.members.map(\.node).shuffled(using: &random)
         let others = Set(1...machines.topology.nodeCount).subtracting(members + machines.lost)
         if let node = others.min() { machines.place(on: (members.dropFirst() + [node]).sorted()) }
+    }
+
+    /// A node serves without a disk that hangs, and takes it back without a restart.
+    private func hangDisk() {
+        let all = machines.view.current.members.flatMap { disks(of: $0.node) }
+        guard let disk = all.randomElement(using: &random) else { return }
+        note("drill: disk hanging", "\(disk.number) of s\(disk.node)")
+        let end = simulator.now + .seconds(12)
+        (ledger.unreliableNode, disk.hangsUntil) = (disk.node, end)
+        let converts = random.chance(0.5)
+        if converts { machines.setCoding(machines.view.forms.shuffled(using: &random)[0]) }
+        wait("a disk has stopped", seconds: 10) { reports in
+            reports[disk.node]?.hasDiskOutOfService == true ? nil : "it isn't reported"
+        }
+        // A read that a conversion overtakes may wait for the disk until its deadline.
+        if !converts { readAll("beside a hanging disk", [.download, .range]) }
+        simulator.run(until: end)
+        wait("the end of a hang", seconds: 5) { reports in
+            reports[disk.node]?.hasDiskOutOfService == false
+                ? nil : "the disk is still out of service"
+        }
+        rest(after: "the end of a hang")
+        ledger.unreliableNode = nil
     }
 
     /// A disk that can't sync goes out of service. Its pieces no longer count, and are rebuilt.
@@ -353,6 +375,7 @@ extension TierSimulation {
         files[id] = simulator.now
         let end = simulator.now + settings.deletedTime + .seconds(random.pick(0, 6))
         faults.begin(StepOutage(step: .references, end: end))
+        if let other = coldChunks.last, other != id { delete(other) }
         rest(after: "the return of a file")
     }
 
