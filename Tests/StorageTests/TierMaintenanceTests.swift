@@ -75,6 +75,16 @@ import World
         #expect(try moved.isEmpty && cluster.pieces().holders(of: .replicas).count == 3)
     }
 
+    @Test func `a round isn't finished while all holders of a code are behind`() throws {
+        let others = ReadCluster.members(1...6).filter { $0.node != cluster.collector }
+        cluster.view.fragmentTables[ReadCluster.code] = FragmentTable(
+            ReadCluster.code, for: others, after: nil)
+        try cluster.store(fragments)
+        cluster.view.code = nil
+        cluster.view.epoch += 1
+        #expect(try cluster.round()?.hasSuffix("doesn't answer") == true)
+    }
+
     @Test func `a replica with wrong bytes is never coded`() throws {
         let wrong = ReadCluster.chunk(cluster.base.content.reversed(), as: cluster.id)
         wrong.lastUse = 1

@@ -78,7 +78,7 @@ extension StorageMaintenance {
         let partitions = summary.partitions(collectedBy: client.own, view).filter {
             movesReplicas || summary.hasFragments(in: $0)
         }
-        var reason: String?
+        var reason = hiddenHolder(in: summary, view).map { "node \($0.node) doesn't answer" }
         let isFinished = await survey(partitions, summary, view) { survey in
             if let holder = survey.silent.min() { reason = "node \(holder.node) doesn't answer" }
             // Rule 2: chunks with a silent holder wait.
@@ -93,6 +93,24 @@ extension StorageMaintenance {
             }
         }
         return isFinished ? reason : changing
+    }
+
+    /// A holder of fragments that this node collects but can't see, because all their holders are
+    /// silent or don't know the epoch yet.
+    private func hiddenHolder(in summary: PieceSummary, _ view: PlacementView) -> PieceHolder? {
+        guard view.current.members.contains(where: { !summary.answering.contains($0.node) }) else {
+            return nil
+        }
+        for form in view.codedForms {
+            for partition in 0..<PlacementTable.partitionCount
+            where view.collector(of: partition) == client.own {
+                guard let holders = view.allHolders(of: form, in: partition),
+                    !holders.contains(where: { summary.answering.contains($0.node) })
+                else { continue }
+                return holders.first
+            }
+        }
+        return nil
     }
 
     /// Where the chunk belongs (rule 1), or nil if it is only there.
