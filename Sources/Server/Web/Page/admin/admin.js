@@ -117,6 +117,7 @@ customElements.define(
                     ? "Only administrators can view this page."
                     : errorMessage(error);
                 this.status.replaceChildren(h("p", {}, text));
+                if (isForbidden) this.replaceChildren(this.status);
             }
         }
 
