@@ -101,6 +101,19 @@ import World
         #expect(try cluster.repair().belowTargetCount == 0)
     }
 
+    @Test(arguments: [1, 2])
+    func `under load a rebuild pays for what it reads, unless it is urgent`(lostCount: Int) throws {
+        try cluster.store(fragments.dropFirst(lostCount))
+        cluster.settings.repairRateBusy = cluster.base.content.count / 10
+        for node in cluster.base.nodes.values {
+            for _ in 0..<20 { node.demand.countRequest() }
+        }
+        let began = cluster.base.simulator.now
+        try cluster.repair()
+        let seconds = (cluster.base.simulator.now - began).components.seconds
+        #expect(try cluster.has(fragments) && (lostCount == 1 ? 11...14 : 0...2).contains(seconds))
+    }
+
     @Test func `another owner counts the fragments of a silent collector`() throws {
         try cluster.store(fragments)
         cluster.stop(cluster.collector)

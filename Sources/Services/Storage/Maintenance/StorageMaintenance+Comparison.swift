@@ -125,8 +125,10 @@ extension StorageMaintenance {
                 }
                 let unlistedCount = Int(unlisted.compactMap(\.self).max() ?? 0)
                 if isCounted { belowTargetCount += max(0, unlistedCount - all.count) }
-                let partial = all.keys.filter { id in lists.values.contains { $0[id] == nil } }
-                // Rule 6: leave converted chunks alone.
+                let partial = all.filter { id, byteCount in
+                    byteCount >= limits.codedByteCountMin && lists.values.contains { $0[id] == nil }
+                }.keys
+                // Rule 6: leave converted chunks alone. Small chunks are never converted.
                 let converted = await converted(
                     among: partial.sorted(), listedBy: lists.keys.sorted(), view)
                 for (id, byteCount) in all where !converted.contains(id) {

@@ -16,6 +16,15 @@ extension StorageMaintenance {
         var isUrgent = false
 
         var byteCount: Int { targets.reduce(0) { $0 + chunk.byteCount / $1.form.neededCount } }
+
+        /// The bytes that count against the rate limit under user load. All collectors work at
+        /// once, and each reads a whole chunk to make one fragment, so those reads count too.
+        var throttledByteCount: Int {
+            let isCopy = targets.allSatisfy { target in
+                chunk.pieces.keys.contains { $0.kind == target.kind }
+            }
+            return byteCount + (isCopy ? 0 : chunk.byteCount)
+        }
     }
 
     /// Carries out transfers at the rate of a repair, the urgent ones first. Returns the errors.
@@ -40,7 +49,10 @@ extension StorageMaintenance {
                         statistics.repairedCount += UInt64(transfer.targets.count)
                         statistics.repairedByteCount += UInt64(transfer.byteCount)
                     }
-                    await pace(transfer.byteCount, isThrottled: client.isBusy && !transfer.isUrgent)
+                    let isThrottled = await client.isBusy && !transfer.isUrgent
+                    await pace(
+                        isThrottled ? transfer.throttledByteCount : transfer.byteCount,
+                        isThrottled: isThrottled)
                 } catch {
                     if isUnchanged(view) { record(error, of: step) }
                     errors[transfer.chunk.id] = error
