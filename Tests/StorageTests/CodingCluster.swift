@@ -98,6 +98,12 @@ final class CodingCluster: @unchecked Sendable {
         try Set(pieces().pieces.keys) == Set(holders)
     }
 
+    func makeBusy() {
+        for node in base.nodes.values {
+            for _ in 0..<20 { node.demand.countRequest() }
+        }
+    }
+
     private var stopped: Set<UInt64> = []
 
     func stop(_ node: UInt64) {

@@ -50,6 +50,16 @@ import World
         #expect(try cluster.has(fragments) && cluster.pieces().lastUse == lastUse)
     }
 
+    @Test func `under load the holders remove their pieces in turn`() throws {
+        try cluster.store(replicas + fragments)
+        cluster.makeBusy()
+        let marks = try cluster.condemn(fragments)
+        let began = cluster.base.simulator.now
+        try cluster.remove(marks)
+        #expect(cluster.base.simulator.now - began >= ForegroundLoad.slicePause * fragments.count)
+        #expect(try cluster.has(replicas))
+    }
+
     @Test func `the late removal of an opposite conversion takes nothing`() throws {
         try cluster.store(replicas + fragments)
         let marks = try cluster.condemn(fragments)
@@ -105,9 +115,7 @@ import World
     func `under load a rebuild pays for what it reads, unless it is urgent`(lostCount: Int) throws {
         try cluster.store(fragments.dropFirst(lostCount))
         cluster.settings.repairRateBusy = cluster.base.content.count / 10
-        for node in cluster.base.nodes.values {
-            for _ in 0..<20 { node.demand.countRequest() }
-        }
+        cluster.makeBusy()
         let began = cluster.base.simulator.now
         try cluster.repair()
         let seconds = (cluster.base.simulator.now - began).components.seconds

@@ -225,6 +225,17 @@ extension StorageNode {
     func remove(
         _ chunks: [(id: Digest, number: UInt64)], _ epoch: UInt64, kind: PieceKind = .replica
     ) async throws(StorageError) {
+        guard demand.isBusy else { return try await removeTogether(chunks, epoch, kind: kind) }
+        // Punching a hole blocks the disk's writes for milliseconds, so let uploads run in between.
+        for chunk in chunks {
+            try await removeTogether([chunk], epoch, kind: kind)
+            await lane.sleep(ForegroundLoad.slicePause)
+        }
+    }
+
+    private func removeTogether(
+        _ chunks: [(id: Digest, number: UInt64)], _ epoch: UInt64, kind: PieceKind
+    ) async throws(StorageError) {
         try check(epoch)
         for disk in disksInService {
             try await disk.writer.withStore(kind) { try $0.remove(chunks, at: $1) }

@@ -107,13 +107,17 @@ extension StorageMaintenance {
     ) async -> Set<Digest> {
         let removals = marks.numbers.mapValues { $0.filter { chunks.contains($0.id) } }
             .filter { !$0.value.isEmpty }
-        let results = await concurrently(removals.sorted { $0.key < $1.key }) {
-            try await $0.client.removePieces($1.value, $1.key.kind, at: $1.key.node, view.epoch)
-        }
         var done = chunks.subtracting(marks.failed)
-        for case (let removal, .failure(let error)) in results {
-            record(error.naming(removal.key.node), of: .converting)
-            done.subtract(removal.value.map(\.id))
+        // Under user load the holders take turns, so that uploads find a quorum of idle disks.
+        let countMax = await client.isBusy ? 1 : Int.max
+        for batch in removals.sorted(by: { $0.key < $1.key }).batches(countMax: countMax) {
+            let results = await concurrently(batch) {
+                try await $0.client.removePieces($1.value, $1.key.kind, at: $1.key.node, view.epoch)
+            }
+            for case (let removal, .failure(let error)) in results {
+                record(error.naming(removal.key.node), of: .converting)
+                done.subtract(removal.value.map(\.id))
+            }
         }
         return done
     }
