@@ -175,7 +175,10 @@ extension Model {
         if actor.user == owner || right(along: way)?.role == .owner { return }
         let changed = Set(way.dropFirst()).symmetricDifference(self.way(up: folder))
         for number in changed {
-            let above = self.way(up: number).dropFirst().flatMap(live)
+            // A folder in the trash is compared with its former ancestors.
+            let upward =
+                way.firstIndex(of: number).map { Array(way[$0...]) } ?? self.way(up: number)
+            let above = upward.dropFirst().flatMap(live)
             for grant in live(number) {
                 let isNarrower = above.contains {
                     let isMaybeOf =

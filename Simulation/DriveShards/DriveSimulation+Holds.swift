@@ -52,7 +52,10 @@ struct RetentionLedger {
                 }
             }
         }
-        for fact in facts { seen[fact] = model.time }
+        for fact in facts {
+            // An item that awaits the sweep is already deleted, so its retention time is running.
+            seen[fact] = model.items[fact.item] == nil ? seen[fact] ?? 0 : model.time
+        }
     }
 }
 

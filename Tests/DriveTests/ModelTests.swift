@@ -70,7 +70,7 @@ import Testing
         #expect(DriveSimulation(seed: seed, usesParts: true).run() == nil)
     }
 
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: [1, 2, 3, 4, 5, 6, 9, 21] as [UInt64])
     func `a held drive loses nothing, and its users notice nothing`(_ seed: UInt64) {
         #expect(DriveSimulation(seed: seed, usesHolds: true).run() == nil)
     }
