@@ -32,7 +32,7 @@ extension StorageClient {
     }
 
     private func joinDownload(for read: TierRead) async -> ChunkBuffer? {
-        // Reads overtake each other on their way here, so their deadlines aren't in order.
+        // Concurrent reads arrive out of order, so allow a slightly later deadline.
         guard let running = coldDownloads[read.id], running.deadline <= read.deadline + .seconds(1)
         else { return nil }
         return await withCheckedContinuation { coldDownloads[read.id]?.waiters.append($0) }

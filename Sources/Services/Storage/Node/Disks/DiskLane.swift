@@ -6,7 +6,7 @@ internal import World
 ///
 /// 1. The lane *hangs* once it has had work during several checks in a row, and has finished none.
 ///    Counting checks instead of time keeps a suspended process from blaming its disks.
-/// 2. All calls then fail, and those that haven't begun never run. A system call can't be
+/// 2. All calls then fail, and queued work never runs. A system call can't be
 ///    interrupted, so work that has begun may still take effect, and still uses its buffers.
 /// 3. The lane accepts calls again when that work has ended.
 final class DiskLane: Sendable {
