@@ -146,6 +146,29 @@ import Testing
         }
     }
 
+    @Test func `a node's record may change while a command checks the cluster`() throws {
+        try withFolder { folder in
+            let two = try RunningCluster(1, in: folder)
+            try two.join(["--roles", "storage,gateway"])
+            // Each command reads node 1's record, and then waits seconds for node 2's report.
+            two.servers[1].signal(SIGSTOP)
+            defer { two.kill(1) }
+            let commands = [
+                ["node", "set", "1", "--name", "mill"], ["node", "set", "1", "--weight", "7"],
+                ["node", "undrain", "1"],
+            ]
+            let log = folder + "/commands.log"
+            let children = try commands.map {
+                try Child("cairn", ["admin"] + $0, variables: two.variables(at: [0]), output: log)
+            }
+            let codes = children.map { $0.exitCode() }
+            let talk = try String(contentsOfFile: log, encoding: .utf8)
+            #expect(codes == [0, 0, 0], "\(talk)")
+            let node = try two.cairn(at: [0], "admin", "node", "describe", "mill").output
+            #expect(node.contains(#""weight": 7"#), "\(node)")
+        }
+    }
+
     @Test func `a node gets a name, a zone and a weight, and roles by its token`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)

@@ -47,7 +47,8 @@ import Testing
 
             // Once readmitted, the nodes start afresh from the survivor's data, and vote again.
             for node in ["2", "3"] {
-                #expect(try three.cairn(at: [0], "admin", "node", "undrain", node).code == 0)
+                let undrained = try three.cairn(at: [0], "admin", "node", "undrain", node)
+                try #require(undrained.code == 0, "\(undrained.talk)")
             }
             var groups = ""
             // Wait for the change to finish. Until then, a majority of the old members is needed

@@ -27,6 +27,8 @@ struct AdminCommands {
             SingleSignOnCommands.command,
         ] + StorageCommands.commands + [ColdCommands.command] + UsageCommands.commands)
 
+    private static let conflictRetryCountMax = 10
+
     let settings: Settings
     let cluster: ClusterConnection
 
@@ -59,6 +61,17 @@ struct AdminCommands {
         try await cluster.attempt(command)
         plan([step])
         return nil
+    }
+
+    /// Runs `attempt` again, with all its checks, if a record changed between its read and its write.
+    /// The cluster updates the records of nodes and shards on its own, at any time.
+    func retryingOnConflict(_ attempt: () async throws -> Void) async throws {
+        for _ in 0..<Self.conflictRetryCountMax {
+            do {
+                return try await attempt()
+            } catch let error as ControlError where error.code == .changed {}
+        }
+        try await attempt()
     }
 }
 

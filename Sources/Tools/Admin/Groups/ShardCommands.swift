@@ -95,7 +95,7 @@ struct ShardCommands {
         case .shardRemove: try await remove()
         case .shardSplit: try await split()
         case .shardKeep: try await keep()
-        case .shardPlace: try await place()
+        case .shardPlace: try await admin.retryingOnConflict { try await place() }
         default: try await move()
         }
     }
@@ -219,7 +219,11 @@ struct ShardCommands {
             ? "let the cluster choose the nodes of shard \(shard)"
             : "pin shard \(shard) to nodes \(nodes), up to `shard.replicas`"
         try await ToleranceCheck(admin).check { $0.pin(shard, to: nodes) }
-        guard try await choose(nodes, for: shard, step) != nil else { return }
+        guard let item = try await admin.cluster.shards().first(where: { $0.shard == shard })
+        else { throw ControlError(code: .noShard, subject: shard) }
+        let place = PlaceShard(
+            shard: shard, revision: item.row.revision, nodes: nodes.map { ChosenNode(node: $0) })
+        guard try await admin.change(.placeShard(place), step) != nil else { return }
         admin.say(
             nodes.isEmpty
                 ? "The cluster chooses the nodes of shard \(shard)."
@@ -228,23 +232,6 @@ struct ShardCommands {
             object([
                 ("shard", number(shard)), ("pinned", array(nodes.map { JSONValue(number($0)) })),
             ]))
-    }
-
-    /// Retries while the cluster is changing the shard's members on its own.
-    private func choose(
-        _ nodes: [UInt64], for shard: UInt64, _ step: String
-    ) async throws -> ControlAnswer? {
-        var attemptCount = 0
-        while true {
-            guard let item = try await admin.cluster.shards().first(where: { $0.shard == shard })
-            else { throw ControlError(code: .noShard, subject: shard) }
-            let place = PlaceShard(
-                shard: shard, revision: item.row.revision,
-                nodes: nodes.map { ChosenNode(node: $0) })
-            do { return try await admin.change(.placeShard(place), step) } catch let error
-                as ControlError where error.code == .changed && attemptCount < 10
-            { attemptCount += 1 }
-        }
     }
 
     /// Makes a change that the automation would undo, and therefore turns that off first.

@@ -131,12 +131,15 @@ struct NodeCommands {
             admin.say(look.nodeTable, JSONValue(array(look.nodes.map(\.json))))
         case .nodeDescribe: try await describe()
         case .nodeAdd: try await add(to: RegionFlag.region(settings, cluster))
-        case .nodeSet: try await set()
-        case .nodeRemove: try await withAllAddresses().remove()
+        case .nodeSet: try await admin.retryingOnConflict { try await set() }
+        case .nodeRemove:
+            try await admin.retryingOnConflict { try await withAllAddresses().remove() }
         case .nodeForget: try await forget()
-        case .nodeReplace: try await withAllAddresses().replace()
-        case .nodeDrain: try await withAllAddresses().drain()
-        default: try await undrain()
+        case .nodeReplace:
+            try await admin.retryingOnConflict { try await withAllAddresses().replace() }
+        case .nodeDrain:
+            try await admin.retryingOnConflict { try await withAllAddresses().drain() }
+        default: try await admin.retryingOnConflict { try await undrain() }
         }
     }
 

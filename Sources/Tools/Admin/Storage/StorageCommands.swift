@@ -78,9 +78,9 @@ struct StorageCommands {
         if job == .storageList { return list(nodes) }
         if job == .storageGarbage { return showGarbage(nodes) }
         if job == .storageVerify { return try await verify(nodes) }
-        if job == .storageDrain { return try await setWeight(0, nodes) }
-        if job == .storageWeight {
-            return try await setWeight(UInt32(admin.settings[Self.weight]), nodes)
+        if job == .storageDrain || job == .storageWeight {
+            let weight = job == .storageDrain ? 0 : UInt32(admin.settings[Self.weight])
+            return try await admin.retryingOnConflict { try await setWeight(weight, nodes) }
         }
         var summary = look.storage
         if job == .storageRepair {
