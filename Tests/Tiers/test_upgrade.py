@@ -1,5 +1,6 @@
 """A rolling upgrade from a release without storage tiers. PREVIOUS_RELEASE is the path of that program."""
 
+import hashlib
 import os
 
 import pytest
@@ -42,3 +43,7 @@ def test_an_upgrade_can_be_rolled_back_and_then_codes_the_old_chunks(start_clust
     coded.convert("4+2", 6 * len(coded.files))
     cluster.run("kill", 3)
     coded.check_files()
+
+    cluster.variables["CAIRN"] = PREVIOUS
+    chunk = hashlib.sha256(next(iter(coded.files.values()))).hexdigest()
+    assert "Files refer to it" in cluster.admin("chunk", "locate", chunk)

@@ -380,3 +380,19 @@ package func explained(_ error: any Error) -> String {
     default: return "\(error)"
     }
 }
+
+extension ClusterClient {
+    /// Runs `body` and then closes the client, even after an error.
+    nonisolated func closing<Value>(after body: (ClusterClient) async throws -> Value) async throws
+        -> Value
+    {
+        do {
+            let value = try await body(self)
+            await close()
+            return value
+        } catch {
+            await close()
+            throw error
+        }
+    }
+}

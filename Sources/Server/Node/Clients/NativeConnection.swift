@@ -170,7 +170,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
             }
             if case .locate(let locate) = request.body, let storage = service.storage {
                 Task { [self] in
-                    answer(request.ticket, await storage.locate(locate.chunk).answer)
+                    answer(request.ticket, .located(await storage.locate(locate.chunk)))
                 }
                 continue
             }

@@ -173,18 +173,12 @@ package final class NodeStorage: Sendable {
     }
 
     /// Finds where a chunk is stored, and whether a file refers to it.
-    func locate(_ chunk: FixedBytes<32>) async -> ChunkLocation {
+    func locate(_ chunk: FixedBytes<32>) async -> LocatedChunk {
         let id = Digest(bytes: chunk.bytes)
-        let view = await client.view
-        let owners = Set(view?.owners(of: id) ?? [])
-        let states = await client.states(of: id)
-        let nodes = owners.union(view?.addresses.keys.map { $0 } ?? []).union([node]).sorted()
-        let isReferenced = await groups.areReferenced([id])?.first
-        let replicas = LocatedChunk(
-            copies: nodes.map {
-                ChunkReplica(node: $0, isOwner: owners.contains($0), state: states[$0])
-            }, isReferenced: isReferenced, isInFile: await groups.areInFiles([id])?.first)
-        return await client.location(of: id, replicas: replicas)
+        var found = await client.locate(id)
+        found.isReferenced = await groups.areReferenced([id])?.first
+        found.isInFile = await groups.areInFiles([id])?.first
+        return found
     }
 
     private let cluster: ClusterID

@@ -230,7 +230,7 @@ struct ColdCommands {
             // The reports may be a minute old. Locating any chunk makes a node try the store now.
             let found = try await admin.cluster.locate(
                 FixedBytes { _ in 0 }, in: status.region.number)
-            guard let store = found.cold, store.state == nil else { return }
+            guard found.coldObject == .unavailable else { return }
         }
         Terminal.say(
             "warning: the removal can't finish while the cold store is unavailable. Ending it with "

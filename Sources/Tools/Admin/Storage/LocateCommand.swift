@@ -4,7 +4,6 @@ internal import JSON
 internal import NativeClient
 internal import Placement
 internal import Schema
-internal import Storage
 
 /// `cairn admin chunk locate`: shows a chunk's replicas, fragments and cold object.
 struct LocateCommand {
@@ -30,30 +29,45 @@ struct LocateCommand {
 }
 
 extension ClusterConnection {
-    func locate(_ chunk: FixedBytes<32>, in region: UInt32?) async throws -> ChunkLocation {
-        let client = try await slowClient(in: region)
-        let answer = try await client.ask(.locate(ClientLocate(chunk: chunk)))
-        await client.close()
-        guard let found = ChunkLocation(answer) else {
+    func locate(_ chunk: FixedBytes<32>, in region: UInt32?) async throws -> LocatedChunk {
+        try await slowClient(in: region).closing { try await $0.locate(chunk) }
+    }
+}
+
+extension ClusterClient {
+    func locate(_ chunk: FixedBytes<32>) async throws -> LocatedChunk {
+        guard case .located(let found) = try await ask(.locate(ClientLocate(chunk: chunk))) else {
             throw AdminCommands.Refused(description: "the node doesn't know where chunks are")
         }
         return found
     }
 }
 
-extension ChunkLocation {
-    private var coldState: String? { cold.map { $0.state == nil ? "unavailable" : $0.text } }
+extension LocatedChunk {
+    private var coldState: String? {
+        switch coldObject {
+        case .present?: "present"
+        case .absent?: "none"
+        case .unavailable?: "unavailable"
+        case nil: nil
+        }
+    }
+
+    /// The fragments of the codes that this release knows.
+    private var knownFragments: [(kind: PieceKind, holder: ChunkReplica)] {
+        fragments.compactMap { found in PieceKind(number: found.kind).map { ($0, found.holder) } }
+    }
 
     fileprivate var text: String {
         var table = Table(["node", "owner", "replica"])
-        for copy in replicas.copies {
+        for copy in copies {
             table.add(["\(copy.node)", copy.isOwner ? "yes" : "", copy.text])
         }
         var parts = [table.text]
         parts += ErasureCode.allCases.compactMap(text(of:))
         if let coldState { parts.append("Object in the cold store: \(coldState)") }
         let reason =
-            switch replicas.isReferenced {
+            switch isReferenced {
             case true?: "Files refer to it."
             case false?: "No file refers to it: the next garbage collection deletes it."
             case nil: "Some shards are unreachable, so it is unknown whether files refer to it."
@@ -62,7 +76,7 @@ extension ChunkLocation {
     }
 
     private func text(of code: ErasureCode) -> String? {
-        let own = fragments.filter { code.kinds.contains($0.kind) }
+        let own = knownFragments.filter { code.kinds.contains($0.kind) }
         guard own.contains(where: { $0.holder.state != ChunkState() }) else {
             return own.isEmpty ? nil : "Fragments of \(code): none"
         }
@@ -74,12 +88,12 @@ extension ChunkLocation {
     }
 
     fileprivate var json: JSONValue {
-        let copies = replicas.copies.map {
+        let replicas = copies.map {
             $0.json(adding: [
                 ("is_owner", .boolean($0.isOwner)), ("has_replica", .boolean($0.isPresent)),
             ])
         }
-        let pieces = fragments.compactMap { kind, holder -> JSONValue? in
+        let pieces = knownFragments.compactMap { kind, holder -> JSONValue? in
             guard case .fragment(let code, let index) = kind else { return nil }
             return holder.json(adding: [
                 ("code", .string("\(code)")), ("index", number(index)),
@@ -87,9 +101,9 @@ extension ChunkLocation {
             ])
         }
         return object([
-            ("replicas", array(copies)), ("fragments", array(pieces)),
+            ("replicas", array(replicas)), ("fragments", array(pieces)),
             ("cold_object", coldState.map { .string($0) } ?? .null),
-            ("is_referenced", replicas.isReferenced.map { .boolean($0) } ?? .null),
+            ("is_referenced", isReferenced.map { .boolean($0) } ?? .null),
         ])
     }
 }
