@@ -146,6 +146,8 @@ extension Files {
         let turn = mayBeCold ? try await admission.coldReads.acquire(for: caller.client) : nil
         defer { turn?.release() }
         do throws(StorageError) {
+            // This queries the owners again, which saves a cold read if another request has stored
+            // the chunk while this one waited.
             try await storage(of: drive).keepStored([chunk], within: settings.chunkTime)
         } catch {
             guard error.kind == .refused(.malformed) else { throw error }
