@@ -3,7 +3,10 @@
 import json
 import os
 import shutil
+from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+from test_coding import Coded
 from test_tolerance import attempt
 
 
@@ -45,3 +48,41 @@ def test_an_incomplete_list_says_so(start_cluster):
     for flags, expected in {"": (100, False), "--check-all": (110, True), "--check-all --limit 5": (5, False)}.items():
         found = json.loads(attempt(cluster, "storage", "lost", "--json", *flags.split()).stdout)
         assert (len(found["files"]), found["complete"]) == expected
+
+
+def restart(cluster, nodes, erasing):
+    """Stops all nodes first, so that none repairs another."""
+    cluster.run("down")
+    for node in erasing:
+        shutil.rmtree(cluster.data(node) / "chunks")
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(lambda node: cluster.run("restart", node), nodes))
+
+
+def search(cluster, *flags):
+    """The states of the listed files, and whether the list is complete."""
+    found = json.loads(attempt(cluster, "storage", "lost", "--json", *flags).stdout)
+    return [file["state"] for file in found["files"]], found["complete"]
+
+
+@pytest.mark.parametrize("code, piece_count, erased", [(None, 3, [1, 2]), ("4+2", 6, [1])])
+def test_no_file_is_lost_while_an_unreachable_node_may_have_it(start_cluster, code, piece_count, erased):
+    cluster = start_cluster(3)
+    coded = Coded(cluster, 2)
+    if code:
+        coded.convert(code, 2 * piece_count)
+    coded.wait(lambda: coded.total("chunks") == 2 * piece_count)
+
+    restart(cluster, [1, 2], erasing=[])
+    assert search(cluster, "--check-all") == ([], True)
+    restart(cluster, [1, 2], erasing=erased)
+    assert search(cluster) == ([], False)
+    assert search(cluster, "--check-all") == (["unavailable"] * 2, True)
+
+    cluster.run("restart", 3)
+    coded.wait(lambda: search(cluster, "--check-all") == ([], True))
+    coded.check_files()
+
+    restart(cluster, [1, 2, 3], erasing=[1, 2, 3])
+    for flags in ["--check-all"], []:
+        coded.wait(lambda: search(cluster, *flags) == (["lost"] * 2, True))

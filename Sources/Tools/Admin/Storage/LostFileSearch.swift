@@ -76,7 +76,13 @@ struct LostFileSearch {
             guard case .contents(let found) = try await checker.ask(.readChunks(read)),
                 let byteCount = found.chunks.first?.byteCount, byteCount != .max
             else { return Cause(chunk: id, state: .unavailable) }
-            if byteCount == 0 { return Cause(chunk: id, state: .lost) }
+            guard byteCount == 0 else { continue }
+            // A majority of the owners is enough for that answer, but another may have a replica.
+            let copies = try await checker.locate(FixedBytes(bytes: id.bytes)).copies
+            let mayExist = copies.contains {
+                ($0.isOwner && $0.state == nil) || $0.state?.byteCount != nil
+            }
+            return Cause(chunk: id, state: mayExist ? .unavailable : .lost)
         }
         return nil
     }

@@ -80,20 +80,20 @@ struct LostFilesCommand {
             let address = try status.group(shard.shard).leader.flatMap(
                 status.addressForClients(of:))
         else { throw AdminCommands.Refused(description: "it has no leader") }
-        let leader = try admin.cluster.slowClient(at: [address])
-        let search = LostFileSearch(
-            cluster: admin.cluster, rows: ShardReader(shard.shard, at: leader),
-            reported: Set(reported), checker: checksAll ? leader : nil)
-        var last: UInt64?
-        while !report.isCut, let drive = try await search.rows.drive(after: last) {
-            last = drive
-            guard slots.shard(of: drive) == shard.shard else { continue }
-            let result = try await search.search(
-                drive, countMax: admin.settings[Self.limit] - report.found.count)
-            report.found += result.found
-            report.isCut = result.isCut
+        try await admin.cluster.slowClient(at: [address]).closing { leader in
+            let search = LostFileSearch(
+                cluster: admin.cluster, rows: ShardReader(shard.shard, at: leader),
+                reported: Set(reported), checker: checksAll ? leader : nil)
+            var last: UInt64?
+            while !report.isCut, let drive = try await search.rows.drive(after: last) {
+                last = drive
+                guard slots.shard(of: drive) == shard.shard else { continue }
+                let result = try await search.search(
+                    drive, countMax: admin.settings[Self.limit] - report.found.count)
+                report.found += result.found
+                report.isCut = result.isCut
+            }
         }
-        await leader.close()
     }
 
     private func show(_ report: Report, hasLostChunks: Bool) {
