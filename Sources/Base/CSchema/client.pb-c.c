@@ -121,6 +121,12 @@ void   cairn__located_chunk__init
   static const Cairn__LocatedChunk init_value = CAIRN__LOCATED_CHUNK__INIT;
   *message = init_value;
 }
+void   cairn__located_fragment__init
+                     (Cairn__LocatedFragment         *message)
+{
+  static const Cairn__LocatedFragment init_value = CAIRN__LOCATED_FRAGMENT__INIT;
+  *message = init_value;
+}
 void   cairn__chunk_replica__init
                      (Cairn__ChunkReplica         *message)
 {
@@ -1431,7 +1437,7 @@ const ProtobufCMessageDescriptor cairn__client_locate__descriptor =
   (ProtobufCMessageInit) cairn__client_locate__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__located_chunk__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__located_chunk__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1469,22 +1475,90 @@ static const ProtobufCFieldDescriptor cairn__located_chunk__field_descriptors[3]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__LocatedChunk, n_fragments),
+    offsetof(Cairn__LocatedChunk, fragments),
+    &cairn__located_fragment__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Cairn__LocatedChunk, has_cold_object),
+    offsetof(Cairn__LocatedChunk, cold_object),
+    &cairn__cold_object_state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__located_chunk__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__located_chunk__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__LocatedChunk),
-  3,
+  5,
   cairn__located_chunk__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__located_chunk__number_ranges,
   (ProtobufCMessageInit) cairn__located_chunk__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__located_fragment__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LocatedFragment, kind),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LocatedFragment, holder),
+    &cairn__chunk_replica__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__located_fragment__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__located_fragment__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__LocatedFragment),
+  2,
+  cairn__located_fragment__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__located_fragment__number_ranges,
+  (ProtobufCMessageInit) cairn__located_fragment__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__chunk_replica__field_descriptors[3] =
@@ -3808,6 +3882,26 @@ const ProtobufCMessageDescriptor cairn__group_member_status__descriptor =
   1,  cairn__group_member_status__number_ranges,
   (ProtobufCMessageInit) cairn__group_member_status__init,
   NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue cairn__cold_object_state__enum_values_by_number[3] =
+{
+  { NULL, NULL, 1 }, /* CODE_SIZE */
+  { NULL, NULL, 2 }, /* CODE_SIZE */
+  { NULL, NULL, 3 }, /* CODE_SIZE */
+};
+static const ProtobufCIntRange cairn__cold_object_state__value_ranges[] = {
+{1, 0},{0, 3}
+};
+const ProtobufCEnumDescriptor cairn__cold_object_state__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  3,
+  cairn__cold_object_state__enum_values_by_number,
+  0, NULL, /* CODE_SIZE */
+  1,
+  cairn__cold_object_state__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
 static const ProtobufCEnumValue cairn__health_severity__enum_values_by_number[4] =
 {

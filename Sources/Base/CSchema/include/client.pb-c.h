@@ -41,6 +41,7 @@ typedef struct Cairn__RecoveryVoter Cairn__RecoveryVoter;
 typedef struct Cairn__ClientSkipEntry Cairn__ClientSkipEntry;
 typedef struct Cairn__ClientLocate Cairn__ClientLocate;
 typedef struct Cairn__LocatedChunk Cairn__LocatedChunk;
+typedef struct Cairn__LocatedFragment Cairn__LocatedFragment;
 typedef struct Cairn__ChunkReplica Cairn__ChunkReplica;
 typedef struct Cairn__ClientReadChunks Cairn__ClientReadChunks;
 typedef struct Cairn__ClientScrubChunks Cairn__ClientScrubChunks;
@@ -83,6 +84,15 @@ typedef struct Cairn__GroupMemberStatus Cairn__GroupMemberStatus;
 
 /* --- enums --- */
 
+typedef enum _Cairn__ColdObjectState {
+  CAIRN__COLD_OBJECT_STATE__COLD_OBJECT_STATE_PRESENT = 1,
+  CAIRN__COLD_OBJECT_STATE__COLD_OBJECT_STATE_ABSENT = 2,
+  /*
+   * The cold store didn't answer.
+   */
+  CAIRN__COLD_OBJECT_STATE__COLD_OBJECT_STATE_UNAVAILABLE = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__COLD_OBJECT_STATE)
+} Cairn__ColdObjectState;
 typedef enum _Cairn__HealthSeverity {
   CAIRN__HEALTH_SEVERITY__HEALTH_SEVERITY_INFO = 1,
   CAIRN__HEALTH_SEVERITY__HEALTH_SEVERITY_WARNING = 2,
@@ -488,10 +498,34 @@ struct  Cairn__LocatedChunk
    */
   protobuf_c_boolean has_is_in_file;
   protobuf_c_boolean is_in_file;
+  /*
+   * The holders of the chunk's fragments, for each code that has ever been on. At most 1000 items.
+   */
+  size_t n_fragments;
+  Cairn__LocatedFragment **fragments;
+  /*
+   * Absent if there is no cold store.
+   */
+  protobuf_c_boolean has_cold_object;
+  Cairn__ColdObjectState cold_object;
 };
 #define CAIRN__LOCATED_CHUNK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__located_chunk__descriptor) \
-    , 0,NULL, 0, 0, 0, 0 }
+    , 0,NULL, 0, 0, 0, 0, 0,NULL, 0, CAIRN__COLD_OBJECT_STATE__COLD_OBJECT_STATE_PRESENT }
+
+
+struct  Cairn__LocatedFragment
+{
+  ProtobufCMessage base;
+  /*
+   * The fragment's code and index (`PieceKind.number`).
+   */
+  uint32_t kind;
+  Cairn__ChunkReplica *holder;
+};
+#define CAIRN__LOCATED_FRAGMENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__located_fragment__descriptor) \
+    , 0, NULL }
 
 
 struct  Cairn__ChunkReplica
@@ -1333,6 +1367,9 @@ void   cairn__client_locate__init
 /* Cairn__LocatedChunk methods */
 void   cairn__located_chunk__init
                      (Cairn__LocatedChunk         *message);
+/* Cairn__LocatedFragment methods */
+void   cairn__located_fragment__init
+                     (Cairn__LocatedFragment         *message);
 /* Cairn__ChunkReplica methods */
 void   cairn__chunk_replica__init
                      (Cairn__ChunkReplica         *message);
@@ -1506,6 +1543,9 @@ typedef void (*Cairn__ClientLocate_Closure)
 typedef void (*Cairn__LocatedChunk_Closure)
                  (const Cairn__LocatedChunk *message,
                   void *closure_data);
+typedef void (*Cairn__LocatedFragment_Closure)
+                 (const Cairn__LocatedFragment *message,
+                  void *closure_data);
 typedef void (*Cairn__ChunkReplica_Closure)
                  (const Cairn__ChunkReplica *message,
                   void *closure_data);
@@ -1626,6 +1666,7 @@ typedef void (*Cairn__GroupMemberStatus_Closure)
 
 /* --- descriptors --- */
 
+extern const ProtobufCEnumDescriptor    cairn__cold_object_state__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__health_severity__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__group_role__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_hello__descriptor;
@@ -1647,6 +1688,7 @@ extern const ProtobufCMessageDescriptor cairn__recovery_voter__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_skip_entry__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_locate__descriptor;
 extern const ProtobufCMessageDescriptor cairn__located_chunk__descriptor;
+extern const ProtobufCMessageDescriptor cairn__located_fragment__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_replica__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_read_chunks__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_scrub_chunks__descriptor;

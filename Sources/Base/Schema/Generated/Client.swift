@@ -3,6 +3,13 @@
 internal import CProtobufC
 internal import CSchema
 
+package enum ColdObjectState: UInt32, CaseIterable, Sendable {
+    case present = 1
+    case absent = 2
+    /// The cold store didn't answer.
+    case unavailable = 3
+}
+
 package enum HealthSeverity: UInt32, CaseIterable, Sendable {
     case info = 1
     case warning = 2
@@ -728,11 +735,20 @@ package struct LocatedChunk: Message {
     /// Whether a saved file refers to the chunk. Unlike in `is_referenced`, uploads in progress don't
     /// count.
     package var isInFile: Bool?
+    /// The holders of the chunk's fragments, for each code that has ever been on. At most 1000 items.
+    package var fragments: [LocatedFragment]
+    /// Absent if there is no cold store.
+    package var coldObject: ColdObjectState?
 
-    package init(copies: [ChunkReplica] = [], isReferenced: Bool? = nil, isInFile: Bool? = nil) {
+    package init(
+        copies: [ChunkReplica] = [], isReferenced: Bool? = nil, isInFile: Bool? = nil,
+        fragments: [LocatedFragment] = [], coldObject: ColdObjectState? = nil
+    ) {
         self.copies = copies
         self.isReferenced = isReferenced
         self.isInFile = isInFile
+        self.fragments = fragments
+        self.coldObject = coldObject
     }
 
     package static let layout = unsafe Layout(cairn__located_chunk__init)
@@ -744,6 +760,12 @@ package struct LocatedChunk: Message {
         ) { item throws(SchemaError) in unsafe try ChunkReplica(Native(item)) }
         isReferenced = unsafe c.pointee.has_is_referenced != 0 ? c.pointee.is_referenced != 0 : nil
         isInFile = unsafe c.pointee.has_is_in_file != 0 ? c.pointee.is_in_file != 0 : nil
+        fragments = unsafe try readList(
+            c.pointee.fragments, count: c.pointee.n_fragments, max: 1000, "LocatedChunk.fragments"
+        ) { item throws(SchemaError) in unsafe try LocatedFragment(Native(item)) }
+        coldObject =
+            unsafe try c.pointee.has_cold_object != 0
+            ? readValue(c.pointee.cold_object.rawValue, "LocatedChunk.cold_object") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -761,6 +783,41 @@ package struct LocatedChunk: Message {
             unsafe c.pointee.has_is_in_file = 1
             unsafe c.pointee.is_in_file = isInFile ? 1 : 0
         }
+        unsafe (c.pointee.fragments, c.pointee.n_fragments) = try arena.list(
+            fragments, max: 1000, "LocatedChunk.fragments"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__LocatedFragment.self)
+        }
+        if let coldObject {
+            unsafe c.pointee.has_cold_object = 1
+            unsafe c.pointee.cold_object = Cairn__ColdObjectState(rawValue: coldObject.rawValue)
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct LocatedFragment: Message {
+    /// The fragment's code and index (`PieceKind.number`).
+    package var kind: UInt32
+    package var holder: ChunkReplica
+
+    package init(kind: UInt32, holder: ChunkReplica) {
+        self.kind = kind
+        self.holder = holder
+    }
+
+    package static let layout = unsafe Layout(cairn__located_fragment__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__LocatedFragment.self)
+        kind = unsafe c.pointee.kind
+        holder = unsafe try ChunkReplica(Native(c.pointee.holder))
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__located_fragment__init, for: "LocatedFragment")
+        unsafe c.pointee.kind = kind
+        unsafe c.pointee.holder = try holder.fill(arena).bound(to: Cairn__ChunkReplica.self)
         return unsafe Native(c)
     }
 }
