@@ -17,6 +17,7 @@ ENDED = 401, "unauthorized"
 @pytest.fixture
 def provider(setting, tmp_path):
     server = ForgingProvider()
+    admin_command("sso", "scim-token", "--revoke")
     setting("cluster.url", f"https://127.0.0.1:{PORT + 10}")
     (tmp_path / "secret").write_text("hush\n")
     admin_command("sso", "set", server.issuer, "--client", "cairn", "--credentials", tmp_path / "secret")
@@ -92,6 +93,38 @@ def test_scim_links_an_account_and_locks_it_out(provider, anna):
     scim("DELETE", f"Users/{created['id']}")
     assert user.refusal("GET", "me") == ENDED
     assert anna.refusal(*begin(provider, anna, sub=f"id-{name}")) == (403, "account_disabled")
+
+
+def test_with_scim_a_login_creates_no_second_account(provider, anna):
+    scim, name, subject = SCIMClient(), unique("scim"), unique("id")
+    address = f"{name}@example.org"
+    path = "Users/" + scim("POST", "Users", {"userName": name, "externalId": name, "emails": [{"value": address}]})["id"]
+    claims = {"sub": subject, "preferred_username": name, "email": address, "email_verified": True}
+    assert anna.refusal(*begin(provider, anna, **claims), node=2) == (403, "not_provisioned")
+    assert f"{name}-2" not in admin_command("user", "list")
+    eventually(lambda: subject in cluster("logs", "2"))
+    scim.patch(path, {"op": "replace", "path": "externalId", "value": subject})
+    assert log_in(provider, anna, **claims).api("GET", "me")["name"] == name
+
+
+def test_an_account_that_scim_has_missed_is_reported_until_it_is_provisioned(provider, anna):
+    def unmanaged():
+        return json.loads(admin_command("sso", "show", "--json"))["unmanaged"]
+
+    name, subject = unique("early"), unique("id")
+    log_in(provider, anna, sub=subject, preferred_username=name).put("root", "work.txt", b"work")
+    assert unmanaged() == []
+    scim, entry = SCIMClient(), {"userName": f"{name}@example.org", "externalId": name}
+    scim("POST", "Users", entry)
+    assert name in unmanaged() and f"{name}-2" not in unmanaged()
+    with pytest.raises(AssertionError, match="disable these accounts"):
+        admin_command("sso", "check")
+    user = log_in(provider, anna, sub=subject)
+    admin_command("user", "remove", f"{name}-2", "--yes")
+    path = "Users/" + scim("POST", "Users", entry | {"externalId": subject})["id"]
+    assert name not in unmanaged() and user.names("root") == ["work.txt"]
+    scim("DELETE", path)
+    assert user.refusal("GET", "me") == ENDED
 
 
 def test_an_outage_logs_nobody_out(provider, anna, admin, setting):

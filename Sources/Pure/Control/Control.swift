@@ -227,8 +227,7 @@ extension Transaction {
         case .accounts(let query): .accounts(try accounts(query))
         case .account(let query): .account(try account(query))
         case .credentials(let query): .credentials(try credentials(query))
-        case .identityProvider:
-            .identityProvider(IdentityProviderAnswer(provider: try identityProvider()))
+        case .identityProvider(let query): .identityProvider(try identityProvider(query))
         case .accountTokens(let query): .accountTokens(try accountTokens(query))
         case .groups(let query): .groups(try groups(query))
         case .group(let query): .groups(try group(query))

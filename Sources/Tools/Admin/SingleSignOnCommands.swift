@@ -62,10 +62,11 @@ struct SingleSignOnCommands {
                 sections: [ClusterConnectionFlags.section], action: .ssoShow),
             Command(
                 "check", summary: "Check the provider's keys and the client secret from a gateway.",
+                discussion: "With SCIM, it also checks that SCIM manages every linked account.",
                 sections: [ClusterConnectionFlags.section], action: .ssoCheck),
             Command(
                 "unlink", summary: "Unlink an account from its user at the provider.",
-                discussion: "That user's next login creates a new account.", arguments: [user],
+                discussion: "That user's next login creates a new account, unless SCIM is on.", arguments: [user],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoUnlink),
             Command(
                 "off", summary: "Turn single sign-on off. Accounts and sessions stay.",
@@ -96,9 +97,9 @@ struct SingleSignOnCommands {
         case .ssoUnlink: try await unlink()
         case .ssoOff:
             if try await change(.setProvider(SetIdentityProvider()), "turn single sign-on off") {
-                show(nil, values)
+                try await show(nil, values)
             }
-        default: show(stored.provider, values, unlinked: try await unlinkedNames(stored.provider))
+        default: try await show(stored.provider, values)
         }
     }
 
@@ -135,7 +136,7 @@ struct SingleSignOnCommands {
             plan += "; this \(consequence)"
         }
         if try await change(.setProvider(SetIdentityProvider(provider: provider)), plan) {
-            show(provider, values, unlinked: try await unlinkedNames(provider))
+            try await show(provider, values)
         }
     }
 
@@ -169,6 +170,23 @@ struct SingleSignOnCommands {
         return try await activeUsers().filter { !issuers.contains($0.identity?.issuer) }.map(\.name)
     }
 
+    /// Lists the linked accounts that would stay active after their owners have left.
+    private func unmanagedNames() async throws -> [String] {
+        var (names, question) = ([] as [String], IdentityProviderQuery(unmanagedAfter: 0))
+        while question.unmanagedAfter != nil {
+            guard case .identityProvider(let page) = try await admin.cluster.control(.identityProvider(question))
+            else { throw ControlError(code: .malformed) }
+            names += page.unmanaged.map(\.name)
+            question.unmanagedAfter = page.next
+        }
+        return names
+    }
+
+    private static func summary(of names: [String]) -> String {
+        let rest = names.count > 20 ? " and \(names.count - 20) more (see `sso show --json`)" : ""
+        return names.isEmpty ? "none" : names.prefix(20).joined(separator: ", ") + rest
+    }
+
     private func activeUsers() async throws -> [AccountRow] {
         try await UserCommands(admin: admin).accounts().map(\.row).filter {
             $0.team == nil && $0.status == .active
@@ -180,6 +198,13 @@ struct SingleSignOnCommands {
         _ = try await admin.askGateway(.checkProvider(ClientCheckProvider(provider: provider)))
         let name = values[.ssoLocalAdministrator].text ?? ""
         if values[.ssoRequired].flag == true { try await requireLocalAdministrator(name) }
+        let unmanaged = try await unmanagedNames()
+        guard unmanaged.isEmpty else {
+            throw AdminCommands.Refused(
+                description: "the provider works, but SCIM won't disable these accounts when their "
+                    + "owners leave: \(Self.summary(of: unmanaged)); disable each, or provision it with "
+                    + "the subject from `cairn admin user describe` as its externalId")
+        }
         admin.say(
             "\(provider.issuer) is reachable, has signing keys, and doesn't refuse the client.",
             object([("done", .boolean(true))]))
@@ -222,9 +247,7 @@ struct SingleSignOnCommands {
         admin.say("\(name) is unlinked.", object([("done", .boolean(true))]))
     }
 
-    private func show(
-        _ provider: IdentityProviderRow?, _ values: SettingsAnswer, unlinked: [String]? = nil
-    ) {
+    private func show(_ provider: IdentityProviderRow?, _ values: SettingsAnswer) async throws {
         let site = WebOrigin(values[.clusterURL].text ?? "")
         let facts: [(title: String, key: String, value: String?)] = [
             ("Issuer", "issuer", provider?.issuer), ("Client ID", "client_id", provider?.client),
@@ -246,11 +269,14 @@ struct SingleSignOnCommands {
             lines.append("\(title): \(value)")
             members.append((key, .string(value)))
         }
-        if let unlinked {
-            let names = unlinked.prefix(20).joined(separator: ", ")
-            let rest = unlinked.count > 20 ? " and \(unlinked.count - 20) more (see --json)" : ""
-            lines.append("Accounts that aren't linked: \(names.isEmpty ? "none" : names)\(rest)")
+        if let unlinked = try await unlinkedNames(provider) {
+            lines.append("Accounts that aren't linked: \(Self.summary(of: unlinked))")
             members.append(("unlinked", array(unlinked.map { JSONValue(.string($0)) })))
+            let unmanaged = try await unmanagedNames()
+            if !unmanaged.isEmpty {
+                lines.append("Linked accounts that SCIM won't disable: \(Self.summary(of: unmanaged))")
+            }
+            members.append(("unmanaged", array(unmanaged.map { JSONValue(.string($0)) })))
         }
         admin.say(lines.joined(separator: "\n"), object(members))
     }

@@ -13,6 +13,23 @@ extension Transaction {
         try row(at: ControlKeys.table(.identityProvider))
     }
 
+    func identityProvider(_ query: IdentityProviderQuery) throws(Failure) -> IdentityProviderAnswer {
+        var answer = IdentityProviderAnswer(provider: try identityProvider())
+        guard try bytes(at: ControlKeys.provisioningToken) != nil else { return answer }
+        if let subject = query.subject {
+            answer.awaitsProvisioning = try account(withSubject: subject) == nil
+        }
+        guard let after = query.unmanagedAfter else { return answer }
+        let page = try accounts(AccountsQuery(after: after, countMax: 1_000))
+        for item in page.accounts where item.row.identity != nil && item.row.status == .active {
+            if let row = try provisionedRow(.user, item.account), row.isRemoved != true { continue }
+            if try isLocalAdministrator(item.row) { continue }
+            answer.unmanaged.append(UnmanagedAccount(name: item.row.name))
+        }
+        if page.hasMore { answer.next = page.accounts.last?.account }
+        return answer
+    }
+
     func setProvider(_ set: SetIdentityProvider) throws(Failure) -> ControlAnswer {
         guard let provider = set.provider else {
             guard try identityProvider() != nil else { return ControlAnswer() }

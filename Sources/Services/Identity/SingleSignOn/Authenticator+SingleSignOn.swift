@@ -17,6 +17,7 @@ package struct ProviderRedirect: Sendable {
 //    So only the browser that began a login can finish it, and only with that login's code.
 // 2. A ticket works only with the provider for which it was issued.
 // 3. The provider's tokens never leave the gateway, and aren't stored.
+// 4. While SCIM is on, a login creates no account, because SCIM would never disable it.
 extension Authenticator {
     package static let defaultScopes = "openid profile email"
     private static let logoutEvent = "http://schemas.openid.net/event/backchannel-logout"
@@ -86,8 +87,25 @@ extension Authenticator {
         let token = try BearerToken.draw(from: random.bytes)
         let new = NewSession(hash: token.hash, name: clientName, logoutKeys: claims.logoutKeys)
         let login = try claims.login(ticket.challenge, ticket.result(starting: new))
+        if ticket.purpose == .logIn { try await requireProvisioned(login, from: guest.address) }
         try await changeLogins(.providerLogin(login), from: guest.address)
         return ticket.purpose == .logIn ? try await session(with: token) : nil
+    }
+
+    /// Enforces invariant 4.
+    private func requireProvisioned(_ login: ProviderLogin, from address: String) async throws {
+        let question = IdentityProviderQuery(subject: login.identity.subject)
+        guard case .identityProvider(let found) = try await query(.identityProvider(question))
+        else { throw ControlError(code: .malformed) }
+        guard found.awaitsProvisioning == true else { return }
+        let user = "\(login.name) with the externalId \(login.identity.subject.debugDescription)"
+        options.onFailedLogin(
+            FailedLogin(
+                reason: .providerFailed, name: nil, address: address,
+                detail: "SCIM hasn't provisioned \(user)"))
+        throw ServiceError(
+            .forbidden, "not_provisioned",
+            "no account is set up for this login yet; ask an administrator to check that SCIM provisions \(user)")
     }
 
     private func redeem(

@@ -37,6 +37,8 @@ struct SCIMTokenCommand {
 
                 URL:    \(url)
                 Token:  \(token.text)
+
+            Logins no longer create accounts. After the first sync, run `cairn admin sso check`.
             """, object([("url", .string(url)), ("token", .string(token.text))]))
     }
 

@@ -92,7 +92,11 @@ export function provisioningSection(api) {
         h(
             "p.button-row",
             {},
-            action("Generate", "Any previous token will stop working.", create),
+            action(
+                "Generate",
+                "Any previous token will stop working. New users of single sign-on can then log in only after SCIM has created their accounts.",
+                create,
+            ),
             action("Revoke", "Provisioning will stop. Users and groups will stay.", revoke),
         ),
     );
