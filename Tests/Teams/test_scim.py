@@ -9,8 +9,8 @@ import urllib.parse
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from local_cluster import PORT, TLS
-from members import admin_command, unique
+from local_cluster import PORT, TLS, cluster
+from members import admin_command, eventually, unique
 
 ENTERPRISE = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User"
 
@@ -93,13 +93,34 @@ def test_members_are_added_and_removed_in_both_dialects(scim):
     scim.patch(group, {"op": "Remove", "path": "members", "value": [{"$ref": None, "value": first}]})
     scim.patch(group, {"op": "remove", "path": f'members[value eq "{second}"]'},
                {"op": "replace", "value": {"id": id, "displayName": name}})
-    for stranger in ("999", id):
+    for stranger in ("nobody", id):
         scim.patch(group, {"op": "replace", "path": "members", "value": [{"value": stranger}]}, status=400)
     assert scim.members(group) == {third}
     assert "members" not in scim.find("Groups", f"displayName eq {json.dumps(name)}", excludedAttributes="members")[0]
     assert [len(scim.find("Groups", f'id eq "{id}" and members[value eq "{user}"]')) for user in users] == [0, 0, 1]
     scim("DELETE", group, status=204)
     scim("GET", group, status=404)
+
+
+@pytest.mark.parametrize("method", ["PUT", "PATCH"])
+def test_deleted_users_do_not_block_a_change_of_members(scim, method):
+    def members(*users):
+        return [{"value": user} for user in users]
+
+    leaving, joining, deleted, removed = (scim.new_user() for _ in range(4))
+    scim("DELETE", f"Users/{deleted}")
+    admin_command("user", "remove", removed, "--yes")
+    name, wanted = unique("staff"), members(deleted, joining, removed, "999")
+    group = "Groups/" + scim("POST", "Groups", {"displayName": name, "members": members(leaving, deleted)})["id"]
+    assert scim.members(group) == {leaving}
+    if method == "PUT":
+        scim("PUT", group, {"displayName": name, "members": wanted})
+    else:
+        scim.patch(group, {"op": "remove", "path": f'members[value eq "{deleted}"]'},
+                   {"op": "remove", "path": "members", "value": members(leaving, removed)},
+                   {"op": "add", "path": "members", "value": wanted})
+    assert scim.members(group) == {joining}
+    eventually(lambda: any("skipped unknown members" in line and removed in line for line in cluster("logs", "1").splitlines()))
 
 
 @pytest.mark.parametrize("deletes", [False, True])

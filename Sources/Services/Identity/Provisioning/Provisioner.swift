@@ -162,15 +162,31 @@ package struct Provisioner: Sendable {
                 MemberChange(account: $0, isMember: entry.members.contains($0))
             }
             rest = rest.dropFirst(Self.memberBatchCount)
-            do {
-                (put.number, put.revision) = (try await send(.put(put)).number, nil)
-            } catch let error as ControlError where entry.kind == .group && error.code == .noAccount
-            {
-                // A provider would take "not found" to mean the group.
-                throw ServiceError(.invalid, error.code.name, error.description)
-            }
+            (put.number, put.revision) = (try await sendSkippingDeleted(put).number, nil)
         } while !rest.isEmpty
         return put.number ?? 0
+    }
+
+    /// A provider may still list a deleted user as a member, which mustn't block the other changes.
+    private func sendSkippingDeleted(_ put: PutProvisioned) async throws -> ControlAnswer {
+        var (put, skipped) = (put, Set<UInt64>())
+        while true {
+            do {
+                let answer = try await send(.put(put))
+                if !skipped.isEmpty { authenticator.options.onSkippedMembers(put.row.name, skipped.sorted()) }
+                return answer
+            } catch let error as ControlError where put.kind == .group && error.code == .noAccount {
+                let count = put.members.count
+                for member in put.members where member.isMember {
+                    if try await list(.user, .id(member.account)).total == 0 { skipped.insert(member.account) }
+                }
+                put.members.removeAll { skipped.contains($0.account) }
+                guard put.members.count < count else {
+                    // A provider would take "not found" to mean the group.
+                    throw ServiceError(.invalid, error.code.name, error.description)
+                }
+            }
+        }
     }
 
     private func send(_ step: ProvisionStep) async throws -> ControlAnswer {
