@@ -3,6 +3,7 @@
 import http.client
 import json
 import os
+import re
 import subprocess
 import sys
 import urllib.parse
@@ -169,6 +170,27 @@ def test_an_auditor_can_be_deactivated_but_not_taken_over(scim, anna):
     scim.patch(path, {"op": "replace", "path": "externalId", "value": unique("intruder")}, status=403)
     scim.patch(path, {"op": "replace", "path": "active", "value": False})
     assert account(anna.name)["status"] == "disabled"
+
+
+def test_names_are_transliterated(scim):
+    def groups():
+        return set(re.findall(rf"[\w.-]+-{tag}[\d-]*", admin_command("user", "group", "list")))
+
+    tag = unique("x")
+    for name in "Ärzte", "A\u0308rzte!", "Straße Łódź", "Équipe İzmir":
+        group = scim("POST", "Groups", {"displayName": f"{name} {tag}"})
+        assert group["displayName"] == f"{name} {tag}"
+    others = {f"aerzte-{tag}", f"aerzte-{tag}-2", f"strasse-lodz-{tag}"}
+    assert groups() == others | {f"equipe-izmir-{tag}"}
+    for members in [], [{"value": scim.new_user()}]:
+        scim("PUT", f"Groups/{group['id']}", {"displayName": f"Büro {tag}", "members": members})
+        assert groups() == others | {f"buero-{tag}"}
+
+    id = scim("POST", "Users", {"userName": f"Jörg.{tag}@example.org", "externalId": tag})["id"]
+    scim("PUT", f"Users/{id}", {"userName": f"Jürgen.{tag}", "externalId": tag})
+    scim("DELETE", f"Users/{id}")
+    assert scim("POST", "Users", {"userName": f"René.{tag}", "externalId": tag})["id"] == id
+    assert account(id)["name"] == f"joerg.{tag}"
 
 
 def test_teams_are_invisible(scim, team):

@@ -1,6 +1,7 @@
 """Attacks on single sign-on and on sessions. Tests/Web/test_single_sign_on.py has a real provider and a browser."""
 
 import copy
+import hashlib
 import json
 import time
 import urllib.parse
@@ -174,6 +175,17 @@ def test_a_user_without_groups_logs_in_if_the_profile_is_refused_but_not_if_it_i
     log_in(provider, anna)
     assert not account(name)["groups"]
     eventually(lambda: "userinfo_endpoint (status 503)" in cluster("logs", "1"))
+
+
+def test_claimed_names_are_transliterated_and_existing_groups_stay(provider, anna):
+    tag = unique("x")
+    claimed = [f"Ärzte {tag}", f"Büro {tag}"]
+    new, old = (f"{start}-{tag}-{hashlib.sha256(name.encode()).hexdigest()[:16]}" for start, name in zip(("aerzte", "b-ro"), claimed))
+    admin_command("user", "group", "add", old)
+    admin_command("sso", "set", "--groups-claim", "groups")
+    log_in(provider, anna, preferred_username=f"Özil.{tag}", groups=claimed)
+    joined = [line for line in admin_command("user", "group", "list").splitlines() if f"oezil.{tag}" in line]
+    assert len(joined) == 2 and old in str(joined) and new in str(joined)
 
 
 def test_a_new_secret_keeps_the_other_options(provider, tmp_path):

@@ -103,6 +103,12 @@ void   cairn__identity_provider_query__init
   static const Cairn__IdentityProviderQuery init_value = CAIRN__IDENTITY_PROVIDER_QUERY__INIT;
   *message = init_value;
 }
+void   cairn__unmanaged_account__init
+                     (Cairn__UnmanagedAccount         *message)
+{
+  static const Cairn__UnmanagedAccount init_value = CAIRN__UNMANAGED_ACCOUNT__INIT;
+  *message = init_value;
+}
 void   cairn__identity_provider_answer__init
                      (Cairn__IdentityProviderAnswer         *message)
 {
@@ -991,22 +997,83 @@ const ProtobufCMessageDescriptor cairn__refresh_session__descriptor =
   (ProtobufCMessageInit) cairn__refresh_session__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-#define cairn__identity_provider_query__field_descriptors NULL
-#define cairn__identity_provider_query__field_indices_by_name NULL
-#define cairn__identity_provider_query__number_ranges NULL
+static const ProtobufCFieldDescriptor cairn__identity_provider_query__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__IdentityProviderQuery, subject),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__IdentityProviderQuery, has_unmanaged_after),
+    offsetof(Cairn__IdentityProviderQuery, unmanaged_after),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__identity_provider_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
 const ProtobufCMessageDescriptor cairn__identity_provider_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__IdentityProviderQuery),
-  0,
+  2,
   cairn__identity_provider_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  0,  cairn__identity_provider_query__number_ranges,
+  1,  cairn__identity_provider_query__number_ranges,
   (ProtobufCMessageInit) cairn__identity_provider_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__identity_provider_answer__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__unmanaged_account__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__UnmanagedAccount, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__unmanaged_account__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__unmanaged_account__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__UnmanagedAccount),
+  1,
+  cairn__unmanaged_account__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__unmanaged_account__number_ranges,
+  (ProtobufCMessageInit) cairn__unmanaged_account__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__identity_provider_answer__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1020,18 +1087,54 @@ static const ProtobufCFieldDescriptor cairn__identity_provider_answer__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__IdentityProviderAnswer, has_awaits_provisioning),
+    offsetof(Cairn__IdentityProviderAnswer, awaits_provisioning),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__IdentityProviderAnswer, n_unmanaged),
+    offsetof(Cairn__IdentityProviderAnswer, unmanaged),
+    &cairn__unmanaged_account__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__IdentityProviderAnswer, has_next),
+    offsetof(Cairn__IdentityProviderAnswer, next),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__identity_provider_answer__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__identity_provider_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__IdentityProviderAnswer),
-  1,
+  4,
   cairn__identity_provider_answer__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__identity_provider_answer__number_ranges,

@@ -537,7 +537,7 @@ const ProtobufCMessageDescriptor cairn__provisioned_query__descriptor =
   (ProtobufCMessageInit) cairn__provisioned_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__provisioned_answer__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__provisioned_answer__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -575,18 +575,30 @@ static const ProtobufCFieldDescriptor cairn__provisioned_answer__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__ProvisionedAnswer, has_is_returning),
+    offsetof(Cairn__ProvisionedAnswer, is_returning),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__provisioned_answer__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__provisioned_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ProvisionedAnswer),
-  3,
+  4,
   cairn__provisioned_answer__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__provisioned_answer__number_ranges,

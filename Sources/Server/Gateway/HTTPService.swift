@@ -213,7 +213,8 @@ package final class HTTPService: Sendable {
             return (response.status, response.body)
         }
         options.onSkippedMembers = { group, users in
-            logger.warning("SCIM skipped unknown members", ["name": .text(group), "users": .text("\(users)")])
+            logger.warning(
+                "SCIM skipped unknown members", ["name": .text(group), "users": .text("\(users)")])
         }
         options.onFailedLogin = { login in
             let reason = login.reason.rawValue + (login.detail.map { ": \($0)" } ?? "")

@@ -25,7 +25,9 @@ package final class Authenticator: Sendable {
         /// Called for each wrong password or code, for the log.
         package var onFailedLogin: @Sendable (FailedLogin) -> Void = { _ in }
         /// Called when SCIM adds users to a group who don't exist.
-        package var onSkippedMembers: @Sendable (_ group: String, _ users: [UInt64]) -> Void = { _, _ in }
+        package var onSkippedMembers: @Sendable (_ group: String, _ users: [UInt64]) -> Void = {
+            _, _ in
+        }
         /// Sends requests to the identity provider.
         package var providerTransport: ProviderTransport = { _, _, _ in throw CancellationError() }
         /// Whether changes of credentials are reported in the account's drive. That needs shards.

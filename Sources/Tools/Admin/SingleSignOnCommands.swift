@@ -66,7 +66,8 @@ struct SingleSignOnCommands {
                 sections: [ClusterConnectionFlags.section], action: .ssoCheck),
             Command(
                 "unlink", summary: "Unlink an account from its user at the provider.",
-                discussion: "That user's next login creates a new account, unless SCIM is on.", arguments: [user],
+                discussion: "That user's next login creates a new account, unless SCIM is on.",
+                arguments: [user],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoUnlink),
             Command(
                 "off", summary: "Turn single sign-on off. Accounts and sessions stay.",
@@ -174,7 +175,9 @@ struct SingleSignOnCommands {
     private func unmanagedNames() async throws -> [String] {
         var (names, question) = ([] as [String], IdentityProviderQuery(unmanagedAfter: 0))
         while question.unmanagedAfter != nil {
-            guard case .identityProvider(let page) = try await admin.cluster.control(.identityProvider(question))
+            guard
+                case .identityProvider(let page) = try await admin.cluster.control(
+                    .identityProvider(question))
             else { throw ControlError(code: .malformed) }
             names += page.unmanaged.map(\.name)
             question.unmanagedAfter = page.next
@@ -274,7 +277,8 @@ struct SingleSignOnCommands {
             members.append(("unlinked", array(unlinked.map { JSONValue(.string($0)) })))
             let unmanaged = try await unmanagedNames()
             if !unmanaged.isEmpty {
-                lines.append("Linked accounts that SCIM won't disable: \(Self.summary(of: unmanaged))")
+                lines.append(
+                    "Linked accounts that SCIM won't disable: \(Self.summary(of: unmanaged))")
             }
             members.append(("unmanaged", array(unmanaged.map { JSONValue(.string($0)) })))
         }

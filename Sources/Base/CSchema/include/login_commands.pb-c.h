@@ -32,6 +32,7 @@ typedef struct Cairn__RemovePasskey Cairn__RemovePasskey;
 typedef struct Cairn__PasskeyLogin Cairn__PasskeyLogin;
 typedef struct Cairn__RefreshSession Cairn__RefreshSession;
 typedef struct Cairn__IdentityProviderQuery Cairn__IdentityProviderQuery;
+typedef struct Cairn__UnmanagedAccount Cairn__UnmanagedAccount;
 typedef struct Cairn__IdentityProviderAnswer Cairn__IdentityProviderAnswer;
 typedef struct Cairn__ClientCheckProvider Cairn__ClientCheckProvider;
 
@@ -327,20 +328,60 @@ struct  Cairn__RefreshSession
 struct  Cairn__IdentityProviderQuery
 {
   ProtobufCMessage base;
+  /*
+   * Asks for `awaits_provisioning`. At most 255 bytes.
+   */
+  char *subject;
+  /*
+   * Asks for a page of `unmanaged`, which begins after this account.
+   */
+  protobuf_c_boolean has_unmanaged_after;
+  uint64_t unmanaged_after;
 };
 #define CAIRN__IDENTITY_PROVIDER_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__identity_provider_query__descriptor) \
-     }
+    , NULL, 0, 0 }
+
+
+/*
+ * An active account that is linked to single sign-on, and that SCIM doesn't manage.
+ */
+struct  Cairn__UnmanagedAccount
+{
+  ProtobufCMessage base;
+  /*
+   * At most 253 bytes.
+   */
+  char *name;
+};
+#define CAIRN__UNMANAGED_ACCOUNT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__unmanaged_account__descriptor) \
+    , NULL }
 
 
 struct  Cairn__IdentityProviderAnswer
 {
   ProtobufCMessage base;
   Cairn__IdentityProviderRow *provider;
+  /*
+   * SCIM is on, and the subject has no account.
+   */
+  protobuf_c_boolean has_awaits_provisioning;
+  protobuf_c_boolean awaits_provisioning;
+  /*
+   * Empty while SCIM is off. At most 1000 items.
+   */
+  size_t n_unmanaged;
+  Cairn__UnmanagedAccount **unmanaged;
+  /*
+   * Set if more accounts may follow: the `unmanaged_after` of the next query.
+   */
+  protobuf_c_boolean has_next;
+  uint64_t next;
 };
 #define CAIRN__IDENTITY_PROVIDER_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__identity_provider_answer__descriptor) \
-    , NULL }
+    , NULL, 0, 0, 0,NULL, 0, 0 }
 
 
 /*
@@ -409,6 +450,9 @@ void   cairn__refresh_session__init
 /* Cairn__IdentityProviderQuery methods */
 void   cairn__identity_provider_query__init
                      (Cairn__IdentityProviderQuery         *message);
+/* Cairn__UnmanagedAccount methods */
+void   cairn__unmanaged_account__init
+                     (Cairn__UnmanagedAccount         *message);
 /* Cairn__IdentityProviderAnswer methods */
 void   cairn__identity_provider_answer__init
                      (Cairn__IdentityProviderAnswer         *message);
@@ -465,6 +509,9 @@ typedef void (*Cairn__RefreshSession_Closure)
 typedef void (*Cairn__IdentityProviderQuery_Closure)
                  (const Cairn__IdentityProviderQuery *message,
                   void *closure_data);
+typedef void (*Cairn__UnmanagedAccount_Closure)
+                 (const Cairn__UnmanagedAccount *message,
+                  void *closure_data);
 typedef void (*Cairn__IdentityProviderAnswer_Closure)
                  (const Cairn__IdentityProviderAnswer *message,
                   void *closure_data);
@@ -493,6 +540,7 @@ extern const ProtobufCMessageDescriptor cairn__remove_passkey__descriptor;
 extern const ProtobufCMessageDescriptor cairn__passkey_login__descriptor;
 extern const ProtobufCMessageDescriptor cairn__refresh_session__descriptor;
 extern const ProtobufCMessageDescriptor cairn__identity_provider_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__unmanaged_account__descriptor;
 extern const ProtobufCMessageDescriptor cairn__identity_provider_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_check_provider__descriptor;
 

@@ -215,10 +215,15 @@ struct  Cairn__ProvisionedAnswer
    */
   protobuf_c_boolean has_next;
   uint64_t next;
+  /*
+   * Whether a user who is created with the query's external id gets an existing account.
+   */
+  protobuf_c_boolean has_is_returning;
+  protobuf_c_boolean is_returning;
 };
 #define CAIRN__PROVISIONED_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__provisioned_answer__descriptor) \
-    , 0,NULL, 0, 0, 0 }
+    , 0,NULL, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__ProvisionedInfo

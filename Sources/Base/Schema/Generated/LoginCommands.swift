@@ -564,27 +564,81 @@ package struct RefreshSession: Message {
 }
 
 package struct IdentityProviderQuery: Message {
+    /// Asks for `awaits_provisioning`. At most 255 bytes.
+    package var subject: String?
+    /// Asks for a page of `unmanaged`, which begins after this account.
+    package var unmanagedAfter: UInt64?
 
-    package init() {
+    package init(subject: String? = nil, unmanagedAfter: UInt64? = nil) {
+        self.subject = subject
+        self.unmanagedAfter = unmanagedAfter
     }
 
     package static let layout = unsafe Layout(cairn__identity_provider_query__init)
 
     package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__IdentityProviderQuery.self)
+        subject =
+            unsafe try c.pointee.subject != nil
+            ? readText(c.pointee.subject, max: 255, "IdentityProviderQuery.subject") : nil
+        unmanagedAfter = unsafe c.pointee.has_unmanaged_after != 0 ? c.pointee.unmanaged_after : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(
             cairn__identity_provider_query__init, for: "IdentityProviderQuery")
+        if let subject {
+            unsafe c.pointee.subject = try arena.text(
+                subject, max: 255, "IdentityProviderQuery.subject")
+        }
+        if let unmanagedAfter {
+            unsafe c.pointee.has_unmanaged_after = 1
+            unsafe c.pointee.unmanaged_after = unmanagedAfter
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// An active account that is linked to single sign-on, and that SCIM doesn't manage.
+package struct UnmanagedAccount: Message {
+    /// At most 253 bytes.
+    package var name: String
+
+    package init(name: String) {
+        self.name = name
+    }
+
+    package static let layout = unsafe Layout(cairn__unmanaged_account__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__UnmanagedAccount.self)
+        name = unsafe try readText(c.pointee.name, max: 253, "UnmanagedAccount.name")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__unmanaged_account__init, for: "UnmanagedAccount")
+        unsafe c.pointee.name = try arena.text(name, max: 253, "UnmanagedAccount.name")
         return unsafe Native(c)
     }
 }
 
 package struct IdentityProviderAnswer: Message {
     package var provider: IdentityProviderRow?
+    /// SCIM is on, and the subject has no account.
+    package var awaitsProvisioning: Bool?
+    /// Empty while SCIM is off. At most 1000 items.
+    package var unmanaged: [UnmanagedAccount]
+    /// Set if more accounts may follow: the `unmanaged_after` of the next query.
+    package var next: UInt64?
 
-    package init(provider: IdentityProviderRow? = nil) {
+    package init(
+        provider: IdentityProviderRow? = nil, awaitsProvisioning: Bool? = nil,
+        unmanaged: [UnmanagedAccount] = [], next: UInt64? = nil
+    ) {
         self.provider = provider
+        self.awaitsProvisioning = awaitsProvisioning
+        self.unmanaged = unmanaged
+        self.next = next
     }
 
     package static let layout = unsafe Layout(cairn__identity_provider_answer__init)
@@ -594,6 +648,13 @@ package struct IdentityProviderAnswer: Message {
         provider =
             unsafe try c.pointee.provider != nil
             ? IdentityProviderRow(Native(c.pointee.provider)) : nil
+        awaitsProvisioning =
+            unsafe c.pointee.has_awaits_provisioning != 0 ? c.pointee.awaits_provisioning != 0 : nil
+        unmanaged = unsafe try readList(
+            c.pointee.unmanaged, count: c.pointee.n_unmanaged, max: 1000,
+            "IdentityProviderAnswer.unmanaged"
+        ) { item throws(SchemaError) in unsafe try UnmanagedAccount(Native(item)) }
+        next = unsafe c.pointee.has_next != 0 ? c.pointee.next : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -602,6 +663,19 @@ package struct IdentityProviderAnswer: Message {
         if let provider {
             unsafe c.pointee.provider = try provider.fill(arena).bound(
                 to: Cairn__IdentityProviderRow.self)
+        }
+        if let awaitsProvisioning {
+            unsafe c.pointee.has_awaits_provisioning = 1
+            unsafe c.pointee.awaits_provisioning = awaitsProvisioning ? 1 : 0
+        }
+        unsafe (c.pointee.unmanaged, c.pointee.n_unmanaged) = try arena.list(
+            unmanaged, max: 1000, "IdentityProviderAnswer.unmanaged"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__UnmanagedAccount.self)
+        }
+        if let next {
+            unsafe c.pointee.has_next = 1
+            unsafe c.pointee.next = next
         }
         return unsafe Native(c)
     }

@@ -359,11 +359,17 @@ package struct ProvisionedAnswer: Message {
     package var count: UInt64
     /// Set if more entries may follow: the `after` of the next query.
     package var next: UInt64?
+    /// Whether a user who is created with the query's external id gets an existing account.
+    package var isReturning: Bool?
 
-    package init(entries: [ProvisionedInfo] = [], count: UInt64, next: UInt64? = nil) {
+    package init(
+        entries: [ProvisionedInfo] = [], count: UInt64, next: UInt64? = nil,
+        isReturning: Bool? = nil
+    ) {
         self.entries = entries
         self.count = count
         self.next = next
+        self.isReturning = isReturning
     }
 
     package static let layout = unsafe Layout(cairn__provisioned_answer__init)
@@ -375,6 +381,7 @@ package struct ProvisionedAnswer: Message {
         ) { item throws(SchemaError) in unsafe try ProvisionedInfo(Native(item)) }
         count = unsafe c.pointee.count
         next = unsafe c.pointee.has_next != 0 ? c.pointee.next : nil
+        isReturning = unsafe c.pointee.has_is_returning != 0 ? c.pointee.is_returning != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -388,6 +395,10 @@ package struct ProvisionedAnswer: Message {
         if let next {
             unsafe c.pointee.has_next = 1
             unsafe c.pointee.next = next
+        }
+        if let isReturning {
+            unsafe c.pointee.has_is_returning = 1
+            unsafe c.pointee.is_returning = isReturning ? 1 : 0
         }
         return unsafe Native(c)
     }

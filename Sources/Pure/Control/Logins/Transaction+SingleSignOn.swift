@@ -13,7 +13,8 @@ extension Transaction {
         try row(at: ControlKeys.table(.identityProvider))
     }
 
-    func identityProvider(_ query: IdentityProviderQuery) throws(Failure) -> IdentityProviderAnswer {
+    func identityProvider(_ query: IdentityProviderQuery) throws(Failure) -> IdentityProviderAnswer
+    {
         var answer = IdentityProviderAnswer(provider: try identityProvider())
         guard try bytes(at: ControlKeys.provisioningToken) != nil else { return answer }
         if let subject = query.subject {

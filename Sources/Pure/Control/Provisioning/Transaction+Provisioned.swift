@@ -21,6 +21,9 @@ extension Transaction {
                 answer.entries.append(entry)
             }
         }
+        if kind == .user, let id = query.externalId {
+            answer.isReturning = try returningUser(id) != nil
+        }
         if found.hasMore { answer.next = found.items.last ?? nil }
         return answer
     }

@@ -1,5 +1,5 @@
 internal import KeyValue
-internal import Schema
+package import Schema
 
 // Accounts and groups that an identity provider manages.
 //
@@ -74,7 +74,7 @@ extension Transaction {
     }
 
     /// The account that a new user already has, from a login or from before a deletion.
-    private func returningUser(_ externalID: String?) throws(Failure) -> UInt64? {
+    func returningUser(_ externalID: String?) throws(Failure) -> UInt64? {
         guard let externalID else { return nil }
         let linked = try account(withSubject: externalID)
         guard let number = try number(.user, externalID: externalID) ?? linked else { return nil }
@@ -157,16 +157,24 @@ extension Transaction {
     private func freeName(for wanted: String, _ kind: ProvisionedKind, _ own: UInt64? = nil)
         throws(Failure) -> String
     {
+        let stem = kind.localName(for: wanted)
+        for name in [stem] + (2...20).map({ "\(stem)-\($0)" }) {
+            if try number(at: ControlKeys.localName(kind, name)) ?? own == own { return name }
+        }
+        return "\(stem)-\(revision)"
+    }
+}
+
+extension ProvisionedKind {
+    /// Derives Cairn's name from the provider's. Replaying the log depends on this exact result.
+    package func localName(for wanted: String) -> String {
         let words = Names.lowercased(wanted).utf8.prefix { $0 != UInt8(ascii: "@") }
             .drop { !Names.isLetterOrDigit($0) }
             .split { !Names.isLetterOrDigit($0) && !"._".utf8.contains($0) }
         var stem = String(
             decoding: Array(words.joined(separator: "-".utf8)).prefix(40), as: UTF8.self)
         // Commands take a name of digits for an id.
-        if stem.isEmpty || UInt64(stem) != nil { stem = (kind == .user ? "user" : "group") + stem }
-        for name in [stem] + (2...20).map({ "\(stem)-\($0)" }) {
-            if try number(at: ControlKeys.localName(kind, name)) ?? own == own { return name }
-        }
-        return "\(stem)-\(revision)"
+        if stem.isEmpty || UInt64(stem) != nil { stem = (self == .user ? "user" : "group") + stem }
+        return stem
     }
 }

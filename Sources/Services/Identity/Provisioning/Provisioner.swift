@@ -40,13 +40,13 @@ package struct Provisioner: Sendable {
 
     private let authenticator: Authenticator
     private let token: FixedBytes<32>
-    private let address: String
+    private let issuer: Authenticator.CommandIssuer
 
     /// Throws unless the token is valid.
     package init(_ authenticator: Authenticator, token: String, from address: String) async throws {
         self.authenticator = authenticator
         self.token = BearerToken(text: token).hash
-        self.address = address
+        issuer = Authenticator.CommandIssuer(address: "SCIM \(address)", isSelfService: true)
         try await authenticator.requireFormatVersion(FormatVersion.teams)
         _ = try await query(ProvisionedQuery(token: self.token))
     }
@@ -94,7 +94,9 @@ package struct Provisioner: Sendable {
     }
 
     package func create(_ entry: DirectoryEntry) async throws -> UInt64 {
-        do { return try await save(entry, formerMembers: []) } catch let error as ControlError {
+        do {
+            return try await save(entry, formerMembers: [], as: transliteratedName(of: entry))
+        } catch let error as ControlError {
             throw try await explained(error)
         }
     }
@@ -108,7 +110,10 @@ package struct Provisioner: Sendable {
             var after = before
             try change(&after)
             do {
-                if after != before { _ = try await save(after, formerMembers: before.members) }
+                guard after != before else { return }
+                let isRenamed = kind == .group && after.name != before.name
+                let name = isRenamed ? try await transliteratedName(of: after) : nil
+                _ = try await save(after, formerMembers: before.members, as: name)
                 return
             } catch let error as ControlError {
                 if error.code == .changed { continue }
@@ -146,7 +151,9 @@ package struct Provisioner: Sendable {
     }
 
     /// Each batch of members is one command. Removals come first, because they end access.
-    private func save(_ entry: DirectoryEntry, formerMembers: Set<UInt64>) async throws -> UInt64 {
+    private func save(
+        _ entry: DirectoryEntry, formerMembers: Set<UInt64>, as localName: String? = nil
+    ) async throws -> UInt64 {
         let changed =
             formerMembers.subtracting(entry.members).sorted()
             + entry.members.subtracting(formerMembers).sorted()
@@ -164,7 +171,33 @@ package struct Provisioner: Sendable {
             rest = rest.dropFirst(Self.memberBatchCount)
             (put.number, put.revision) = (try await sendSkippingDeleted(put).number, nil)
         } while !rest.isEmpty
+        if let localName, let id = put.number { try await rename(entry.kind, id, to: localName) }
         return put.number ?? 0
+    }
+
+    /// The control group drops letters such as "Ä" from a name, so a second command corrects it.
+    /// Returns nil if there is nothing to correct, or if the user already has an account.
+    private func transliteratedName(of entry: DirectoryEntry) async throws -> String? {
+        let kind = entry.kind.stored
+        let name = kind.localName(for: entry.name.transliterated)
+        guard name != kind.localName(for: entry.name) else { return nil }
+        guard kind == .user, let id = entry.externalID else { return name }
+        let found = try await query(ProvisionedQuery(token: token, kind: kind, externalId: id))
+        return found.isReturning == false ? name : nil
+    }
+
+    private func rename(_ kind: DirectoryEntry.Kind, _ id: UInt64, to stem: String) async throws {
+        let suffixes: [UInt64] = Array(2...20) + [id]
+        for name in [stem] + suffixes.map({ "\(stem)-\($0)" }) {
+            let body: ControlCommandBody =
+                kind == .user
+                ? .updateAccount(UpdateAccount(account: id, name: name))
+                : .updateGroup(UpdateGroup(group: id, name: name))
+            do {
+                _ = try await authenticator.command(body, from: issuer)
+                return
+            } catch let error as ControlError where error.code == .nameTaken {}
+        }
     }
 
     /// A provider may still list a deleted user as a member, which mustn't block the other changes.
@@ -173,12 +206,16 @@ package struct Provisioner: Sendable {
         while true {
             do {
                 let answer = try await send(.put(put))
-                if !skipped.isEmpty { authenticator.options.onSkippedMembers(put.row.name, skipped.sorted()) }
+                if !skipped.isEmpty {
+                    authenticator.options.onSkippedMembers(put.row.name, skipped.sorted())
+                }
                 return answer
             } catch let error as ControlError where put.kind == .group && error.code == .noAccount {
                 let count = put.members.count
                 for member in put.members where member.isMember {
-                    if try await list(.user, .id(member.account)).total == 0 { skipped.insert(member.account) }
+                    if try await list(.user, .id(member.account)).total == 0 {
+                        skipped.insert(member.account)
+                    }
                 }
                 put.members.removeAll { skipped.contains($0.account) }
                 guard put.members.count < count else {
@@ -190,9 +227,7 @@ package struct Provisioner: Sendable {
     }
 
     private func send(_ step: ProvisionStep) async throws -> ControlAnswer {
-        try await authenticator.command(
-            .provision(Provision(step: step)),
-            from: Authenticator.CommandIssuer(address: "SCIM \(address)", isSelfService: true))
+        try await authenticator.command(.provision(Provision(step: step)), from: issuer)
     }
 
     private func query(_ question: ProvisionedQuery) async throws -> ProvisionedAnswer {

@@ -38,7 +38,7 @@ struct UserClaims {
     func login(_ challenge: LoginChallenge, _ result: LoginResult) throws -> ProviderLogin {
         let groups = try groups()
         let names = ["preferred_username", "email", "name"].compactMap { self[$0]?.string }
-            .map { Self.plainName($0.prefix { $0 != "@" }, countMax: 40) }
+            .map { Self.plainName($0.transliterated.prefix { $0 != "@" }, countMax: 40) }
         // An address gives access to all that is shared with its domain, so it must be verified.
         let verified = [token, userInfo].compactMap(\.self).first {
             $0["email_verified"]?.boolean == true
@@ -48,10 +48,17 @@ struct UserClaims {
             name: names.first { !$0.isEmpty } ?? "user",
             displayName: Self.text(self["name"], byteCountMax: 255),
             email: Self.text(verified?["email"], byteCountMax: ControlLimits.emailByteCountMax),
-            groups: groups.map { ClaimedGroupName(name: Self.groupName($0)) },
+            groups: groups.map {
+                ClaimedGroupName(name: Self.groupName($0, spelled: $0.transliterated))
+            },
             isAdministrator: provider.administratorGroup.map { wanted in
                 groups.contains { $0.utf8.elementsEqual(wanted.utf8) }
             })
+    }
+
+    /// The names that earlier versions gave to the claimed groups, in the order of `login`.
+    func formerGroupNames() throws -> [String] {
+        try groups().map { Self.groupName($0, spelled: $0) }
     }
 
     private func groups() throws -> [String] {
@@ -68,10 +75,10 @@ struct UserClaims {
     }
 
     /// A name that Cairn can't store gets a hash, so that "staff!" doesn't join the group "staff".
-    private static func groupName(_ claimed: String) -> String {
+    private static func groupName(_ claimed: String, spelled: String) -> String {
         let exact = plainName(claimed[...], countMax: ControlLimits.nameByteCountMax)
         if exact == claimed.lowercased(), claimed.allSatisfy(\.isASCII) { return exact }
-        let start = plainName(claimed[...], countMax: 40)
+        let start = plainName(spelled[...], countMax: 40)
         let hash = Digest(array: Secrets.hash(Array(claimed.utf8))).hex.prefix(16)
         return "\(start.isEmpty ? "group" : start)-\(hash)"
     }
