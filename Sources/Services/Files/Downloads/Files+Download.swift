@@ -14,7 +14,7 @@ package import World
 // 2. Each chunk in memory is charged to the caller's share. A download waits in turn for the chunk
 //    that it needs next, and reads ahead only if the share has room.
 // 3. A download holds a bounded number of manifest pages, whatever the size of the file.
-// 4. A download ends within seconds after its token is revoked.
+// 4. A download ends within seconds after its token or its link is revoked.
 extension Files {
     /// Starts to download `range`, which must lie within the file. It counts against the download
     /// limit of the caller's link.

@@ -38,13 +38,7 @@ extension Authenticator {
         }
         var maker = creator
         if maker == nil { maker = try await account(AccountQuery(account: row.grantedBy)) }
-        guard let maker,
-            maker.account.row.status == .active, maker.areLinksForbidden != true,
-            maker.policy?.rule(blocking: row, at: now) == nil
-        else { throw Self.noLink }
-        if maker.account.row.wasSuspect(at: row.granted) { throw Self.noLink }
-        // A removed user's links keep working only in the drive that went to a team.
-        guard maker.account.row.team == nil || maker.drive == code.drive else { throw Self.noLink }
+        guard let maker, allows(row, in: code.drive, by: maker) else { throw Self.noLink }
         link.groups = maker.groups.map { ActorGroup(group: $0.group) }
         link.domain = maker.domain
         // Only the drive knows whether it belongs to a team, and so whether this rule applies.
@@ -54,6 +48,16 @@ extension Authenticator {
             auditsReads: maker.auditsReads == true,
             scan: maker.scan,
             readOnlyReason: maker.readOnlyReason)
+    }
+
+    /// Whether the creator's account and the cluster's policy still allow a link.
+    func allows(_ row: LinkRow, in drive: UInt64, by maker: AccountAnswer) -> Bool {
+        guard maker.account.row.status == .active, maker.areLinksForbidden != true,
+            maker.policy?.rule(blocking: row, at: now) == nil,
+            !maker.account.row.wasSuspect(at: row.granted)
+        else { return false }
+        // A removed user's links keep working only in the drive that went to a team.
+        return maker.account.row.team == nil || maker.drive == drive
     }
 
     /// Looks up a public link. This happens for each request, so revocation takes effect at once
