@@ -17,7 +17,7 @@ import stores
 from local_cluster import ROOT, User, cluster as local
 
 sys.path += [f"{ROOT}/Tests/Clients", f"{ROOT}/Tests/Search"]
-from accounts import Account, needs
+from accounts import Account, hashes, needs
 from documents import outcome, pdf
 from searcher import eventually
 from signer import Signer
@@ -246,6 +246,59 @@ def test_each_region_has_its_own_archive_and_is_restored_alone(cluster, tmp_path
         assert download(other, other.put("root", "new", data[region], BINARY)) == data[region]
         assert other.names("root") == ["new"]
         cluster.run("down")
+
+
+@pytest.mark.parametrize("kept, other, way", [("default", "eu", "restore"), ("eu", "default", "promote")])
+def test_sync_clients_do_not_refill_other_regions_drives_after_a_restore(cluster, tmp_path, kept, other, way):
+    user = Account(tmp_path / "home", **(in_eu(cluster) if other == "eu" else cluster.variables))
+    cluster.admin("user", "set", user.name, "--administrator", "--quota", "1GB")
+    cluster.admin("settings", "set", "teams.restore-time", "1s")
+    roots = {
+        name: user.api("POST", "teams", {"name": name, "region": region})["root_folder_id"]
+        for name, region in {"legal": other, "unwanted": other, "local": kept}.items()}
+    remotes = {"own": "/", "legal": "team:legal"}
+
+    def sync(name):
+        return user.cairn("sync", name, "--remote", remotes[name], "--once", check=False)
+
+    for name in remotes:
+        (user.home / name).mkdir()
+        (user.home / name / "small").write_bytes(content(name, 10))
+        (user.home / name / "large").write_bytes(content("large", 600_000))
+        assert sync(name).returncode == 0
+    before = {name: hashes(user.home / name) for name in remotes}
+    cluster.admin("backup", "create", "--backups", tmp_path / "archive", "--new", "--data-region", kept)
+    cluster.run("down")
+    shutil.rmtree(cluster.folder / "2")
+    shutil.rmtree(cluster.data(1))
+    places = "--backups", tmp_path / "archive", "--data", cluster.data(1)
+    if way == "promote":
+        user.cairn("standby", "follow", "--once", *places)
+    output = user.cairn(*(["standby", "promote", "--yes"] if way == "promote" else ["admin", "backup", "restore"]), *places).stdout
+    (cluster.folder / "token").write_text(re.search("CAIRN_ADMIN_TOKEN=(.*)", output)[1])
+    cluster.run("up", 1)
+    session = cluster.user(user.name)
+    user.environment |= session.login
+
+    # Once this team has expired, the leader has checked all accounts.
+    session.api("DELETE", "teams/unwanted")
+    eventually(lambda: cluster.admin("settings", "set", "account.quota", f"{random.randrange(10, 999)}GB")
+               and "unwanted" not in user.cairn("team", "list", "--all").stdout or time.sleep(1))
+    for name in [*remotes] * 2:
+        assert sync(name).returncode != 0
+        assert hashes(user.home / name) == before[name]
+    assert not session.names("root") and not found(cluster.folder / "1")
+    assert ask(cluster, "user", "describe", "team:legal")["status"] == "active"
+    session.put(roots["local"], "new", b"new")
+    assert not session.api("GET", "search?q=small")["results"]
+    assert "legal" not in user.cairn("team", "list").stdout
+    assert "team:local" not in output and ("anna has" in output) == (other == "default")
+
+    user.cairn(*re.search("team:legal is closed: `cairn (.*)`", output)[1].split())
+    cluster.admin(*re.search(f"{user.name} has a quota of 0: `cairn admin (.*)`", output)[1].split())
+    for name, root in ("own", "root"), ("legal", roots["legal"]):
+        eventually(lambda: sync(name).returncode == 0, 30)
+        assert session.hashes(root) == hashes(user.home / name) == before[name]
 
 
 def test_commands_say_which_regions_a_backup_leaves_out(cluster, tmp_path):

@@ -56,12 +56,14 @@ package struct RestoredCluster: Sendable {
     let administrator: String
     let token: AccessToken
     let lost: LostFiles
+    let blocked: [BlockedDrive]
 
     package init(
         cluster: String, node: UInt64, administrator: String, token: AccessToken,
-        lost: LostFiles
+        lost: LostFiles, blocked: [BlockedDrive]
     ) {
         self.lost = lost
+        self.blocked = blocked
         self.cluster = cluster
         self.node = node
         self.administrator = administrator

@@ -34,7 +34,7 @@ struct LocalNodes: NodeDataFolders {
             .restore(archive, manifest, at: time, as: DataFolder(folder, key: key))
         return RestoredCluster(
             cluster: made.cluster.hex, node: made.node, administrator: made.administrator,
-            token: made.token, lost: made.lost)
+            token: made.token, lost: made.lost, blocked: made.blocked)
     }
 
     func export(

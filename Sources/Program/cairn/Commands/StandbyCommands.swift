@@ -226,6 +226,7 @@ struct StandbyCommands {
                 nodeName: settings[InitFlags.name], addresses: LocalNodes.addresses)
         )
         report(made, at: cut, isFenced: isFenced, fingerprint: try folder.readFingerprint())
+        BlockedDrive.report(made.blocked)
         guard !made.lost.isEmpty else { return }
         made.lost.report()
         Terminal.exit(.failed)

@@ -104,4 +104,18 @@ extension AccountInfo {
                     isClosed: row.status != .active, changed: mark.changed)),
         ]
     }
+
+    /// The commands that create an active team's drive closed. Their change has the time 0, so
+    /// `teamDriveCommands` opens the drive, and sets its quota.
+    package var blockedTeamDriveCommands: [DriveCommandBody] {
+        var closed = self
+        closed.row.status = .disabled
+        closed.row.team?.changed = 0
+        return closed.teamDriveCommands(quota: 0)
+    }
+}
+
+extension DriveRow {
+    /// Whether the drive is still closed by `blockedTeamDriveCommands`.
+    package var isBlockedByRestore: Bool { team?.isClosed == true && team?.changed == 0 }
 }

@@ -1,5 +1,8 @@
+internal import Backup
 internal import Cluster
+internal import Control
 internal import Replication
+internal import Requests
 internal import Schema
 
 // A backup has the drives of one region. The other regions' shards are restored empty, because
@@ -39,6 +42,45 @@ extension ClusterRestore {
         guard try step(.serve)?.state == .serving else {
             throw RestoreError.damagedState(group: shard)
         }
+    }
+
+    /// Blocks the drives in the `empty` shards whose accounts are still active. The control group has
+    /// disabled all but teams and administrators. A disabled team would expire, and a disabled
+    /// administrator may be the operator.
+    func blockDrives(in empty: [UInt64], _ applier: isolated Applier) throws -> [BlockedDrive] {
+        guard !empty.isEmpty else { return [] }
+        var slots = SlotMap { _ in StateMachineFactory.firstShard }
+        slots.take(try Self.slots(applier))
+        var blocked: [BlockedDrive] = []
+        var query = AccountsQuery(after: 0, countMax: 1000)
+        while case .accounts(let page) = try RestoredUserDriveReader.control(
+            .accounts(query), applier)
+        {
+            for account in page.accounts where account.row.status == .active {
+                let shard = slots.shard(of: SharedWithMeDrives.drive(ofAccount: account.account))
+                if empty.contains(shard) { blocked.append(try block(account, in: shard, applier)) }
+            }
+            guard page.hasMore, let last = page.accounts.last else { return blocked }
+            query.after = last.account
+        }
+        throw RestoreError.refused("its accounts can't be read")
+    }
+
+    private func block(
+        _ account: AccountInfo, in shard: UInt64, _ applier: isolated Applier
+    ) throws -> BlockedDrive {
+        guard let team = account.row.teamName else {
+            try perform(
+                .updateAccount(UpdateAccount(account: account.account, byteCountMax: 0)), applier)
+            return .administrator(name: account.row.name, formerQuota: account.row.byteCountMax)
+        }
+        for body in account.blockedTeamDriveCommands {
+            let bytes = try applier.perform(shard, encoded(DriveCommand(body: body)))
+            if let refused = try DriveAnswer(decoding: bytes).refused {
+                throw RestoreError.refused("\(refused)")
+            }
+        }
+        return .team(name: team)
     }
 
     static func shards(_ applier: isolated Applier) throws -> [ShardInfo] {

@@ -32,6 +32,7 @@ package struct ClusterRestore {
         package let administrator: String
         package let token: AccessToken
         package let lost: LostFiles
+        package let blocked: [BlockedDrive]
     }
 
     private struct FoundingNode {
@@ -65,7 +66,7 @@ package struct ClusterRestore {
             versionMax: FormatVersions.program.max, key: FixedBytes(array: try request.keyHash))
         let lane = try EventLoop(name: "restore", mayBlock: true)
         let disk = try NodeStorage.place(in: folder)
-        let (founder, lost, groups) = try await onLane(lane) {
+        let (founder, lost, groups, blocked) = try await onLane(lane) {
             let store = try RocksStore(
                 in: "\(folder.replicas)/\(Node.stateFolder)", folder.storeSettings)
             let applier = Self.applier(on: store, try folder.files(in: "replicas"), lane)
@@ -74,11 +75,12 @@ package struct ClusterRestore {
                     try archive.restore(group, at: time, into: applier)
                 }
                 try Self.requireShards(of: manifest, applier)
-                let groups =
-                    try manifest.groups.map(\.group) + Self.addEmptyShards(to: manifest, applier)
+                let empty = try Self.addEmptyShards(to: manifest, applier)
+                let groups = manifest.groups.map(\.group) + empty
                 let founder = try settle(
                     applier, cluster, identity, manifest.region, secret: secret,
                     authority: authority, request)
+                let blocked = try blockDrives(in: empty, applier)
                 let membership = try Membership(
                     voters: [Member(NodeID(founder.number), incarnation: incarnation)])
                 var chunks = try RestoredChunkWriter(archive, to: disk)
@@ -89,7 +91,8 @@ package struct ClusterRestore {
                     ? [] : RestoredUserDriveReader.all(at: time, in: applier)
                 for group in groups { try applier.found(group, membership) }
                 return (
-                    founder, try LostFiles(lacking: chunks.missing, in: drives, applier), groups
+                    founder, try LostFiles(lacking: chunks.missing, in: drives, applier), groups,
+                    blocked
                 )
             }
         }
@@ -111,7 +114,7 @@ package struct ClusterRestore {
         try folder.write(record)
         return Result(
             cluster: cluster, node: founder.number, administrator: founder.administrator.name,
-            token: token, lost: lost)
+            token: token, lost: lost, blocked: blocked)
     }
 
     /// Restores a backup's metadata into a scratch folder of a standby, and removes it again.
@@ -214,7 +217,7 @@ package struct ClusterRestore {
     }
 
     @discardableResult
-    private func perform(
+    func perform(
         _ body: ControlCommandBody, _ applier: isolated Applier
     ) throws -> ControlAnswer {
         let command = ControlCommand(actor: 0, origin: "restored from a backup", body: body)

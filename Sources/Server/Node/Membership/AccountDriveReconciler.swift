@@ -13,6 +13,7 @@ internal import World
 /// 2. A new leader checks all accounts, and again every hour. So a change that was missed in the
 ///    audit log is only delayed.
 /// 3. A team's drive is created, closed and reopened here too, in case a gateway has failed to.
+///    Only an administrator opens a drive that a restore has blocked.
 actor AccountDriveReconciler {
     private static let interval = Duration.seconds(2)
     private static let intervalOfAll = Duration.seconds(3_600)
@@ -129,6 +130,11 @@ actor AccountDriveReconciler {
         _ team: AccountInfo, _ quota: UInt64, _ stat: DriveQueryAnswerAnswer
     ) async throws {
         guard let changed = team.row.team?.changed else { return }
+        if case .driveStat(let found) = stat, found.drive.isBlockedByRestore,
+            team.row.status == .active
+        {
+            return
+        }
         guard case .driveStat(let found) = stat, found.drive.team?.changed ?? 0 >= changed else {
             for command in team.teamDriveCommands(quota: quota) {
                 _ = try await replicas.client.command(

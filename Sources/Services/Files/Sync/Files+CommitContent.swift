@@ -15,6 +15,8 @@ internal import World
 // 3. The shard accepts the chunks only for a while after `checked`. Garbage collection waits longer.
 // 4. Each chunk of an upload has enough replicas before a commit completes the upload.
 // 5. A failure that concerns one content refuses only its change.
+// 6. The log keeps refused commands too. So a new file's content is dropped here if the caller's own
+//    drive has a quota of zero, as after the restore of another region.
 extension Files {
     /// Puts the bytes that came with the changes into their commands, or into chunks. Returns nil
     /// if no chunk was stored.
@@ -24,11 +26,16 @@ extension Files {
     ) async throws -> (reservation: UInt64, checked: UInt64)? {
         var chunks: [CommitChunk] = []
         var groupByteCount = 0
+        let takesNothing =
+            caller.quota == 0 && folder.drive == caller.drive && !caller.isInTeamDrive
         for (index, change) in changes.enumerated() {
             if !change.isJoined { groupByteCount = 0 }
             guard let bytes = change.bytes, let checksum = commands[index].content?.checksum
             else { continue }
-            if bytes.count
+            if takesNothing, commands[index].action == .create {
+                commands[index].refuse(
+                    DriveError(code: .quotaExceeded, value: UInt64(bytes.count), limit: 0))
+            } else if bytes.count
                 <= min(
                     settings.smallByteCountMax, settings.commitGroupByteCountMax - groupByteCount)
             {

@@ -527,6 +527,7 @@ struct BackupCommands {
                 ("administrator", .string(made.administrator)), ("token", .string(made.token.text)),
                 ("chunks_missing", number(made.lost.chunkCount)), ("files_lost", made.lost.json),
             ]))
+        BlockedDrive.report(made.blocked)
         guard !made.lost.isEmpty else { return }
         made.lost.report()
         fail(releasing: lock)
