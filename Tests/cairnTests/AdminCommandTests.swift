@@ -157,12 +157,12 @@ import Testing
                 ["node", "set", "1", "--name", "mill"], ["node", "set", "1", "--weight", "7"],
                 ["node", "undrain", "1"],
             ]
-            let log = folder + "/commands.log"
-            let children = try commands.map {
-                try Child("cairn", ["admin"] + $0, variables: two.variables(at: [0]), output: log)
+            let logs = commands.indices.map { "\(folder)/\($0).log" }
+            let children = try zip(commands, logs).map {
+                try Child("cairn", ["admin"] + $0, variables: two.variables(at: [0]), output: $1)
             }
             let codes = children.map { $0.exitCode() }
-            let talk = try String(contentsOfFile: log, encoding: .utf8)
+            let talk = try logs.map { try String(contentsOfFile: $0, encoding: .utf8) }
             #expect(codes == [0, 0, 0], "\(talk)")
             let node = try two.cairn(at: [0], "admin", "node", "describe", "mill").output
             #expect(node.contains(#""weight": 7"#), "\(node)")
