@@ -56,6 +56,8 @@ import World
             simulator.run(for: .seconds(5))
         }
 
+        deinit { simulator.end() }
+
         func put(_ count: Int, in group: UInt64, within time: Duration = .seconds(10)) {
             let deadline = simulator.now + time
             for _ in 0..<count {

@@ -85,6 +85,7 @@ import World
             settings.checkTicks = 1
             settings.snapshotByteCountPerTick = 1
         }
+        defer { subject.simulator.end() }
         for _ in 0..<200 { subject.openSession() }
         subject.simulator.run(for: .seconds(60))
         let begun = subject.checkCount
@@ -99,6 +100,7 @@ import World
             settings.checkTicks = 20
             settings.checkByteCountPerInterval = 500
         }
+        defer { subject.simulator.end() }
         func checkCountInMinute() -> Int {
             let before = subject.checkCount
             subject.simulator.run(for: .seconds(60))
@@ -111,6 +113,7 @@ import World
 
     @Test func `jobs that wait for a full store do not pile up`() throws {
         let subject = try Subject { _ in }
+        defer { subject.simulator.end() }
         subject.isFull = true
         subject.openSession()
         subject.simulator.run(for: .seconds(600))
@@ -127,6 +130,7 @@ import World
 
     @Test func `a node can hold an export of every group that a cluster may have`() throws {
         let subject = try Subject { _ in }
+        defer { subject.simulator.end() }
         let heldCount = Mutex(0)
         subject.enter { host in
             for _ in 0..<4098 {
@@ -141,6 +145,7 @@ import World
 
     @Test func `a paused node knows how many ticks it has missed`() throws {
         let subject = try Subject { $0.raft.usesLeases = true }
+        defer { subject.simulator.end() }
         let missed = Mutex<[Int]>([])
         subject.machine.freeze(for: .seconds(1))
         subject.enter { host in

@@ -53,6 +53,7 @@ import World
     /// reveal it.
     @Test func `a waiting caller is told at once when its leader steps down`() throws {
         let simulator = Simulator(seed: 1)
+        defer { simulator.end() }
         let network = VirtualNetwork(simulator: simulator)
         let leader = try Self.start(1, on: simulator, network)
         let follower = try Self.start(2, on: simulator, network)
@@ -99,6 +100,8 @@ import World
         let tick = ask(follower.host) { $0.tick }
         while ask(follower.host, { $0.tick }) == tick { simulator.run(for: .milliseconds(20)) }
     }
+
+    deinit { simulator.end() }
 
     /// Commits one command, and returns how many entries the follower hasn't applied afterwards.
     private func commit() -> Int {

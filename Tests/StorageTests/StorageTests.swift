@@ -7,7 +7,12 @@ import Testing
 import VirtualWorld
 import World
 
-@Suite struct StorageTests {
+@Suite final class StorageTests {
+    private var simulators: [Simulator] = []
+
+    /// Without this, each test would keep its disks in memory until the process ends.
+    deinit { for simulator in simulators { simulator.end() } }
+
     static func contents(_ count: Int, seed: UInt64 = 7) -> [[UInt8]] {
         var draws = SeededRandom(seed: seed)
         return (0..<count).map { place in
@@ -26,8 +31,16 @@ import World
         return machines
     }
 
+    private func start(
+        _ nodes: ClosedRange<UInt64>, seed: UInt64 = 1, network: NetworkSettings = .init()
+    ) -> StorageMachines {
+        let machines = Self.machines(nodes, seed: seed, network: network)
+        simulators.append(machines.simulator)
+        return machines
+    }
+
     @Test func `a chunk is read through another node while one is dead`() {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         cluster.store(Self.contents(20), through: 1, seen)
         cluster.simulator.run(for: .seconds(5))
@@ -40,7 +53,7 @@ import World
     }
 
     @Test func `a node that missed its replicas gets them when it is back`() {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         cluster.stop(3)
         cluster.store(Self.contents(20), through: 1, seen)
@@ -58,7 +71,7 @@ import World
 
     @Test(arguments: 0..<4)
     func `a node that returns during a comparison doesn't count as complete`(delay: Int) {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         cluster.stop(1)
         cluster.store((1...30).map { [UInt8](repeating: 1, count: $0) }, through: 2, seen)
@@ -72,7 +85,7 @@ import World
     }
 
     @Test func `without two owners a chunk is refused`() {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         cluster.stop(2)
         cluster.stop(3)
@@ -82,7 +95,7 @@ import World
     }
 
     @Test func `a node without memory for another chunk refuses it, and continues`() throws {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         for node in [2, 3] as [UInt64] {
             cluster.host(node)?.run { host in
@@ -105,7 +118,7 @@ import World
     }
 
     @Test func `new owners have all chunks before they confirm a partition`() {
-        let cluster = Self.machines(1...1)
+        let cluster = start(1...1)
         let seen = StorageMachines.Seen()
         cluster.store(Self.contents(30), through: 1, seen)
         cluster.simulator.run(for: .seconds(5))
@@ -121,7 +134,7 @@ import World
     }
 
     @Test func `a chunk of the largest size is repaired`() {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         cluster.store([[UInt8](repeating: 1, count: 16 << 20)], through: 1, StorageMachines.Seen())
         cluster.simulator.run(for: .seconds(5))
         cluster.wipe(3)
@@ -130,7 +143,7 @@ import World
     }
 
     @Test func `chunks of a lost node get their third replica elsewhere`() {
-        let cluster = Self.machines(1...4)
+        let cluster = start(1...4)
         let seen = StorageMachines.Seen()
         cluster.store(Self.contents(30), through: 1, seen)
         cluster.simulator.run(for: .seconds(5))
@@ -166,7 +179,7 @@ import World
     }
 
     @Test func `only unreferenced chunks are deleted, at all owners`() {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         cluster.store(Self.contents(40), through: 1, seen)
         cluster.simulator.run(for: .seconds(3))
@@ -180,7 +193,7 @@ import World
     }
 
     @Test func `deleting files lets a full cluster make up for a dead node`() {
-        let cluster = Self.machines(1...4)
+        let cluster = start(1...4)
         let seen = StorageMachines.Seen()
         cluster.store((0..<40).map { [UInt8](repeating: $0, count: 300_000) }, through: 1, seen)
         cluster.simulator.run(for: .seconds(5))
@@ -197,7 +210,7 @@ import World
     }
 
     @Test func `a chunk that is damaged everywhere doesn't hold up a new placement`() throws {
-        let cluster = Self.machines(1...1)
+        let cluster = start(1...1)
         let seen = StorageMachines.Seen()
         cluster.store(Self.contents(5), through: 1, seen)
         cluster.simulator.run(for: .seconds(5))
@@ -217,7 +230,7 @@ import World
     }
 
     @Test func `a full disk that can't take its replicas reports no loss`() {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         cluster.leaveRoom(0, at: 3)
         cluster.store(Self.contents(5), through: 1, StorageMachines.Seen())
         cluster.simulator.run(for: .seconds(20))
@@ -227,7 +240,7 @@ import World
     }
 
     @Test func `chunks that all owners have lost are reported, until they are back`() {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         let contents = Self.contents(10)
         cluster.store(contents, through: 1, seen)
@@ -244,7 +257,7 @@ import World
     }
 
     @Test func `a read that finds no replica marks the chunk at once, until it is back`() throws {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         cluster.store([[1, 2, 3]], through: 1, seen)
         cluster.simulator.run(for: .seconds(1))
@@ -268,7 +281,7 @@ import World
     }
 
     @Test func `chunks are below the target until a growing cluster has copied them`() {
-        let cluster = Self.machines(1...1)
+        let cluster = start(1...1)
         cluster.store([[1], [2], [3]], through: 1, StorageMachines.Seen())
         cluster.simulator.run(for: .seconds(1))
         cluster.place(on: [1, 2, 3])
@@ -278,7 +291,7 @@ import World
     }
 
     @Test func `the replicas of a failed disk don't count, and are made elsewhere`() {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         cluster.store([[1], [2], [3]], through: 1, seen)
         cluster.simulator.run(for: .seconds(1))
@@ -300,7 +313,7 @@ import World
     /// The owners have condemned the chunk. A client is told that it is missing, and uploads it
     /// again.
     @Test func `a chunk that is saved again while it is condemned keeps all of its replicas`() {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         let contents = Self.contents(5)
         let files = Files([], cluster.simulator)
@@ -316,7 +329,7 @@ import World
 
     @Test(arguments: [(false, 2), (true, 2), (true, 1)])
     func `repair yields to users, unless only one replica is left`(isBusy: Bool, copyCount: Int) {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let seen = StorageMachines.Seen()
         cluster.store((0..<20).map { [UInt8](repeating: $0, count: 1 << 20) }, through: 1, seen)
         cluster.simulator.run(for: .seconds(10))
@@ -340,7 +353,7 @@ import World
     }
 
     @Test func `a busy node sends its last replicas at full speed`() {
-        let cluster = Self.machines(1...3)
+        let cluster = start(1...3)
         let contents = (0..<4).map { [UInt8](repeating: $0, count: 16 << 20) }
         for content in contents { cluster.store([content], through: 1, StorageMachines.Seen()) }
         cluster.simulator.run(for: .seconds(10))
@@ -366,7 +379,7 @@ import World
         var settings = NetworkSettings()
         settings.lossProbability = 0.01
         settings.breakProbability = 0.01
-        let cluster = Self.machines(1...4, seed: seed, network: settings)
+        let cluster = start(1...4, seed: seed, network: settings)
         let seen = StorageMachines.Seen()
         for round in 0..<6 as Range<UInt64> {
             let down = UInt64(1 + draws.below(4))

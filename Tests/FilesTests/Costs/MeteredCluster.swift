@@ -68,6 +68,8 @@ final class MeteredCluster: @unchecked Sendable {
         }
     }
 
+    deinit { simulator.end() }
+
     private func boot(_ node: Int) throws {
         var disk = DiskSettings()
         disk.callDuration = .microseconds(2)...(.microseconds(2))
