@@ -68,7 +68,7 @@ test: deps ## Build everything, check the generated code, run the tests, try the
 	@Tests/timed 'generated code' \
 	    $(MAKE) --no-print-directory schema-check SCHEMA_GENERATOR=$(TESTED)/schema-generator
 	@Tests/timed 'Swift tests and simulator' Tests/run $(TESTED) --skip '$(SLOW_SUITES)'
-	@Tests/timed 'mutation tool' Tests/Mutants/run
+	@Tests/timed 'mutation tool' Tests/Unit/Simulation/Mutants/run
 	@Tests/timed 'installation of test tools' cluster/deps $(SWIFT_VERSION_MIN) \
 	    $(BROWSER_PACKAGES) $(SYNC_PACKAGES) $(CLIENT_PACKAGES) $(SEARCH_PACKAGES) $(TEAMS_PACKAGES) $(DOCS_PACKAGES)
 	@CAIRN=$(TESTED)/cairn Tests/timed 'web page' Tests/Web/run -m smoke
@@ -310,13 +310,13 @@ schema: deps ## Write the code of all messages anew from Sources/Base/Schema/Pro
 	$(SCHEMA_GENERATOR) .build/schema.descriptors $(SCHEMA_SWIFT)
 	@swift format --in-place $(SCHEMA_SWIFT)/*.swift
 
-# Each file in Tests/SchemaTests/Refused breaks one rule and says in its first line how it is refused.
+# Each file in Tests/Unit/Base/Schema/Refused breaks one rule and says in its first line how it is refused.
 schema-check: ## Fail if the checked-in code is not what Sources/Base/Schema/Proto says
 	@$(MAKE) --no-print-directory schema SCHEMA_ROOT=.build/schema-check
 	@diff -r .build/schema-check/Sources/Base/CSchema Sources/Base/CSchema && \
 	 diff -r .build/schema-check/Sources/Base/Schema/Generated Sources/Base/Schema/Generated || \
 	 { echo 'The generated files differ from Sources/Base/Schema/Proto: run `make schema`.' >&2; exit 1; }
-	@for file in Tests/SchemaTests/Refused/*.proto; do \
+	@for file in Tests/Unit/Base/Schema/Refused/*.proto; do \
 	    protoc-c --proto_path=$$(dirname $$file) --include_source_info \
 	        --descriptor_set_out=.build/refused.descriptors $$file || exit 1; \
 	    answer=$$($(SCHEMA_GENERATOR) .build/refused.descriptors .build/schema-check 2>&1); \

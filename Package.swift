@@ -52,13 +52,14 @@ func program(
 
 /// Every test may use `TestSupport` and random draws; `uses` lists the rest.
 func tests(
-    of name: String, uses: [String] = [], resources: [Resource]? = nil,
+    of name: String, in folder: String, uses: [String] = [], resources: [Resource]? = nil,
     excluding excluded: [String] = [], rules: [SwiftSetting] = outerRules
 ) -> Target {
     .testTarget(
         name: "\(name)Tests",
         dependencies: ([name, "RandomDraws", "TestSupport"] + uses).map { .byName(name: $0) },
-        exclude: excluded, resources: resources, swiftSettings: rules)
+        path: "Tests/\(folder)/\(name)", exclude: excluded, resources: resources,
+        swiftSettings: rules)
 }
 
 // An arrow of the map is an entry of `uses`. The layers stand from top to bottom.
@@ -386,8 +387,8 @@ let package = Package(
             // Exclusivity checks of the event loop alone would take a twentieth of a run.
             rules: rules + [.unsafeFlags(["-enforce-exclusivity=unchecked"])]),
 
-        .target(name: "AllocationCounter", path: "Tests/AllocationCounter"),
-        .target(name: "BareEpoll", path: "Tests/BareEpoll"),
+        .target(name: "AllocationCounter", path: "Tests/Support/AllocationCounter"),
+        .target(name: "BareEpoll", path: "Tests/Support/BareEpoll"),
         program(
             "cairn-bench", at: "Tests/Benchmarks",
             uses: [
@@ -397,71 +398,76 @@ let package = Package(
                 "TestCertificates", "TestSupport", "World",
             ], excluding: ["Files", "Sync"]),
         support(
-            "RealNodes", at: "Tests/RealNodes",
+            "RealNodes", at: "Tests/Support/RealNodes",
             uses: [
                 "Journal", "KeyValue", "Platform", "Raft", "Replication", "RocksDB",
                 "TestCertificates",
                 "World",
             ]),
         support(
-            "TestCertificates", at: "Tests/Certificates", uses: ["Crypto", "Platform", "World"]),
+            "TestCertificates", at: "Tests/Support/Certificates",
+            uses: ["Crypto", "Platform", "World"]),
         support(
             "CommandSequences", at: "Tests/Fuzz/Sequences",
             uses: [
                 "Control", "ControlModel", "Drive", "KeyValue", "Placement", "RandomDraws",
                 "Schema",
             ]),
-        support("TestSupport", at: "Tests/TestSupport", uses: ["World"]),
+        support("TestSupport", at: "Tests/Support/TestSupport", uses: ["World"]),
         program(
-            "victim", at: "Tests/Victim",
+            "victim", at: "Tests/Support/Victim",
             uses: [
                 "Journal", "KeyValue", "Platform", "Raft", "RealNodes", "Replication", "RocksDB",
                 "Schema", "World",
             ]),
 
-        tests(of: "APIModel", uses: ["JSON", "World"]),
-        tests(of: "Backup", uses: ["Crypto", "Replication", "Schema", "VirtualWorld", "World"]),
+        tests(of: "APIModel", in: "Unit/Pure", uses: ["JSON", "World"]),
         tests(
-            of: "cairn",
+            of: "Backup", in: "Unit/Services",
+            uses: ["Crypto", "Replication", "Schema", "VirtualWorld", "World"]),
+        tests(
+            of: "cairn", in: "Process",
             uses: [
                 "Accounts", "APIModel", "Backup", "cairn-chaos", "Chunking", "Client",
                 "CommandLine", "Control", "Crypto", "JSON", "NativeClient", "Node", "Platform",
                 "RealNodes", "Reconcile", "Replication", "Schema", "Sync", "SyncClient",
                 "TestCertificates", "World",
             ]),
-        tests(of: "Cases", uses: ["Scripts"]),
-        tests(of: "Chaos", uses: ["World"]),
-        tests(of: "Chunking", uses: ["Crypto"]),
-        tests(of: "NativeClient", uses: ["Platform", "Schema", "TestCertificates", "World"]),
+        tests(of: "Cases", in: "Unit/Simulation", uses: ["Scripts"]),
+        tests(of: "Chaos", in: "Unit/Simulation", uses: ["World"]),
+        tests(of: "Chunking", in: "Unit/Pure", uses: ["Crypto"]),
         tests(
-            of: "Chunks",
+            of: "NativeClient", in: "Unit/Tools",
+            uses: ["Platform", "Schema", "TestCertificates", "World"]),
+        tests(
+            of: "Chunks", in: "Unit/Disk",
             uses: [
                 "Crypto", "KeyValue", "Placement", "Platform", "VirtualWorld", "World",
             ]),
         tests(
-            of: "Cluster",
+            of: "Cluster", in: "Unit/Services",
             uses: [
                 "Journal", "KeyValue", "Placement", "Raft", "Replication", "Requests", "Schema",
                 "VirtualWorld", "World",
             ]),
-        tests(of: "Coding"),
+        tests(of: "Coding", in: "Unit/Base"),
         tests(
-            of: "Control",
+            of: "Control", in: "Unit/Pure",
             uses: [
                 "Cluster", "CommandSequences", "ControlModel", "KeyValue", "Placement", "RocksDB",
                 "Schema",
                 "Usage",
             ]),
-        tests(of: "Crypto", uses: ["COpenSSL", "World"]),
+        tests(of: "Crypto", in: "Unit/Base", uses: ["COpenSSL", "World"]),
         tests(
-            of: "Drive",
+            of: "Drive", in: "Unit/Pure",
             uses: [
                 "CommandSequences", "Crypto", "DriveModel", "DriveShards", "KeyValue", "RocksDB",
                 "Schema",
             ]),
-        tests(of: "Embeddings"),
+        tests(of: "Embeddings", in: "Unit/Server"),
         tests(
-            of: "Files",
+            of: "Files", in: "Unit/Services",
             uses: [
                 "Accounts", "AllocationCounter", "APIModel", "Cluster", "Control", "ControlModel",
                 "Crypto", "Drive", "Identity", "Journal", "JSON", "KeyValue", "Raft",
@@ -469,70 +475,80 @@ let package = Package(
                 "TextMerge",
                 "World",
             ]),
-        tests(of: "DAV", uses: ["Files", "HTTP", "Identity", "World", "XML"]),
-        tests(of: "Encryption", uses: ["Coding", "Crypto", "VirtualWorld", "World"]),
-        tests(of: "Histories"),
-        tests(of: "HTTP", uses: ["COpenSSL", "Platform", "World"]),
+        tests(of: "DAV", in: "Unit/Server", uses: ["Files", "HTTP", "Identity", "World", "XML"]),
         tests(
-            of: "Identity",
+            of: "Encryption", in: "Unit/Disk", uses: ["Coding", "Crypto", "VirtualWorld", "World"]),
+        tests(of: "Histories", in: "Unit/Simulation"),
+        tests(of: "HTTP", in: "Unit/System", uses: ["COpenSSL", "Platform", "World"]),
+        tests(
+            of: "Identity", in: "Unit/Services",
             uses: [
                 "Accounts", "Cluster", "Coding", "ControlModel", "Crypto", "Journal", "KeyValue",
                 "Raft",
                 "Replication", "Requests", "Schema", "VirtualWorld", "World",
             ]),
-        tests(of: "IgnoreRules"),
-        tests(of: "Jobs", uses: ["JobWorkers"]),
-        tests(of: "Scanner", uses: ["Schema"]),
-        tests(of: "Journal", uses: ["World"], rules: rules),
-        tests(of: "JSON"),
-        tests(of: "KeyValue", uses: ["RocksDB"]),
-        tests(of: "CommandLine", uses: ["JSON", "World"], resources: [.copy("Snapshots")]),
+        tests(of: "IgnoreRules", in: "Unit/Pure"),
+        tests(of: "Jobs", in: "Unit/Services", uses: ["JobWorkers"]),
+        tests(of: "Scanner", in: "Unit/Server", uses: ["Schema"]),
+        tests(of: "Journal", in: "Unit/Disk", uses: ["World"], rules: rules),
+        tests(of: "JSON", in: "Unit/Base"),
+        tests(of: "KeyValue", in: "Unit/Base", uses: ["RocksDB"]),
         tests(
-            of: "MountStore",
+            of: "CommandLine", in: "Unit/System", uses: ["JSON", "World"],
+            resources: [.copy("Snapshots")]),
+        tests(
+            of: "MountStore", in: "Unit/Tools",
             uses: ["Chunking", "Crypto", "Platform", "Reconcile", "Sync", "Vault", "World"]),
-        tests(of: "Names"),
-        tests(of: "Outbound", uses: ["World"]),
-        tests(of: "Placement"),
-        tests(of: "Reconcile", uses: ["Crypto", "Names", "World"]),
-        tests(of: "Platform", uses: ["TestCertificates", "World"]),
+        tests(of: "Names", in: "Unit/Pure"),
+        tests(of: "Outbound", in: "Unit/System", uses: ["World"]),
+        tests(of: "Placement", in: "Unit/Pure"),
+        tests(of: "Reconcile", in: "Unit/Pure", uses: ["Crypto", "Names", "World"]),
+        tests(of: "Platform", in: "Unit/System", uses: ["TestCertificates", "World"]),
         // They walk through so many states that optimising them saves time.
-        tests(of: "Raft", rules: rules),
-        tests(of: "RaftCluster"),
-        tests(of: "RealNodes", uses: ["Journal", "Platform", "victim", "World"]),
+        tests(of: "Raft", in: "Unit/Pure", rules: rules),
+        tests(of: "RaftCluster", in: "Unit/Simulation"),
+        tests(of: "RealNodes", in: "Process", uses: ["Journal", "Platform", "victim", "World"]),
         tests(
-            of: "Replication",
+            of: "Replication", in: "Unit/Services",
             uses: ["Journal", "KeyValue", "Raft", "Schema", "VirtualWorld", "World"]),
-        tests(of: "Requests", uses: ["Schema"]),
-        tests(of: "RocksDB", uses: ["Crypto", "Encryption", "KeyValue", "Platform", "World"]),
+        tests(of: "Requests", in: "Unit/Pure", uses: ["Schema"]),
         tests(
-            of: "Scenarios",
+            of: "RocksDB", in: "Unit/System",
+            uses: ["Crypto", "Encryption", "KeyValue", "Platform", "World"]),
+        tests(
+            of: "Scenarios", in: "Unit/Simulation",
             uses: ["cairn-sim", "JSON", "KeyValue", "Raft", "Replication", "VirtualWorld", "World"]),
-        tests(of: "Schema", uses: ["AllocationCounter"], excluding: ["Refused"]),
-        tests(of: "S3", uses: ["Coding", "Crypto", "Files", "HTTP", "Identity", "World"]),
-        tests(of: "Scripts"),
+        tests(of: "Schema", in: "Unit/Base", uses: ["AllocationCounter"], excluding: ["Refused"]),
         tests(
-            of: "Node",
+            of: "S3", in: "Unit/Server",
+            uses: ["Coding", "Crypto", "Files", "HTTP", "Identity", "World"]),
+        tests(of: "Scripts", in: "Unit/Simulation"),
+        tests(
+            of: "Node", in: "Unit/Server",
             uses: [
                 "Cluster", "Control", "Drive", "Journal", "KeyValue", "NativeClient", "Platform",
                 "Raft", "Replication", "RocksDB", "Schema", "Telemetry", "TestCertificates",
                 "World",
             ]),
         tests(
-            of: "Storage",
+            of: "Storage", in: "Unit/Services",
             uses: [
                 "Chunks", "Crypto", "KeyValue", "Placement", "Platform", "Schema",
                 "StorageMachines", "VirtualWorld", "World",
             ]),
-        tests(of: "SyncDisk", uses: ["CLinuxFiles", "Reconcile", "Sync", "World"]),
-        tests(of: "Sync", uses: ["Chunking", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
-        tests(of: "Telemetry", uses: ["World"]),
-        tests(of: "TextIndex", uses: ["VirtualWorld", "World"]),
-        tests(of: "TextMerge"),
-        tests(of: "Timeline"),
-        tests(of: "Vault", uses: ["Coding"]),
-        tests(of: "VirtualWorld", uses: ["World"]),
-        tests(of: "World"),
-        tests(of: "XML"),
+        tests(
+            of: "SyncDisk", in: "Unit/Tools", uses: ["CLinuxFiles", "Reconcile", "Sync", "World"]),
+        tests(
+            of: "Sync", in: "Unit/Services",
+            uses: ["Chunking", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
+        tests(of: "Telemetry", in: "Unit/System", uses: ["World"]),
+        tests(of: "TextIndex", in: "Unit/Disk", uses: ["VirtualWorld", "World"]),
+        tests(of: "TextMerge", in: "Unit/Pure"),
+        tests(of: "Timeline", in: "Unit/Simulation"),
+        tests(of: "Vault", in: "Unit/Tools", uses: ["Coding"]),
+        tests(of: "VirtualWorld", in: "Unit/Simulation", uses: ["World"]),
+        tests(of: "World", in: "Unit/Base"),
+        tests(of: "XML", in: "Unit/System"),
     ]
 )
 

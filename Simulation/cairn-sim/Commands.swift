@@ -157,7 +157,7 @@ let program = Program<SimulatorSubcommand>(
             summary: "Run scripts of commands with their expected outputs.",
             discussion: "Prints a line for each case that differs, with the expected and "
                 + "actual output. Exit codes: 0 all passed, 1 some failed, 64 wrong usage.",
-            examples: [Example("cairn-sim cases Tests/Scripts", "All scripts of a folder.")],
+            examples: [Example("cairn-sim cases Tests/Unit/Scripts", "All scripts of a folder.")],
             arguments: [SimulatorFlags.paths],
             sections: [HelpSection("Expectations", [SimulatorFlags.rewrites])],
             action: .cases),

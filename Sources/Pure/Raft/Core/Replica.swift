@@ -59,9 +59,9 @@
 ///
 /// # Which test covers which rule
 ///
-/// Tests are in `Tests/RaftTests`, scripts in `Tests/Scripts/raft`. Cases that no scripted test
+/// Tests are in `Tests/Unit/Pure/Raft`, scripts in `Tests/Unit/Scripts/raft`. Cases that no scripted test
 /// foresees are left to `RandomRunSlowTests` and `ExplorationSlowTests` in
-/// `Tests/RaftClusterTests`, and to `cairn-sim raft` and `cairn-sim explore`, whose `Checker` has
+/// `Tests/Unit/Simulation/RaftCluster`, and to `cairn-sim raft` and `cairn-sim explore`, whose `Checker` has
 /// rules of its own.
 ///
 /// | rule | test | script |

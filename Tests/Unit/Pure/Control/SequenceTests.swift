@@ -1,5 +1,6 @@
 import CommandSequences
 import Foundation
+import TestSupport
 import Testing
 
 /// Runs the fuzzer's sequences of commands without the fuzzer.
@@ -10,8 +11,7 @@ import Testing
     }
 
     @Test func `no input of the fuzzer's corpus breaks a rule`() throws {
-        let corpus = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../Fuzz/Corpus/Control").standardized
+        let corpus = URL(filePath: checkout + "/Tests/Fuzz/Corpus/Control")
         for file in try FileManager.default.contentsOfDirectory(atPath: corpus.path()).sorted() {
             let input = Array(try Data(contentsOf: corpus.appending(path: file)))
             #expect(throws: Never.self, "\(file)") { try ControlSequence.run(input) }

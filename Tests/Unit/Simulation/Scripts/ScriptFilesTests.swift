@@ -1,10 +1,10 @@
 import Scripts
+import TestSupport
 import Testing
 
 @Suite struct ScriptFilesTests {
     /// The folder of scripts in this repository.
-    let folder =
-        #filePath.split(separator: "/").dropLast(2).reduce("") { "\($0)/\($1)" } + "/Scripts"
+    let folder = checkout + "/Tests/Unit/Scripts"
 
     @Test func `a folder stands for the scripts below it, in order of their paths`() throws {
         let files = try Script.files(at: folder)

@@ -35,7 +35,7 @@ import Testing
 
     @Test func `what once failed is kept with a word on what it was`() throws {
         let files = try ScenarioCatalog(
-            folder: "\(TestPlace.package)/Simulation/Scenarios/Regressions"
+            folder: "\(checkout)/Simulation/Scenarios/Regressions"
         )
         .files
         #expect(!files.isEmpty)
@@ -48,13 +48,5 @@ import Testing
                 .first { $0.hasPrefix("1 ") }
         }
         #expect(digests[0] != nil && digests[0] == digests[1])
-    }
-}
-
-enum TestPlace {
-    /// The package's root folder, two levels above this file's folder.
-    static var package: String {
-        let parts = #filePath.split(separator: "/", omittingEmptySubsequences: false)
-        return parts.dropLast(3).joined(separator: "/")
     }
 }

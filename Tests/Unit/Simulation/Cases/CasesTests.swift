@@ -1,15 +1,15 @@
 import Cases
 import Scripts
+import TestSupport
 import Testing
 
-private let packageFolder = #filePath.split(separator: "/").dropLast(3).reduce("") { "\($0)/\($1)" }
-private let etcdCases = packageFolder + "/../shared/cases/etcd-raft"
+private let etcdCases = checkout + "/../shared/cases/etcd-raft"
 
 @Suite struct CasesTests {
     @Test(arguments: [("quorum", 24), ("membership", 29), ("raft", 897)])
     func `our own scripts pass`(folder: String, caseCount: Int) throws {
         var lines: [String] = []
-        let summary = try CasesCommand.run([packageFolder + "/Tests/Scripts/" + folder]) {
+        let summary = try CasesCommand.run([checkout + "/Tests/Unit/Scripts/" + folder]) {
             lines.append($0)
         }
         #expect(lines == ["\(caseCount) passed, 0 failed"])
@@ -28,7 +28,7 @@ private let etcdCases = packageFolder + "/../shared/cases/etcd-raft"
     @Test func `a path that is missing is an error before anything runs`() {
         var lines: [String] = []
         #expect(throws: TextFileError.missing("/nowhere")) {
-            try CasesCommand.run([packageFolder + "/Tests/Scripts", "/nowhere"]) {
+            try CasesCommand.run([checkout + "/Tests/Unit/Scripts", "/nowhere"]) {
                 lines.append($0)
             }
         }

@@ -1,6 +1,7 @@
 import Drive
 import Foundation
 import Schema
+import TestSupport
 import Testing
 
 @Suite struct LimitsTests {
@@ -83,8 +84,7 @@ import Testing
     }
 
     @Test func `the operator's manual lists the actual limits`() throws {
-        let folder = #filePath.split(separator: "/").dropLast(3).reduce("") { "\($0)/\($1)" }
-        let page = try String(contentsOfFile: "\(folder)/cluster/README.md", encoding: .utf8)
+        let page = try String(contentsOfFile: "\(checkout)/cluster/README.md", encoding: .utf8)
         let section = try #require(
             page.split(separator: "\n## ").first { $0.hasPrefix("Limits of a drive") })
         let lines = section.split(separator: "\n").filter { $0.hasPrefix("| ") }.dropFirst()

@@ -5,8 +5,7 @@ import Testing
 /// Short versions of `make chaos`. The chaos program does the checking, and prints its findings
 /// last.
 @Suite(.ownThread, .serialized) struct ChaosSlowTests {
-    private static let root = URL(filePath: #filePath).deletingLastPathComponent()
-        .appending(path: "../..").standardizedFileURL
+    private static let root = URL(filePath: checkout)
 
     /// The build is unoptimised and shares the machine, so there are no time limits that load could
     /// break.

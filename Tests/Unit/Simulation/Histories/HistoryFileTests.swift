@@ -1,5 +1,6 @@
 import Foundation
 import Histories
+import TestSupport
 import Testing
 
 @Suite struct HistoryFileTests {
@@ -72,8 +73,7 @@ import Testing
     }
 
     @Test func `agrees with every label of the shared histories`() throws {
-        let folder = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../../../shared/cases/histories").standardized
+        let folder = URL(filePath: checkout + "/../shared/cases/histories").standardized
         guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder.path) else {
             print("skipped: no cases")
             return

@@ -1,5 +1,6 @@
 import CommandSequences
 import Foundation
+import TestSupport
 import Testing
 
 /// Runs the fuzzer's sequences of commands without the fuzzer.
@@ -21,8 +22,7 @@ import Testing
     }
 
     @Test func `no input of the fuzzer's corpus breaks a rule`() throws {
-        let corpus = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../Fuzz/Corpus/Drive").standardized
+        let corpus = URL(filePath: checkout + "/Tests/Fuzz/Corpus/Drive")
         for file in try FileManager.default.contentsOfDirectory(atPath: corpus.path()).sorted() {
             let input = Array(try Data(contentsOf: corpus.appending(path: file)))
             #expect(throws: Never.self, "\(file)") { try DriveSequence.run(input) }

@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// A stand-in for Cairn, with which `Tests/Mutants/run` tests the mutants' tool.
+// A stand-in for Cairn, with which `Tests/Unit/Simulation/Mutants/run` tests the mutants' tool.
 let package = Package(
     name: "example",
     targets: [

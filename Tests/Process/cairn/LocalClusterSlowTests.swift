@@ -16,10 +16,8 @@ import Testing
         }
 
         func callAsFunction(_ words: String..., folder other: String? = nil) throws -> Run {
-            let script = URL(filePath: #filePath).deletingLastPathComponent()
-                .appending(path: "../../cluster/local").standardizedFileURL
-            return try Run(
-                script.path, words,
+            try Run(
+                checkout + "/cluster/local", words,
                 variables: [
                     "PATH": "/usr/bin:/bin", "LOCAL_FOLDER": other ?? folder,
                     "LOCAL_PORT": "\(port)",

@@ -49,9 +49,7 @@ import Testing
     }
 
     @Test func `all metrics used by alerts and the dashboard are served`() throws {
-        let monitoring = URL(filePath: #filePath).deletingLastPathComponent()
-            .deletingLastPathComponent().deletingLastPathComponent()
-            .appending(path: "cluster/monitoring")
+        let monitoring = URL(filePath: checkout + "/cluster/monitoring")
         var named: Set<String> = []
         for file in ["rules.yml", "dashboard.json"] {
             let text = try String(contentsOf: monitoring.appending(path: file), encoding: .utf8)

@@ -292,8 +292,7 @@ import Testing
 
     /// The document is checked in, so that a change of the API shows in its diff.
     private func expectCheckedInDocument(of client: APIClient) throws {
-        let path = URL(filePath: #filePath).appending(path: "../../../docs/openapi.json")
-            .standardized
+        let path = URL(filePath: checkout + "/docs/openapi.json")
         let served = Data(try client.send("GET", "openapi.json").body)
         if ProcessInfo.processInfo.environment["UPDATE_OPENAPI"] != nil {
             try served.write(to: path)
