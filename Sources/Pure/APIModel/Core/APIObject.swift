@@ -13,9 +13,11 @@ extension FieldTable {
         try configure(&self)
     }
 
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     static var descriptions: [FieldDescription] { fields.map(\.description) }
 
     /// Sets the properties that are sent in the HTTP body, from the body's JSON.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package mutating func read(body json: JSONValue, _ unknownFields: UnknownFields) throws {
         guard case .object(let members) = json.content else {
             throw FieldError("must be a JSON object")
@@ -34,6 +36,7 @@ extension FieldTable {
     }
 
     /// The JSON object of the properties that are sent in the HTTP body.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package var body: JSONValue {
         var members: [JSONMember] = []
         for field in Self.fields where field.description.location == .body {
@@ -44,6 +47,7 @@ extension FieldTable {
         return JSONValue(.object(members))
     }
 
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     static func requireKnown(_ name: String, in location: FieldLocation) throws {
         if fields.contains(where: {
             $0.description.location == location && $0.description.name == name
@@ -65,9 +69,11 @@ package protocol APIObject: APIValue, FieldTable {
 }
 
 extension APIObject {
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package static var schemaName: String { "\(Self.self)" }
     package static var schema: ValueSchema { .object(Self.self) }
 
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package init(json: JSONValue, _ unknownFields: UnknownFields) throws {
         self.init()
         try read(body: json, unknownFields)
@@ -75,6 +81,7 @@ extension APIObject {
 
     package var json: JSONValue { body }
 
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package func write(to writer: inout JSONWriter) {
         MemberWriter.writeObject(self, to: &writer)
     }

@@ -100,6 +100,7 @@ extension Bool: APIValue {
 extension Array: APIValue, JSONWritable where Element: APIValue {
     package static var schema: ValueSchema { .array(Element.schema) }
 
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package init(json: JSONValue, _ unknownFields: UnknownFields) throws {
         guard case .array(let items) = json.content else { throw FieldError("must be a list") }
         self = try items.enumerated().map { index, item in
@@ -107,6 +108,7 @@ extension Array: APIValue, JSONWritable where Element: APIValue {
         }
     }
 
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package var json: JSONValue { JSONValue(.array(map(\.json))) }
 
     package func write(to writer: inout JSONWriter) {
@@ -150,8 +152,10 @@ extension WallTime: APIValue {
 package protocol APIEnumeration: APIValue, CaseIterable, RawRepresentable<String> {}
 
 extension APIEnumeration {
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package static var schema: ValueSchema { .enumeration(allCases.map(\.rawValue)) }
 
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package init(json: JSONValue, _: UnknownFields) throws {
         guard let value = json.string.flatMap(Self.init(rawValue:)) else {
             throw FieldError(

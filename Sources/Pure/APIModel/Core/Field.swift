@@ -16,6 +16,9 @@ package struct FieldDescription: Sendable {
 }
 
 /// Connects a property of `Root` with a JSON field or a request parameter.
+///
+/// Its functions, and others of this folder, are not specialised: a copy for each of several hundred
+/// types would triple the module's build time.
 package struct Field<Root: Sendable>: Sendable {
     package typealias Property<Value> = any WritableKeyPath<Root, Value> & Sendable
 
@@ -29,6 +32,7 @@ package struct Field<Root: Sendable>: Sendable {
     // MARK: Kinds of fields
 
     /// A field that is always present.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package static func required<Value: APIValue>(
         _ name: String, _ property: Property<Value>, in location: FieldLocation = .body,
         _ summary: String = ""
@@ -42,6 +46,7 @@ package struct Field<Root: Sendable>: Sendable {
     }
 
     /// A field that is left out if the property is nil.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package static func optional<Value: APIValue>(
         _ name: String, _ property: Property<Value?>, in location: FieldLocation = .body,
         _ summary: String = ""
@@ -55,6 +60,7 @@ package struct Field<Root: Sendable>: Sendable {
     }
 
     /// A field that may be left out. The property then keeps its initial value.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package static func defaulted<Value: APIValue>(
         _ name: String, _ property: Property<Value>, in location: FieldLocation = .body,
         _ summary: String = ""
@@ -68,6 +74,7 @@ package struct Field<Root: Sendable>: Sendable {
     }
 
     /// A field that is always present, and null if the property is nil.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package static func nullable<Value: APIValue>(
         _ name: String, _ property: Property<Value?>, _ summary: String = ""
     ) -> Field {
@@ -82,6 +89,7 @@ package struct Field<Root: Sendable>: Sendable {
 
     /// A field of an update. Leaving it out changes nothing (nil), and null clears the value
     /// (`.some(nil)`).
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package static func clearable<Value: APIValue>(
         _ name: String, _ property: Property<Value??>, _ summary: String = ""
     ) -> Field {
@@ -95,6 +103,7 @@ package struct Field<Root: Sendable>: Sendable {
     }
 
     /// A parameter in the path, whose name is in braces there.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package static func path<Value: APIValue>(
         _ name: String, _ property: Property<Value>, _ summary: String = ""
     ) -> Field {
@@ -102,6 +111,7 @@ package struct Field<Root: Sendable>: Sendable {
     }
 
     /// Limits the value of an integer, or the length of a list.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package func limited(to range: ClosedRange<Int>) -> Field {
         var field = self
         let (reader, bounds) = (reader, "\(range.lowerBound) to \(range.upperBound)")
@@ -123,6 +133,7 @@ package struct Field<Root: Sendable>: Sendable {
     }
 
     /// Flattens the fields of a nested struct that several types share into the fields of `Root`.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package static func embedding<Part>(_ property: Property<Part>, _ fields: [Field<Part>])
         -> [Field]
     {
@@ -138,6 +149,7 @@ package struct Field<Root: Sendable>: Sendable {
     // MARK: Reading
 
     /// `json` is nil if the field is absent.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     func read(_ json: JSONValue?, into root: inout Root, _ unknownFields: UnknownFields) throws {
         try FieldError.prefixing(description.name, in: description.location) {
             if let json { return try reader(&root, json, unknownFields) }

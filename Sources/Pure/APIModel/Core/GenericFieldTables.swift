@@ -5,6 +5,7 @@ internal import Synchronization
 enum GenericFieldTables {
     private static let tables = Mutex<[ObjectIdentifier: any Sendable]>([:])
 
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     static func table<Root>(making make: () -> [Field<Root>]) -> [Field<Root>] {
         let key = ObjectIdentifier(Root.self)
         if let known = tables.withLock({ $0[key] }) as? [Field<Root>] { return known }
