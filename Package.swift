@@ -1,4 +1,4 @@
-// swift-tools-version: 6.2
+// swift-tools-version: 6.3;(experimentalCGen)
 import PackageDescription
 
 /// Every target is held to the same rules. `.treatAllWarnings` makes a warning in our code an error.
@@ -12,9 +12,40 @@ let rules: [SwiftSetting] = [
     .treatAllWarnings(as: .error),
 ]
 
-/// For modules that no simulation runs, and for tests: `make test` doesn't optimise them, which saves minutes
-/// of compiling.
-let outerRules = rules + [.unsafeFlags(["-Onone"], .when(traits: ["Tests"]))]
+/// How a module is compiled in the release build, which the program, the simulator and the tests
+/// share. `size` takes about four fifths of the compile time of `speed`, and `none` a third.
+enum Optimization: String {
+    /// For the code that the benchmarks measure, and the simulator's inner loops.
+    case speed = "-O"
+    /// For other code that works on many items or bytes.
+    case size = "-Osize"
+    /// For code that mostly waits, and for tests.
+    case none = "-Onone"
+}
+
+/// The modules that tests import with `@testable`. It makes them larger, so prefer `package`.
+let testable = [
+    "Chaos", "Chunks", "Cluster", "Crypto", "DAV", "Drive", "Files", "HTTP", "Identity", "Node",
+    "Replication", "Scanner", "Scenarios", "Storage", "StorageMachines", "TextMerge",
+    "VirtualWorld",
+]
+
+func settings(of name: String, _ optimization: Optimization, flags: [String] = []) -> [SwiftSetting]
+{
+    let release =
+        [
+            optimization.rawValue, "-no-emit-module-separately-wmo",
+            // Otherwise each file compiles its own copy of the helpers that copy and destroy values.
+            "-Xfrontend", "-enable-single-module-llvm-emission",
+            // Releases of Clang don't run LLVM's self-check either.
+            "-Xfrontend", "-disable-llvm-verify",
+        ] + flags + (testable.contains(name) ? ["-enable-testing"] : [])
+    return rules + [.unsafeFlags(release, .when(configuration: .release))]
+}
+
+/// Calls into a static Swift runtime are cheaper. Tests can't link it, so no test target may depend
+/// on a program that has this setting.
+let staticRuntime = LinkerSetting.unsafeFlags(["-static-stdlib"])
 
 /// A C library of the system: a module map and a shim header, nothing else.
 func library(_ name: String) -> Target {
@@ -25,52 +56,59 @@ func library(_ name: String) -> Target {
 /// an import of anything else fails the build (`make` passes
 /// `--explicit-target-dependency-import-check error`).
 func module(
-    _ name: String, in layer: String, uses: [String] = [], excluding excluded: [String] = []
+    _ name: String, in layer: String, optimize optimization: Optimization = .speed,
+    uses: [String] = [], excluding excluded: [String] = [], plugins: [Target.PluginUsage] = []
 ) -> Target {
-    support(
-        name, at: "Sources/\(layer)/\(name)", uses: uses, excluding: excluded,
-        rules: ["Server", "Tools"].contains(layer) ? outerRules : rules)
+    .target(
+        name: name, dependencies: uses.map { .byName(name: $0) }, path: "Sources/\(layer)/\(name)",
+        exclude: excluded, swiftSettings: settings(of: name, optimization), plugins: plugins)
 }
 
 /// A module of the simulator or of the tests.
 func support(
-    _ name: String, at path: String, uses: [String] = [], excluding excluded: [String] = [],
-    rules: [SwiftSetting] = rules
+    _ name: String, at path: String, optimize optimization: Optimization = .size,
+    uses: [String] = [], excluding excluded: [String] = [], flags: [String] = []
 ) -> Target {
     .target(
         name: name, dependencies: uses.map { .byName(name: $0) }, path: path, exclude: excluded,
-        swiftSettings: rules)
+        swiftSettings: settings(of: name, optimization, flags: flags))
 }
 
 func program(
-    _ name: String, at path: String, uses: [String] = [], excluding excluded: [String] = []
+    _ name: String, at path: String, optimize optimization: Optimization = .none,
+    uses: [String] = [], excluding excluded: [String] = [], linking: [LinkerSetting] = []
 ) -> Target {
     .executableTarget(
         name: name, dependencies: uses.map { .byName(name: $0) }, path: path, exclude: excluded,
-        swiftSettings: outerRules)
+        swiftSettings: settings(of: name, optimization), linkerSettings: linking)
 }
 
 /// Every test may use `TestSupport` and random draws; `uses` lists the rest.
 func tests(
-    of name: String, in folder: String, uses: [String] = [], resources: [Resource]? = nil,
-    excluding excluded: [String] = [], rules: [SwiftSetting] = outerRules
+    of name: String, in folder: String, optimize optimization: Optimization = .none,
+    uses: [String] = [], resources: [Resource]? = nil, excluding excluded: [String] = []
 ) -> Target {
-    .testTarget(
+    // The tests of `cairn` start it as a process.
+    let subject = name == "cairn" ? [] : [name]
+    return .testTarget(
         name: "\(name)Tests",
-        dependencies: ([name, "RandomDraws", "TestSupport"] + uses).map { .byName(name: $0) },
+        dependencies: (subject + ["RandomDraws", "TestSupport"] + uses).map { .byName(name: $0) },
         path: "Tests/\(folder)/\(name)", exclude: excluded, resources: resources,
-        swiftSettings: rules)
+        swiftSettings: settings(of: "\(name)Tests", optimization))
 }
 
 // An arrow of the map is an entry of `uses`. The layers stand from top to bottom.
 let package = Package(
     name: "cairn",
-    traits: [Trait(name: "Tests", description: "Set by `make test`.")],
     targets: [
         program(
             "cairn", at: "Sources/Program/cairn",
+            uses: ["AllocatorOptions", "Application", "KeyValue"],
+            linking: [staticRuntime, .linkedLibrary("jemalloc")]),
+        module(
+            "Application", in: "Program", optimize: .none,
             uses: [
-                "Accounts", "Admin", "AllocatorOptions", "Archives", "Backup", "CommandLine",
+                "Accounts", "Admin", "Archives", "Backup", "Coding", "CommandLine",
                 "Commands",
                 "Encryption", "Gateway", "HTTP",
                 "Identity", "JSON", "Mount", "NativeClient", "Node", "OfficeText", "Platform",
@@ -80,18 +118,22 @@ let package = Package(
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
         .plugin(
             name: "EmbedWebPage", capability: .buildTool(), path: "Sources/Program/EmbedWebPage"),
+        .plugin(
+            name: "GenerateSchema", capability: .buildTool(), dependencies: ["schema-generator"],
+            path: "Sources/Program/GenerateSchema"),
 
         module(
-            "Admin", in: "Tools",
+            "Admin", in: "Tools", optimize: .none,
             uses: [
-                "Accounts", "Archives", "Backup", "BackupDriver", "Cluster", "CommandLine",
+                "Accounts", "Archives", "Backup", "BackupDriver", "Cluster", "Coding",
+                "CommandLine",
                 "Control", "Crypto", "Drive", "Embeddings", "Encryption", "JSON", "KeyValue",
                 "NativeClient", "Outbound",
                 "Placement", "Platform", "Raft", "Replication", "Requests", "Schema", "Storage",
                 "Usage", "World",
             ]),
         module(
-            "BackupDriver", in: "Tools",
+            "BackupDriver", in: "Tools", optimize: .size,
             uses: [
                 "Backup", "Cluster", "Control", "Crypto", "NativeClient", "Platform", "Replication",
                 "Schema", "World",
@@ -103,13 +145,13 @@ let package = Package(
                 "IgnoreRules", "JSON", "Platform", "Vault", "World",
             ]),
         module(
-            "Commands", in: "Tools",
+            "Commands", in: "Tools", optimize: .none,
             uses: [
-                "Accounts", "APIModel", "Client", "CommandLine", "Crypto", "JSON", "Platform",
+                "APIModel", "Client", "Coding", "CommandLine", "Crypto", "JSON", "Platform",
                 "Vault", "World",
             ]),
         module(
-            "Mount", in: "Tools",
+            "Mount", in: "Tools", optimize: .size,
             uses: [
                 "CFUSE", "CommandLine", "Commands", "JSON", "MountStore", "Platform", "Sync",
                 "SyncClient", "Vault", "World",
@@ -121,30 +163,33 @@ let package = Package(
                 "SQLite", "Sync", "Vault", "World",
             ]),
         module(
-            "NativeClient", in: "Tools",
+            "NativeClient", in: "Tools", optimize: .size,
             uses: ["Coding", "Descriptors", "Platform", "Requests", "Schema", "World"]),
         module(
-            "SyncClient", in: "Tools",
+            "SyncClient", in: "Tools", optimize: .size,
             uses: [
                 "APIModel", "Chunking", "Client", "CLinux", "CLinuxFiles", "Coding", "CommandLine",
                 "Commands", "Crypto", "IgnoreRules", "JSON", "MountStore", "Platform", "Reconcile",
                 "Sync", "SyncDisk", "Vault", "World",
             ]),
-        module("Vault", in: "Tools", uses: ["Coding", "COpenSSL", "Crypto", "JSON", "Names"]),
+        module(
+            "Vault", in: "Tools", optimize: .size,
+            uses: ["Coding", "COpenSSL", "Crypto", "JSON", "Names"]),
         module(
             "SyncDisk", in: "Tools",
             uses: ["CLinuxFiles", "Descriptors", "Reconcile", "SQLite", "Sync", "World"]),
         module(
-            "Node", in: "Server",
+            "Node", in: "Server", optimize: .size,
             uses: [
-                "Accounts", "Archives", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive",
+                "Accounts", "Archives", "Backup", "Chunks", "Cluster", "Coding", "Control",
+                "Crypto", "Drive",
                 "Encryption", "Journal", "JSON", "KeyValue", "NativeClient", "Placement",
                 "Platform", "Raft", "Replication", "Requests", "RocksDB", "Schema", "Storage",
                 "Telemetry", "Usage", "World",
             ]),
 
         module(
-            "Gateway", in: "Server",
+            "Gateway", in: "Server", optimize: .size,
             uses: [
                 "APIModel", "Archives", "Backup", "BackupDriver", "Cluster", "Coding", "Control",
                 "Crypto", "CZlib", "DAV", "Embeddings", "Encryption", "Files",
@@ -172,46 +217,48 @@ let package = Package(
         module(
             "S3", in: "Server",
             uses: ["Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World", "XML"]),
-        module("SCIM", in: "Server", uses: ["Frontend", "HTTP", "Identity", "JSON", "World"]),
         module(
-            "Archives", in: "Server",
+            "SCIM", in: "Server", optimize: .none,
+            uses: ["Frontend", "HTTP", "Identity", "JSON", "World"]),
+        module(
+            "Archives", in: "Server", optimize: .size,
             uses: [
                 "Backup", "Coding", "Crypto", "Encryption", "Outbound", "Platform", "Schema",
                 "Storage", "World", "XML",
             ]),
         module(
-            "Embeddings", in: "Server", uses: ["Control", "JSON", "Outbound", "Schema", "World"]),
+            "Embeddings", in: "Server", optimize: .size,
+            uses: ["Control", "JSON", "Outbound", "Schema", "World"]),
         module("Frontend", in: "Server", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
         module(
-            "Mail", in: "Server",
+            "Mail", in: "Server", optimize: .none,
             uses: [
                 "Coding", "Control", "Crypto", "Drive", "Files", "Identity", "Jobs", "Outbound",
                 "Platform", "Schema", "Telemetry", "World",
             ]),
         module(
-            "Scanner", in: "Server",
+            "Scanner", in: "Server", optimize: .none,
             uses: [
                 "Control", "Descriptors", "Files", "Identity", "Jobs", "KeyValue", "Schema",
                 "World",
             ]),
         module(
-            "Push", in: "Server",
+            "Push", in: "Server", optimize: .none,
             uses: [
                 "Coding", "Control", "Crypto", "Files", "Identity", "Jobs", "JSON", "Outbound",
                 "Schema", "Telemetry", "World",
             ]),
         module(
-            "Thumbnails", in: "Server",
+            "Thumbnails", in: "Server", optimize: .size,
             uses: [
                 "Control", "Drive", "Files", "Identity", "Jobs", "OfficeText", "Platform", "Schema",
                 "World",
             ]),
-        .target(
-            name: "Web", path: "Sources/Server/Web", exclude: ["Page"], swiftSettings: outerRules,
-            plugins: ["EmbedWebPage"]),
+        module(
+            "Web", in: "Server", optimize: .none, excluding: ["Page"], plugins: ["EmbedWebPage"]),
 
         module(
-            "Backup", in: "Services",
+            "Backup", in: "Services", optimize: .size,
             uses: [
                 "Cluster", "Coding", "Crypto", "Encryption", "JSON", "KeyValue", "Raft",
                 "Replication", "Schema", "World",
@@ -223,7 +270,9 @@ let package = Package(
                 "Requests",
                 "Schema", "World",
             ]),
-        module("Usage", in: "Services", uses: ["Cluster", "Control", "JSON", "Schema", "World"]),
+        module(
+            "Usage", in: "Services", optimize: .none,
+            uses: ["Cluster", "Control", "JSON", "Schema", "World"]),
         module(
             "Replication", in: "Services",
             uses: ["Coding", "Crypto", "Journal", "KeyValue", "Raft", "Schema", "World"]),
@@ -236,7 +285,8 @@ let package = Package(
                 "Names", "Schema", "Storage", "TextIndex", "TextMerge", "World",
             ]),
         module(
-            "Jobs", in: "Services", uses: ["Cluster", "Identity", "Requests", "Schema", "World"]),
+            "Jobs", in: "Services", optimize: .size,
+            uses: ["Cluster", "Identity", "Requests", "Schema", "World"]),
         module(
             "Identity", in: "Services",
             uses: [
@@ -246,7 +296,9 @@ let package = Package(
         module(
             "Sync", in: "Services",
             uses: ["Chunking", "Crypto", "IgnoreRules", "Names", "Reconcile", "TextMerge", "World"]),
-        module("Accounts", in: "Services", uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
+        module(
+            "Accounts", in: "Services", optimize: .size,
+            uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
         module(
             "Storage", in: "Services",
             uses: [
@@ -262,7 +314,7 @@ let package = Package(
 
         module("APIModel", in: "Pure", uses: ["Coding", "Crypto", "JSON", "World"]),
         module("Chunking", in: "Pure", uses: ["Crypto"]),
-        module("Control", in: "Pure", uses: ["KeyValue", "Placement", "Schema"]),
+        module("Control", in: "Pure", optimize: .size, uses: ["KeyValue", "Placement", "Schema"]),
         module("Drive", in: "Pure", uses: ["Crypto", "KeyValue", "Names", "Schema", "TextMerge"]),
         module("Names", in: "Pure"),
         module("IgnoreRules", in: "Pure"),
@@ -275,14 +327,17 @@ let package = Package(
         module("Coding", in: "Base", uses: ["CISAL", "CZstd"]),
         module("CombiningMarks", in: "Base"),
         module("Crypto", in: "Base", uses: ["COpenSSL", "World"]),
-        // Made by `make schema`.
-        .target(name: "CSchema", dependencies: ["CProtobufC"], path: "Sources/Base/CSchema"),
+        .target(
+            name: "CSchema", dependencies: ["CProtobufC"], path: "Sources/Base/CSchema",
+            plugins: ["GenerateSchema"]),
         module("JSON", in: "Base", uses: ["CombiningMarks"]),
         module("KeyValue", in: "Base", uses: ["Schema"]),
-        module("Schema", in: "Base", uses: ["CProtobufC", "CSchema"], excluding: ["Proto"]),
+        module(
+            "Schema", in: "Base", uses: ["CProtobufC", "CSchema"], excluding: ["Proto"],
+            plugins: ["GenerateSchema"]),
         module("World", in: "Base"),
 
-        module("CommandLine", in: "System", uses: ["JSON", "World"]),
+        module("CommandLine", in: "System", optimize: .size, uses: ["JSON", "World"]),
         module("Descriptors", in: "System"),
         module(
             "HTTP", in: "System",
@@ -294,8 +349,8 @@ let package = Package(
                 "Coding", "CRocksDB", "CRocksDBEncryption", "CRocksDBFailures", "Crypto",
                 "Encryption", "KeyValue",
             ]),
-        module("OfficeText", in: "System", uses: ["CArchive", "CExpat"]),
-        module("Outbound", in: "System", uses: ["CCurl", "Coding", "World"]),
+        module("OfficeText", in: "System", optimize: .size, uses: ["CArchive", "CExpat"]),
+        module("Outbound", in: "System", optimize: .size, uses: ["CCurl", "Coding", "World"]),
         module("SQLite", in: "System", uses: ["CSQLite"]),
         module("Telemetry", in: "System", uses: ["World"]),
         module("XML", in: "System", uses: ["CExpat", "CombiningMarks"]),
@@ -328,18 +383,19 @@ let package = Package(
                 "Scenarios",
                 "Scripts",
                 "StorageMachines", "SyncDevices", "Timeline",
-            ]),
+            ], linking: [staticRuntime]),
         support(
-            "Cases", at: "Simulation/Cases", uses: ["Histories", "Raft", "RaftCluster", "Scripts"]),
+            "Cases", at: "Simulation/Cases", optimize: .none,
+            uses: ["Histories", "Raft", "RaftCluster", "Scripts"]),
         program(
             "cairn-chaos", at: "Simulation/cairn-chaos", uses: ["Chaos", "CommandLine", "Platform"]),
         .target(name: "CEscapes", path: "Simulation/CEscapes"),
         support(
-            "Chaos", at: "Simulation/Chaos",
+            "Chaos", at: "Simulation/Chaos", optimize: .none,
             uses: [
                 "APIModel", "Client", "Cluster", "Crypto", "Histories", "NativeClient",
                 "Platform", "RandomDraws", "Schema", "World",
-            ], excluding: ["WrongClock"], rules: outerRules),
+            ], excluding: ["WrongClock"]),
         support(
             "ControlModel", at: "Simulation/ControlModel",
             uses: ["Control", "RandomDraws", "Schema"]),
@@ -357,9 +413,11 @@ let package = Package(
                 "KeyValue", "Raft", "Replication", "Requests", "Schema", "Storage", "TextMerge",
                 "VirtualWorld", "World",
             ]),
-        support("Histories", at: "Simulation/Histories"),
-        support("RandomDraws", at: "Simulation/RandomDraws"),
-        support("RaftCluster", at: "Simulation/RaftCluster", uses: ["Raft", "VirtualWorld"]),
+        support("Histories", at: "Simulation/Histories", optimize: .speed),
+        support("RandomDraws", at: "Simulation/RandomDraws", optimize: .speed),
+        support(
+            "RaftCluster", at: "Simulation/RaftCluster", optimize: .speed,
+            uses: ["Raft", "VirtualWorld"]),
         support(
             "Scenarios", at: "Simulation/Scenarios",
             uses: [
@@ -370,7 +428,7 @@ let package = Package(
                 "Storage", "StorageMachines", "Sync", "SyncDevices", "TextIndex", "VirtualWorld",
                 "World",
             ], excluding: ["Regressions"]),
-        support("Scripts", at: "Simulation/Scripts"),
+        support("Scripts", at: "Simulation/Scripts", optimize: .none),
         support(
             "StorageMachines", at: "Simulation/StorageMachines",
             uses: [
@@ -380,32 +438,35 @@ let package = Package(
         support(
             "SyncDevices", at: "Simulation/SyncDevices",
             uses: ["Chunking", "Crypto", "Reconcile", "Sync", "VirtualWorld", "World"]),
-        support("Timeline", at: "Simulation/Timeline", rules: outerRules),
+        support("Timeline", at: "Simulation/Timeline", optimize: .none),
         support(
-            "VirtualWorld", at: "Simulation/VirtualWorld",
+            "VirtualWorld", at: "Simulation/VirtualWorld", optimize: .speed,
             uses: ["CEscapes", "Crypto", "Encryption", "RandomDraws", "World"],
             // Exclusivity checks of the event loop alone would take a twentieth of a run.
-            rules: rules + [.unsafeFlags(["-enforce-exclusivity=unchecked"])]),
+            flags: ["-enforce-exclusivity=unchecked"]),
 
         .target(name: "AllocationCounter", path: "Tests/Support/AllocationCounter"),
         .target(name: "BareEpoll", path: "Tests/Support/BareEpoll"),
         program(
-            "cairn-bench", at: "Tests/Benchmarks",
+            "cairn-bench", at: "Tests/Benchmarks", optimize: .size,
             uses: [
-                "AllocationCounter", "BareEpoll", "cairn", "Chunks", "Cluster", "Coding", "Crypto",
+                "AllocationCounter", "BareEpoll", "Chunks", "Cluster", "Coding", "Crypto",
                 "Drive", "HTTP", "Journal", "KeyValue", "NativeClient", "Node", "Placement",
                 "Platform", "Raft", "RealNodes", "Replication", "RocksDB", "Schema", "Storage",
                 "TestCertificates", "TestSupport", "World",
-            ], excluding: ["Files", "Sync"]),
+            ], excluding: ["Files", "Sync"], linking: [staticRuntime]),
+        program(
+            "cairn-with-trap", at: "Tests/Support/cairn-with-trap",
+            uses: ["Application", "KeyValue", "Replication"]),
         support(
-            "RealNodes", at: "Tests/Support/RealNodes",
+            "RealNodes", at: "Tests/Support/RealNodes", optimize: .none,
             uses: [
                 "Journal", "KeyValue", "Platform", "Raft", "Replication", "RocksDB",
                 "TestCertificates",
                 "World",
             ]),
         support(
-            "TestCertificates", at: "Tests/Support/Certificates",
+            "TestCertificates", at: "Tests/Support/Certificates", optimize: .none,
             uses: ["Crypto", "Platform", "World"]),
         support(
             "CommandSequences", at: "Tests/Fuzz/Sequences",
@@ -413,7 +474,7 @@ let package = Package(
                 "Control", "ControlModel", "Drive", "KeyValue", "Placement", "RandomDraws",
                 "Schema",
             ]),
-        support("TestSupport", at: "Tests/Support/TestSupport", uses: ["World"]),
+        support("TestSupport", at: "Tests/Support/TestSupport", optimize: .none, uses: ["World"]),
         program(
             "victim", at: "Tests/Support/Victim",
             uses: [
@@ -428,7 +489,7 @@ let package = Package(
         tests(
             of: "cairn", in: "Process",
             uses: [
-                "Accounts", "APIModel", "Backup", "cairn-chaos", "Chunking", "Client",
+                "Accounts", "APIModel", "Backup", "Chunking", "Client",
                 "CommandLine", "Control", "Crypto", "JSON", "NativeClient", "Node", "Platform",
                 "RealNodes", "Reconcile", "Replication", "Schema", "Sync", "SyncClient",
                 "TestCertificates", "World",
@@ -490,7 +551,7 @@ let package = Package(
         tests(of: "IgnoreRules", in: "Unit/Pure"),
         tests(of: "Jobs", in: "Unit/Services", uses: ["JobWorkers"]),
         tests(of: "Scanner", in: "Unit/Server", uses: ["Schema"]),
-        tests(of: "Journal", in: "Unit/Disk", uses: ["World"], rules: rules),
+        tests(of: "Journal", in: "Unit/Disk", optimize: .size, uses: ["World"]),
         tests(of: "JSON", in: "Unit/Base"),
         tests(of: "KeyValue", in: "Unit/Base", uses: ["RocksDB"]),
         tests(
@@ -505,7 +566,7 @@ let package = Package(
         tests(of: "Reconcile", in: "Unit/Pure", uses: ["Crypto", "Names", "World"]),
         tests(of: "Platform", in: "Unit/System", uses: ["TestCertificates", "World"]),
         // They walk through so many states that optimising them saves time.
-        tests(of: "Raft", in: "Unit/Pure", rules: rules),
+        tests(of: "Raft", in: "Unit/Pure", optimize: .size),
         tests(of: "RaftCluster", in: "Unit/Simulation"),
         tests(of: "RealNodes", in: "Process", uses: ["Journal", "Platform", "victim", "World"]),
         tests(
@@ -517,7 +578,7 @@ let package = Package(
             uses: ["Crypto", "Encryption", "KeyValue", "Platform", "World"]),
         tests(
             of: "Scenarios", in: "Unit/Simulation",
-            uses: ["cairn-sim", "JSON", "KeyValue", "Raft", "Replication", "VirtualWorld", "World"]),
+            uses: ["JSON", "KeyValue", "Raft", "Replication", "VirtualWorld", "World"]),
         tests(of: "Schema", in: "Unit/Base", uses: ["AllocationCounter"], excluding: ["Refused"]),
         tests(
             of: "S3", in: "Unit/Server",
@@ -556,7 +617,8 @@ let package = Package(
 // Schema's, and at least one input in Tests/Fuzz/Corpus/<Name>.
 if Context.environment["CAIRN_FUZZ"] != nil {
     func fuzz(_ name: String, uses: [String]) -> Target {
-        program("\(name)Fuzz", at: "Tests/Fuzz/\(name)", uses: ["FuzzDriver"] + uses)
+        program(
+            "\(name)Fuzz", at: "Tests/Fuzz/\(name)", optimize: .speed, uses: ["FuzzDriver"] + uses)
     }
 
     package.targets += [
@@ -571,7 +633,7 @@ if Context.environment["CAIRN_FUZZ"] != nil {
     ]
 }
 
-// `make test-module`: one test target and its dependencies, so that nothing else is compiled.
+// `make test MODULE=…`: one test target and its dependencies, so that nothing else is compiled.
 if let name = Context.environment["CAIRN_TESTED_MODULE"] {
     var needed = ["\(name)Tests"]
     var place = 0

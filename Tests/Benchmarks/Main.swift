@@ -1,4 +1,5 @@
 internal import Glibc
+internal import KeyValue
 
 /// All benchmarks, in the order of the report. Each line compares with a baseline from the same run
 /// if there is one, because absolute times are noisy.
@@ -66,6 +67,7 @@ struct BenchmarkResult {
             print("no benchmark \(unknown); there are: \(benchmarks.map(\.name))")
             exit(64)
         }
+        ExpensiveChecks.turnOff()
         var missed = 0
         for benchmark in benchmarks where wanted.isEmpty || wanted.contains(benchmark.name) {
             print(benchmark.name)

@@ -9,11 +9,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-# Assertions stay on, as in `make test`.
-BUILD_FLAGS = (
-    "-c release -debug-info-format none -Xswiftc -assert-config -Xswiftc Debug"
-    " -Xswiftc -no-emit-module-separately-wmo"
-).split()
+BUILD_FLAGS = "-c release -debug-info-format none".split()
 SWIFT = shlex.split(os.environ.get("SWIFT", "swift"))
 
 
@@ -73,6 +69,8 @@ class Package:
         if not manifest.exists():
             write(manifest, output(SWIFT + ["package", "dump-package"], folder).encode())
         self.targets = {each["name"]: each for each in json.loads(manifest.read_text())["targets"]}
+        if "Schema" in self.targets:  # Only a build generates its code.
+            output(SWIFT + ["build", "--target", "Schema"], folder)
 
     def path(self, module):
         return self.targets[module].get("path") or f"Sources/{module}"
@@ -80,8 +78,13 @@ class Package:
     def module(self, path):
         return next((name for name in self.targets if path.startswith(self.path(name) + "/")), None)
 
+    def folders(self, module):
+        """The module's own folder, and those with its generated code."""
+        generated = self.folder.glob(f".build/plugins/outputs/*/{module}/destination/*")
+        return [self.folder / self.path(module), *generated]
+
     def sources(self, module, pattern="*.swift"):
-        found = (self.folder / self.path(module)).rglob(pattern)
+        found = (path for folder in self.folders(module) for path in folder.rglob(pattern))
         return sorted(str(path.relative_to(self.folder)) for path in found)
 
     def dependencies(self, module):
@@ -120,7 +123,7 @@ class Package:
             module_map = self.cache / module / "module.modulemap"
             write(module_map, f'module {module} {{ umbrella "{path}/include" export * }}'.encode())
         version = self.digest(self.sources(module, "*.h"))
-        flags = [f"-fmodule-map-file={module_map}", f"-I{path}/include"]
+        flags = [f"-fmodule-map-file={module_map}", *(f"-I{each}/include" for each in self.folders(module))]
         return ["-D", f"HEADERS_{version}"] + [word for flag in flags for word in ("-Xcc", flag)]
 
     def swift_interface(self, module):

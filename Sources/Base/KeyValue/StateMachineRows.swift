@@ -10,7 +10,7 @@ package protocol StateMachineRows: StoreReader {
 
 extension PendingWrites: StateMachineRows {
     package mutating func insert(_ key: [UInt8], _ value: [UInt8]) throws(StoreError) {
-        assert(isAbsent(key), "\(key) already exists")
+        checkAbsence(of: key)
         put(key, value)
     }
 }
@@ -20,5 +20,10 @@ extension StoreReader {
     /// code to report.
     package func isAbsent(_ key: [UInt8]) -> Bool {
         do throws(StoreError) { return try read(key) == nil } catch { return true }
+    }
+
+    /// Traps if the key has a value and `ExpensiveChecks` are on.
+    package func checkAbsence(of key: [UInt8]) {
+        precondition(!ExpensiveChecks.areOn || isAbsent(key), "\(key) already exists")
     }
 }

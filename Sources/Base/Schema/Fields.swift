@@ -1,7 +1,8 @@
 internal import CProtobufC
 
 // The building blocks of the generated code: a reader and a writer for each field type. Both reject
-// values that break the rules documented at `Message`.
+// values that break the rules documented at `Message`. Thousands of fields call them, so inlining
+// them would add minutes to the build.
 
 /// protobuf-c's descriptor of one message type. It is constant, hence `@unchecked Sendable`.
 @safe package struct Layout: @unchecked Sendable {
@@ -9,6 +10,7 @@ internal import CProtobufC
 
     /// Reads the descriptor from an empty message, because Swift can't take the address of a C
     /// constant.
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     init<Struct>(_ initialise: (UnsafeMutablePointer<Struct>?) -> Void) {
         let empty = UnsafeMutablePointer<Struct>.allocate(capacity: 1)
         defer { unsafe empty.deallocate() }
@@ -17,9 +19,14 @@ internal import CProtobufC
     }
 }
 
+@inline(never) @_semantics("optimize.sil.specialize.generic.never")
+func isEqual<Value: Equatable>(_ left: Value, _ right: Value) -> Bool {
+    left == right
+}
+
 // MARK: - Reading
 
-func readText(
+@inline(never) func readText(
     _ text: UnsafePointer<CChar>?, max: Int, _ field: String
 ) throws(SchemaError) -> String {
     guard let text = unsafe text else { preconditionFailure("a present string has no address") }
@@ -35,7 +42,7 @@ func readText(
     return String(copying: text)
 }
 
-func readBytes(
+@inline(never) func readBytes(
     _ bytes: ProtobufCBinaryData, max: Int, _ field: String
 ) throws(SchemaError) -> [UInt8] {
     let bytes = unsafe UnsafeBufferPointer(start: bytes.data, count: bytes.len)
@@ -45,7 +52,7 @@ func readBytes(
     return unsafe Array(bytes)
 }
 
-func readFixedBytes<let byteCount: Int>(
+@inline(never) func readFixedBytes<let byteCount: Int>(
     _ bytes: ProtobufCBinaryData, _ field: String
 ) throws(SchemaError) -> FixedBytes<byteCount> {
     let bytes = unsafe UnsafeRawBufferPointer(start: bytes.data, count: bytes.len)
@@ -69,7 +76,10 @@ func readList<Native, Item>(
     _ read: (Native) throws(SchemaError) -> Item
 ) throws(SchemaError) -> [Item] {
     try checkCount(count, max: max, field)
-    return unsafe try UnsafeBufferPointer(start: items, count: count).map(read)
+    guard count > 0, let items = unsafe items else { return [] }
+    return try Array(capacity: count) { list throws(SchemaError) in
+        for index in 0..<count { list.append(unsafe try read(items[index])) }
+    }
 }
 
 private func checkCount(_ count: Int, max: Int, _ field: String) throws(SchemaError) {
@@ -88,7 +98,7 @@ extension Arena {
         return unsafe made
     }
 
-    func text(
+    @inline(never) func text(
         _ text: String, max: Int, _ field: String
     ) throws(SchemaError) -> UnsafeMutablePointer<CChar> {
         let byteCount = text.utf8.count
@@ -105,7 +115,7 @@ extension Arena {
         return unsafe UnsafeMutableRawPointer(copy).assumingMemoryBound(to: CChar.self)
     }
 
-    func bytes(
+    @inline(never) func bytes(
         _ bytes: [UInt8], max: Int, _ field: String
     ) throws(SchemaError) -> ProtobufCBinaryData {
         guard bytes.count <= max else {
@@ -120,7 +130,7 @@ extension Arena {
         return unsafe ProtobufCBinaryData(len: bytes.count, data: copy)
     }
 
-    func bytes<let byteCount: Int>(
+    @inline(never) func bytes<let byteCount: Int>(
         _ bytes: FixedBytes<byteCount>, _ field: String
     ) throws(SchemaError) -> ProtobufCBinaryData {
         let copy = unsafe try take(byteCount, of: UInt8.self, for: field)
@@ -143,9 +153,16 @@ extension Arena {
     private func take<Element>(
         _ count: Int, of type: Element.Type, for part: String
     ) throws(SchemaError) -> UnsafeMutablePointer<Element> {
-        guard let piece = unsafe take(count * MemoryLayout<Element>.stride) else {
+        unsafe try take(count * MemoryLayout<Element>.stride, for: part)
+            .bindMemory(to: type, capacity: count)
+    }
+
+    @inline(never) private func take(
+        _ byteCount: Int, for part: String
+    ) throws(SchemaError) -> UnsafeMutableRawPointer {
+        guard let piece = unsafe take(byteCount) else {
             throw .tooComplex(message: part, byteCountMax: byteCountMax)
         }
-        return unsafe piece.bindMemory(to: type, capacity: count)
+        return unsafe piece
     }
 }

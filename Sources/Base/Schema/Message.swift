@@ -1,7 +1,7 @@
 /// A Protobuf message, on the wire or in the store. `Proto/*.proto` is the contract with other
 /// versions of this program, and with data written years ago.
 ///
-/// From each message `make schema` generates protobuf-c's C struct (module CSchema) and a Swift
+/// From each message the build generates protobuf-c's C struct (module CSchema) and a Swift
 /// struct with the same fields. Our own schema-generator writes the Swift part, because protoc-c
 /// has none and because our rules go beyond protobuf's:
 ///

@@ -1,7 +1,7 @@
 #include "allocator_options.h"
 
-// `make cairn` links jemalloc, which takes a tenth less CPU per request than the C library's
-// allocator. Other builds ignore these options.
+// `cairn` links jemalloc, which takes a tenth less CPU per request than the C library's
+// allocator.
 //
 // A background thread returns free pages to the system within five seconds, even if the process is
 // idle after a burst of work. Each arena keeps free memory of its own, so there are few.

@@ -56,7 +56,7 @@ import PackagePlugin
             let url = URL(filePath: "/usr/share/" + path)
             guard FileManager.default.fileExists(atPath: url.path) else {
                 throw MissingLibrary(
-                    description: "\(url.path) is missing; run `make deps` to install \(package)")
+                    description: "\(url.path) is missing; run `make` to install \(package)")
             }
             files.append((name: "vendor/" + name, url: url))
         }

@@ -1,9 +1,13 @@
-/// Writes the Swift layer of one `.proto` file. Layout is left to `swift format`.
+/// Writes the Swift layer of one `.proto` file.
+///
+/// Conversions and comparisons are never inlined. Otherwise each message gets a copy of those of
+/// all messages in it, which takes long to compile.
 struct SwiftEmitter {
     private(set) var text = ""
+    private var depth = 0
 
     init(_ file: SchemaFile, shapes: [MessageModel]) {
-        line("// Made from \(file.name) by `make schema`. Change that file instead of this one.")
+        line("// Generated from \(file.name). Change that file instead of this one.")
         line("")
         line("internal import CProtobufC")
         line("internal import CSchema")
@@ -14,7 +18,9 @@ struct SwiftEmitter {
     }
 
     private mutating func line(_ line: String) {
-        text += line + "\n"
+        if line == "}" { depth -= 1 }
+        text += String(repeating: "    ", count: depth) + line + "\n"
+        if line.hasSuffix(" {") { depth += 1 }
     }
 
     private mutating func comment(_ comment: String) {
@@ -45,6 +51,7 @@ struct SwiftEmitter {
                 comment(property.field.comment)
                 line("case \(property.name)(\(property.itemType))")
             }
+            emitEquality(choice)
             line("}")
         }
         line("")
@@ -70,12 +77,38 @@ struct SwiftEmitter {
         line("package static let layout = unsafe Layout(\(shape.initialiser))")
         emitRead(shape)
         emitFill(shape)
+        emitEquality(shape)
+        line("}")
+    }
+
+    private mutating func emitEquality(_ shape: MessageModel) {
+        line("")
+        line("@inline(never) package static func == (left: Self, right: Self) -> Bool {")
+        for property in shape.properties {
+            line("guard \(property.comparison) else { return false }")
+        }
+        for choice in shape.choices {
+            line("guard left.\(choice.name) == right.\(choice.name) else { return false }")
+        }
+        line("return true")
+        line("}")
+    }
+
+    private mutating func emitEquality(_ choice: OneofModel) {
+        line("")
+        line("@inline(never) package static func == (left: Self, right: Self) -> Bool {")
+        line("switch left {")
+        for name in choice.cases.map(\.name) {
+            line("case .\(name)(let one):")
+            line("if case .\(name)(let other) = right { one == other } else { false }")
+        }
+        line("}")
         line("}")
     }
 
     private mutating func emitRead(_ shape: MessageModel) {
         line("")
-        line("package init(_ native: Native) throws(SchemaError) {")
+        line("@inline(never) package init(_ native: Native) throws(SchemaError) {")
         if !shape.message.fields.isEmpty {
             line("let c = unsafe native.bound(to: Cairn__\(shape.message.name).self)")
         }
@@ -98,7 +131,7 @@ struct SwiftEmitter {
 
     private mutating func emitFill(_ shape: MessageModel) {
         line("")
-        line("package func fill(_ arena: Arena) throws(SchemaError) -> Native {")
+        line("@inline(never) package func fill(_ arena: Arena) throws(SchemaError) -> Native {")
         line(
             "let c = unsafe try arena.make(\(shape.initialiser), for: \"\(shape.message.name)\")")
         for property in shape.properties { emitFill(property) }
@@ -183,6 +216,11 @@ extension Property {
         case .number, .boolean: false
         default: true
         }
+    }
+
+    fileprivate var comparison: String {
+        let isTrivial = !canFail && countMax == nil
+        return isTrivial ? "left.\(name) == right.\(name)" : "isEqual(left.\(name), right.\(name))"
     }
 
     fileprivate var readExpression: String {

@@ -1,5 +1,5 @@
 // Foundation is used to read and write whole files. That is fine, because this program runs only on
-// developers' machines, as part of `make schema`.
+// developers' machines, as part of the build.
 internal import Foundation
 
 /// Writes the Swift layer of module Schema from protoc's descriptor set of `Proto/*.proto`.
@@ -21,7 +21,7 @@ internal import Foundation
             }
             try MessageModel.refuseRecursion(files.flatMap(\.1))
             for (file, shapes) in files {
-                let name = pascalCase(file.name.replacing(".proto", with: "")) + ".swift"
+                let name = file.name + ".swift"
                 write(SwiftEmitter(file, shapes: shapes).text, to: folder.appending(path: name))
             }
         } catch {

@@ -35,6 +35,7 @@ package final class NodeServer: Sendable {
         /// The size of the store's read cache.
         package var cacheByteCount = Replicas.cacheByteCount
         package var edgeCache: EdgeCacheFolder?
+        package var wrap: StateMachineWrapper = { $0 }
 
         package init(
             nodeListen: Endpoint, adminListen: Endpoint, storageListen: Endpoint, host: String?
@@ -128,7 +129,7 @@ package final class NodeServer: Sendable {
         }
         replicas = try await Replicas.start(
             folder, record, speaking: settings.versions, at: settings.nodeListen, tls: nodeTLS,
-            cacheByteCount: settings.cacheByteCount, whenFailed: whenFailed,
+            cacheByteCount: settings.cacheByteCount, wrap: settings.wrap, whenFailed: whenFailed,
             whenNoticed: { notice in
                 metrics.note(notice)
                 logger.note(notice)

@@ -1,4 +1,5 @@
 internal import Accounts
+internal import Coding
 internal import Cluster
 internal import NativeClient
 internal import Control

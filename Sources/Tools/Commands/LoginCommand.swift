@@ -1,6 +1,6 @@
 internal import APIModel
-internal import Accounts
 internal import Client
+internal import Coding
 internal import CommandLine
 internal import Glibc
 internal import JSON

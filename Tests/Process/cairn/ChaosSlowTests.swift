@@ -2,13 +2,12 @@ import Foundation  // Paths.
 import TestSupport
 import Testing
 
-/// Short versions of `make chaos`. The chaos program does the checking, and prints its findings
+/// Short versions of the chaos runs. The chaos program does the checking, and prints its findings
 /// last.
 @Suite(.ownThread, .serialized) struct ChaosSlowTests {
     private static let root = URL(filePath: checkout)
 
-    /// The build is unoptimised and shares the machine, so there are no time limits that load could
-    /// break.
+    /// The run shares the machine, so there are no time limits that load could break.
     private func run(_ words: String..., check: (Int32, String) -> Void) throws {
         try withFolder { folder in
             let program = builtProgram("cairn-chaos")

@@ -11,7 +11,7 @@ import Testing
         try withFolder { folder in
             let three = try RunningCluster(
                 3, in: folder,
-                nodeVariables: ["INJECTED_TRAP": Self.poison, "SWIFT_BACKTRACE": "enable=no"])
+                program: "cairn-with-trap")
             let anna = try TestUser("anna", of: three.servers[0])
             try #require(try three.status().code == 0)
             try skipInShardWhileNodeIsDown(three, anna)
@@ -71,7 +71,7 @@ import Testing
         #expect(try three.cairn("kv", "put", "a", Self.poison, "--timeout", "2s").code == 1)
         try three.supervise([0, 1, 2], until: "group \(Self.map) is halted")
         let entry = try haltedEntry(of: Self.map, in: three, at: [0, 1, 2])
-        three.nodeVariables = [:]
+        three.program = "cairn"
         for node in [0, 1, 2] {
             #expect(three.servers[node].stop() == 0)
             try three.restart(node)

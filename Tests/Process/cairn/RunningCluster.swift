@@ -10,13 +10,13 @@ final class RunningCluster {
     private(set) var servers: [RunningServer] = []
 
     private let flags: [String]
-    /// The environment of the nodes that start from now on.
-    var nodeVariables: [String: String]
+    /// The program of the nodes that start from now on.
+    var program: String
 
     init(
-        _ count: Int, in folder: String, flags: [String] = [], nodeVariables: [String: String] = [:]
+        _ count: Int, in folder: String, flags: [String] = [], program: String = "cairn"
     ) throws {
-        self.nodeVariables = nodeVariables
+        self.program = program
         self.folder = folder
         self.flags = flags
         let first = folder + "/1"
@@ -24,7 +24,7 @@ final class RunningCluster {
             atPath: first, withIntermediateDirectories: true)
         servers = [
             try RunningServer(
-                try Self.freeAddresses() + flags, folder: first, variables: nodeVariables)
+                try Self.freeAddresses() + flags, folder: first, program: program)
         ]
         while servers.count < count { try join() }
     }
@@ -47,7 +47,7 @@ final class RunningCluster {
             try RunningServer(
                 Self.freeAddresses() + flags + ownFlags
                     + ["--join", "127.0.0.1:\(port)", "--token", token],
-                folder: next, variables: nodeVariables))
+                folder: next, program: program))
     }
 
     var addresses: String {
@@ -98,7 +98,7 @@ final class RunningCluster {
         _ node: Int, flags: [String] = [], awaiting part: String = #""message":"ready""#
     ) throws {
         servers[node] = try RunningServer(
-            listenFlags(of: node) + flags, folder: servers[node].folder, variables: nodeVariables,
+            listenFlags(of: node) + flags, folder: servers[node].folder, program: program,
             awaiting: part)
     }
 
@@ -118,7 +118,7 @@ final class RunningCluster {
             for (node, flags) in zip(nodes, flags) where servers[node].hasEnded {
                 _ = servers[node].exitCode()
                 servers[node] = try RunningServer(
-                    flags, folder: servers[node].folder, variables: nodeVariables,
+                    flags, folder: servers[node].folder, program: program,
                     awaiting: #""message":"started""#)
             }
             usleep(50_000)

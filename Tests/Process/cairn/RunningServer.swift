@@ -2,6 +2,7 @@ import Foundation  // Threads and files.
 import Glibc
 import Synchronization
 import TestSupport
+import Testing
 
 /// A server in its own process and folder, on ports that the system chooses.
 final class RunningServer {
@@ -14,7 +15,7 @@ final class RunningServer {
     /// Returns when the server logs that it is ready, logs the awaited text, or exits.
     init(
         _ flags: [String] = [], folder: String, isPlain: Bool = true,
-        variables: [String: String] = [:],
+        program: String = "cairn",
         awaiting part: String = #""message":"ready""#
     ) throws {
         self.folder = folder
@@ -28,7 +29,7 @@ final class RunningServer {
         // Use the lowest file descriptor limit that a shell is likely to set.
         let arguments =
             [
-                "-c", #"ulimit -Sn 256; exec "$0" "$@""#, builtProgram("cairn"),
+                "-c", #"ulimit -Sn 256; exec "$0" "$@""#, builtProgram(program),
                 "server", "--data", folder + "/data", "--loops", "2",
             ]
             + (flags.contains("--client-listen") ? [] : ["--client-listen", "127.0.0.1:0"])
@@ -36,6 +37,8 @@ final class RunningServer {
             + (flags.contains("--storage-listen") ? [] : ["--storage-listen", "127.0.0.1:0"])
             + (flags.contains("--node-listen")
                 ? [] : ["--node-listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"]) + flags
+        // An expected crash needs no backtrace, which takes seconds.
+        let variables = program == "cairn" ? [:] : ["SWIFT_BACKTRACE": "enable=no"]
         child = try Child("/bin/sh", arguments, variables: variables, reading: .errors)
         lines = LogLines(of: child)
         _ = lines.first { $0.contains(part) }
@@ -140,7 +143,8 @@ final class RunningServer {
     }
 }
 
-/// Reads a program's log as it comes, on a thread of its own.
+/// Reads a program's log as it comes, on a thread of its own. It copies the log into the folder
+/// `TEST_OUTPUT`, which `Tests/run` keeps if a test fails.
 private final class LogLines: Sendable {
     private struct State {
         var lines: [String] = []
@@ -151,14 +155,24 @@ private final class LogLines: Sendable {
     private let changed = DispatchSemaphore(value: 0)
 
     init(of child: Child) {
+        let copy = Self.createFile(for: child)
         Thread.detachNewThread { [self] in
             while let line = child.readLine() {
+                copy?.write(Data((line + "\n").utf8))
                 state.withLock { $0.lines.append(line) }
                 changed.signal()
             }
             state.withLock { $0.isAtEnd = true }
             changed.signal()
         }
+    }
+
+    private static func createFile(for child: Child) -> FileHandle? {
+        guard let folder = ProcessInfo.processInfo.environment["TEST_OUTPUT"] else { return nil }
+        let words = (Test.current?.name ?? "node").split { !$0.isLetter && !$0.isNumber }
+        let path = "\(folder)/\(words.joined(separator: "-")).\(child.number).log"
+        _ = FileManager.default.createFile(atPath: path, contents: nil)
+        return FileHandle(forWritingAtPath: path)
     }
 
     var all: [String] { state.withLock { $0.lines } }

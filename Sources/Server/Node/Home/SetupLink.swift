@@ -1,4 +1,5 @@
-package import Accounts
+internal import Accounts
+package import Coding
 internal import Platform
 internal import Schema
 internal import World

@@ -10,6 +10,9 @@ internal import Schema
 internal import Synchronization
 package import World
 
+/// Lets a test program put a faulty state machine around the real one.
+package typealias StateMachineWrapper = @Sendable (any StateMachine) -> any StateMachine
+
 /// The replicas of a running node, as the rest of the process accesses them.
 package final class Replicas: Sendable {
     /// Sends commands and reads to groups.
@@ -46,7 +49,8 @@ package final class Replicas: Sendable {
     package static func start(
         _ folder: DataFolder, _ record: NodeRecord, founding groups: [UInt64] = firstGroups,
         speaking versions: FormatVersions = .program, at endpoint: Endpoint, tls: TLS,
-        cacheByteCount: Int = cacheByteCount, whenFailed: @escaping @Sendable (NodeFailure) -> Void,
+        cacheByteCount: Int = cacheByteCount, wrap: StateMachineWrapper = { $0 },
+        whenFailed: @escaping @Sendable (NodeFailure) -> Void,
         whenNoticed: @escaping @Sendable (NodeEvent) -> Void
     ) async throws -> Replicas {
         var setup = NodeSetup(
@@ -90,7 +94,7 @@ package final class Replicas: Sendable {
                     openStore: { [settings] () throws(StoreError) in
                         try store.open("\(place)/\(Node.stateFolder)", settings)
                     },
-                    machine: CrashingStateMachine.around(
+                    machine: wrap(
                         StateMachineFactory(keptByteCountMax: rowByteCount, watch: watch)),
                     world: world,
                     whenStarted: { host in

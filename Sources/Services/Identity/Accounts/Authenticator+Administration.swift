@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Accounts
+internal import Coding
 internal import Control
 internal import Schema
 package import World

@@ -67,7 +67,7 @@ package struct GroupState {
     /// their hashes aren't cached.
     mutating func insert(_ space: GroupKeys.Space, _ key: [UInt8], _ value: [UInt8]) {
         keys.write(space, key, into: &full)
-        assert(pending.isAbsent(full), "\(full) already exists")
+        pending.checkAbsence(of: full)
         put(full, value, isWorthCaching: false)
     }
 

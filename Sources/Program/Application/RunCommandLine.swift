@@ -1,0 +1,35 @@
+internal import Admin
+internal import CommandLine
+internal import Platform
+package import Node
+internal import OfficeText
+package import Replication
+
+/// Runs the command in the arguments of this process, and exits.
+@MainActor package func runCommandLine(wrap: @escaping StateMachineWrapper = { $0 }) async {
+    OfficeTextCommand.runIfRequested()
+    let (job, settings) = Terminal.start(program)
+    if case .server = job, settings[ServerConfigKeys.check] {
+        Terminal.put(settings.effective)
+        Terminal.exit(.done)
+    }
+    do {
+        if case .server = job {
+            Signals.hold()
+            try await NodeProcess(settings, wrap: wrap).runUntilStopped()
+        } else {
+            try await job.run(settings)
+        }
+        Terminal.exit(.done)
+    } catch let error as UsageError {
+        Terminal.say("\(settings.command): \(error)\n")
+        Terminal.exit(.wrongUsage)
+    } catch let error as DataFolder.UnusableFolder where error.isPermanent {
+        Terminal.say("\(settings.command): \(error)\n")
+        Terminal.exit(.wrongUsage)
+    } catch {
+        Terminal.say(
+            "\(settings.command): \(Terminal.escaped(explained(error), keepingLines: true))\n")
+        Terminal.exit(.failed)
+    }
+}

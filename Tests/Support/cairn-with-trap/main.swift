@@ -1,0 +1,3 @@
+internal import Application
+
+await runCommandLine { CrashingStateMachine(machine: $0) }
