@@ -4,6 +4,12 @@ internal import Glibc
 package final class SmallDisk: Sendable {
     private let path: String
 
+    /// Whether this process may mount. Root in a container often may not.
+    package static let isAvailable: Bool = {
+        guard let folder = try? ScratchFolder() else { return false }
+        return withExtendedLifetime(folder) { SmallDisk(at: folder.path, byteCount: 4096) != nil }
+    }()
+
     /// Mounts the file system; nil if this process isn't allowed to mount.
     package init?(at path: String, byteCount: Int) {
         self.path = path

@@ -3,7 +3,7 @@ import Scripts
 import TestSupport
 import Testing
 
-private let etcdCases = checkout + "/../shared/cases/etcd-raft"
+private let etcdCases = outsideCases + "/etcd-raft"
 
 @Suite struct CasesTests {
     @Test(arguments: [("quorum", 24), ("membership", 29), ("raft", 897)])
@@ -18,7 +18,7 @@ private let etcdCases = checkout + "/../shared/cases/etcd-raft"
     }
 
     @Test(
-        .enabled(if: (try? Script.files(at: etcdCases)) != nil, "skipped: no cases"))
+        .enabled(if: (try? Script.files(at: etcdCases)) != nil, "no outside cases"))
     func `the scripts of etcd pass`() throws {
         var lines: [String] = []
         let summary = try CasesCommand.run([etcdCases]) { lines.append($0) }

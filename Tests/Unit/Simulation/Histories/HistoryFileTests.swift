@@ -72,13 +72,10 @@ import Testing
         #expect(error?.description == flaw)
     }
 
-    @Test func `agrees with every label of the shared histories`() throws {
-        let folder = URL(filePath: checkout + "/../shared/cases/histories").standardized
-        guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder.path) else {
-            print("skipped: no cases")
-            return
-        }
-        for name in names.sorted() {
+    @Test(.enabled(if: FileManager.default.fileExists(atPath: outsideCases), "no outside cases"))
+    func `agrees with every label of the shared histories`() throws {
+        let folder = URL(filePath: outsideCases + "/histories").standardized
+        for name in try FileManager.default.contentsOfDirectory(atPath: folder.path).sorted() {
             let text = try String(contentsOf: folder.appending(path: name), encoding: .utf8)
             let verdict = try HistoryFile(text).check()
             #expect((verdict == .linearizable) == name.contains(".ok."), "\(name): \(verdict)")

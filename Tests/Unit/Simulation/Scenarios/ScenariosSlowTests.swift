@@ -3,8 +3,8 @@ import TestSupport
 import Testing
 
 @Suite struct ScenariosSlowTests {
-    // Unoptimised builds run scenarios sixty times slower, so this test runs few seeds. `make
-    // sim-check`, which is part of `make test`, runs hundreds.
+    // Unoptimised builds run scenarios sixty times slower, so this test runs few seeds. The part
+    // `simulator` of `make test` runs hundreds.
     @Test(arguments: [Scenario.crashes, .network, .swarm])
     func `a brief run is clean, and the same again`(scenario: Scenario) {
         var plan = scenario.plan(seed: 2).brief

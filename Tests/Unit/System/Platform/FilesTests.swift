@@ -141,11 +141,8 @@ import World
         #expect(kind { try files.syncFolder(path) } == .notPermitted)
     }
 
-    @Test func `a permission error says which user should own the file`() throws {
-        guard getuid() != 0 else {
-            print("skipped: root may open everything")
-            return
-        }
+    @Test(.enabled(if: getuid() != 0, "root may open everything"))
+    func `a permission error says which user should own the file`() throws {
         _ = try files.open("a", OpenMode(.mustBeNew))
         unsafe chmod("\(folder.path)/a", 0)
         do {
@@ -157,12 +154,9 @@ import World
         }
     }
 
-    @Test func `a full disk has its own error, and earlier writes are kept`() throws {
-        let disk = SmallDisk(at: folder.path, byteCount: 1 << 20)
-        guard disk != nil else {
-            print("skipped: this user may not mount a small disk")
-            return
-        }
+    @Test(.enabled(if: SmallDisk.isAvailable, "mounting needs root"))
+    func `a full disk has its own error, and earlier writes are kept`() throws {
+        let disk = try #require(SmallDisk(at: folder.path, byteCount: 1 << 20))
         let files = try OSFileSystem(root: folder.path)
         #expect(try files.byteCountFree() == 1 << 20)
         let file = try files.open("a", OpenMode(.mustBeNew))

@@ -152,8 +152,9 @@ import Testing
 
     /// This runs only where a 1 MB disk can be mounted. Elsewhere the status message tests above
     /// have to suffice.
-    @Test func `a full disk fails a flush, is counted, and writes say why`() throws {
-        guard let disk = SmallDisk(at: folder("disk"), byteCount: 1 << 20) else { return }
+    @Test(.enabled(if: SmallDisk.isAvailable, "mounting needs root"))
+    func `a full disk fails a flush, is counted, and writes say why`() throws {
+        let disk = try #require(SmallDisk(at: folder("disk"), byteCount: 1 << 20))
         defer { withExtendedLifetime(disk) {} }
         let error = try #require(throws: StoreError.self) {
             var family = ColumnFamilyOptions()

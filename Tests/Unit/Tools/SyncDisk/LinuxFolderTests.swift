@@ -200,10 +200,10 @@ func failure(_ body: () throws -> Any?) -> FolderError.Kind? {
         #expect(try disk.status("").identity != identity)
     }
 
-    @Test(.enabled(if: geteuid() == 0), arguments: [true, false])
+    @Test(.enabled(if: SmallDisk.isAvailable, "mounting needs root"), arguments: [true, false])
     func `another mount is skipped, and a full disk is reported`(isNew: Bool) throws {
         let disk = try Disk { $0.usesNewSystemCalls = isNew }
-        guard let mount = SmallDisk(at: disk.scratch("top/m"), byteCount: 1 << 16) else { return }
+        let mount = try #require(SmallDisk(at: disk.scratch("top/m"), byteCount: 1 << 16))
         defer { withExtendedLifetime(mount) {} }
         #expect(try disk.folder.list(.top).entries.map { try $0.status.get().kind } == [nil])
         #expect(failure { try disk.folder.list(path("m")) } == .wrongKind)

@@ -47,10 +47,10 @@ import Testing
         #expect(try rows(store).isEmpty)
     }
 
-    @Test(.enabled(if: geteuid() == 0))
+    @Test(.enabled(if: SmallDisk.isAvailable, "mounting needs root"))
     func `a full disk fails a commit as a whole, and isn't damage`() throws {
         let scratch = try ScratchFolder()
-        guard let disk = SmallDisk(at: scratch("disk"), byteCount: 256 << 10) else { return }
+        let disk = try #require(SmallDisk(at: scratch("disk"), byteCount: 256 << 10))
         defer { withExtendedLifetime(disk) {} }
         let store = SQLiteStateStore(path: scratch("disk/state"))
         let error = #expect(throws: StateError.self) {

@@ -48,10 +48,10 @@ private func eventually(_ condition: () -> Bool) async throws -> Bool {
         #expect(disk.folder.takeEvents().changes.map(\.name) == [[102]])
     }
 
-    @Test(.enabled(if: geteuid() == 0))
+    @Test(.enabled(if: SmallDisk.isAvailable, "mounting needs root"))
     func `a watched disk can be unmounted, which is an overflow`() async throws {
         let disk = try Disk { $0.checkInterval = .seconds(5) }
-        guard let mount = SmallDisk(at: disk.scratch("top"), byteCount: 1 << 16) else { return }
+        let mount = try #require(SmallDisk(at: disk.scratch("top"), byteCount: 1 << 16))
         defer { withExtendedLifetime(mount) {} }
         try disk.folder.watch(.top)
         // A child that another test is starting holds this process's descriptors for a moment.
