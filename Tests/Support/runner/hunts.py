@@ -1,0 +1,76 @@
+"""Runs every hunt of the simulator. Each counts as one test."""
+
+import re
+import time
+from pathlib import Path
+
+from .part import FAILED, KNOWN, PASSED, RELEASE, tail
+
+SIMULATOR = RELEASE / "cairn-sim"
+VARIANTS = ["shards --locks", "shards --holds", "shards --parts"]
+# The number of fixed seeds, where it isn't ten.
+SEED_COUNTS = {"raft": 100, "stores": 100, "devices": 100}
+KNOWN_FAILURES = Path("Simulation/KnownFailures")
+
+
+def all_hunts(part):
+    code, output = part.execute([SIMULATOR, "hunts"])
+    if code != 0:
+        part.add(FAILED, "cairn-sim hunts", tail(output))
+        return []
+    return output.splitlines() + VARIANTS
+
+
+def run_seeds(part, hunt, first, count):
+    """Returns the output, and a command and a reason for each failure."""
+    seeds = f"{first}..{first + count - 1}"
+    words = hunt.split() + (["--keep-going"] if hunt.startswith("run") else [])
+    code, output = part.execute([SIMULATOR, *words, "--seeds", seeds], minutes_max=15)
+    failures = [(f"{seed}..{seed}", reason) for seed, reason in re.findall(r"^seed (\d+)[^:\n]*: (.*)", output, re.M)]
+    if code != 0 and not (code == 1 and failures):
+        failures.append((seeds, f"exit code {code}\n{tail(output)}"))
+    return output, [(f"{SIMULATOR} {hunt} --seeds {seeds}", reason) for seeds, reason in failures]
+
+
+def run_fixed_seeds(part):
+    def run(hunt, count):
+        output, failures = run_seeds(part, hunt, 1, count)
+        for failure in failures:
+            part.add(FAILED, *failure)
+        if not failures:
+            part.add(PASSED, hunt)
+        return output
+
+    for hunt in all_hunts(part):
+        if not hunt.startswith("run"):
+            run(hunt, SEED_COUNTS.get(hunt, 10))
+    # These seeds take all scenarios in turn, after the plans that once failed.
+    first, second = (
+        set(re.findall(r"^\d+ [a-z-]+ [0-9a-f]+$", run("run --brief --digests", count), re.M)) for count in (200, 50))
+    part.add(PASSED if second and second <= first else FAILED, "seeds do the same in two processes",
+             "\n".join(sorted(second - first)))
+
+
+def known_failure(hunt, reason):
+    """Returns the file that describes this failure, if there is one."""
+    for path in sorted(KNOWN_FAILURES.glob("*.txt")):
+        header = dict(re.findall(r"^# (Hunts|Matches): (.*)", path.read_text(), re.M))
+        if hunt in header["Hunts"].split(", ") and re.search(header["Matches"], reason):
+            return path
+
+
+def run_new_seeds(part, seconds):
+    for hunt in all_hunts(part):
+        # A seed takes longer than a microsecond, so no two runs share one.
+        first, done, start, failures = time.time_ns() // 1000, 0, part.cpu_seconds, []
+        while (used := part.cpu_seconds - start) < seconds and len(failures) < 20:
+            count = max(2, min(4 * done, int(done * (seconds - used) / max(used, 0.01))))
+            failures += run_seeds(part, hunt, first + done, count)[1]
+            done += count
+        for command, reason in failures:
+            if path := known_failure(hunt, reason):
+                part.add(KNOWN, command, f"{reason}\nSee {path}.")
+            else:
+                part.add(FAILED, command, reason)
+        if not failures:
+            part.add(PASSED, hunt)
