@@ -75,7 +75,7 @@ extension Model {
             settings: knownSettings.map { setting in
                 let row = settings[setting.name]
                 return SettingInfo(
-                    name: setting.name, value: row?.value ?? setting.defaultValue(at: version),
+                    name: setting.name, value: row?.value ?? setting.defaultValue,
                     row: row)
             })
     }

@@ -326,7 +326,7 @@ package struct Model {
 
     package func number(_ setting: String) -> UInt64 {
         if let set = settings[setting]?.value.number { return set }
-        return Setting.all.first { $0.name == setting }?.defaultValue(at: version).number ?? 0
+        return Setting.all.first { $0.name == setting }?.defaultValue.number ?? 0
     }
 
     private mutating func sweep() -> ControlAnswer {

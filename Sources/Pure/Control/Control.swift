@@ -16,9 +16,6 @@ package import Schema
 /// 3. If the store fails, the command ends with an error and has changed nothing.
 /// 4. The rows at that moment decide whether an actor may give a command.
 ///
-/// A command of a later format version is `malformed` until the cluster works at that version,
-/// because a replica with an older binary can answer nothing else.
-///
 /// Each feature has a folder and an extension of `Transaction`. `ControlKeys` defines the keys of
 /// rows, `ControlLimits` has the limits, and `Setting` lists the settings.
 package struct Control: Sendable {

@@ -63,9 +63,7 @@ extension Transaction {
         if let isAdministrator = update.isAdministrator {
             account.isAdministrator = isAdministrator
         }
-        if let isAuditor = update.isAuditor, isAuditor != (account.isAuditor ?? false),
-            cluster.formatVersion >= FormatVersion.teams
-        {
+        if let isAuditor = update.isAuditor, isAuditor != (account.isAuditor ?? false) {
             account.isAuditor = isAuditor ? true : nil
             _ = try record(
                 isAuditor ? .auditorAdded : .auditorRemoved, update.account, name: account.name)

@@ -48,11 +48,6 @@ extension Transaction {
         return HoldsAnswer(holds: page.items, hasMore: page.hasMore)
     }
 
-    /// Nil before format version 6.
-    func rewindTime() throws(Failure) -> UInt64? {
-        cluster.formatVersion < FormatVersion.teams ? nil : try number(of: .rewindTime)
-    }
-
     private static func holdKey(_ name: String, _ account: UInt64) -> [UInt8] {
         Array(name.utf8) + [0] + [UInt8](fixed: account)
     }

@@ -9,7 +9,6 @@ internal import Schema
 // 3. The audit trail has no record of subscriptions, because browsers renew them by themselves.
 extension Transaction {
     func setPushSubscription(_ set: SetPushSubscription) throws(Failure) -> ControlAnswer {
-        guard cluster.formatVersion >= Setting.pushVersion else { throw refusal(.malformed) }
         let sessions = try tokens(of: set.account).filter { $0.row.kind == .session }
         guard let session = sessions.first(where: { $0.token == set.session }) else {
             throw refusal(.noAccountToken, set.session)

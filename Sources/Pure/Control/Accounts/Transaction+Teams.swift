@@ -10,7 +10,6 @@ package import Schema
 // 4. `TeamMark.changed` grows with each deletion and restoration, so the drive can order them.
 extension Transaction {
     func createTeam(_ create: CreateTeam) throws(Failure) -> ControlAnswer {
-        guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
         let name = try Names.checked(create.name)
         let byteCountMax = ControlLimits.nameByteCountMax - TeamMark.prefix.utf8.count
         guard name.utf8.count <= byteCountMax else {
@@ -46,7 +45,6 @@ extension Transaction {
     }
 
     func updateTeam(_ update: UpdateTeam) throws(Failure) -> ControlAnswer {
-        guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
         let before = try accountOrTeam(update.team)
         guard let mark = before.team else { throw refusal(.noAccount, update.team) }
         var team = before

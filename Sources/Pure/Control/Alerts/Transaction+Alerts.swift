@@ -14,10 +14,7 @@ extension Transaction {
     private static let suspectNetworkCountMax = 64
     private static let sprayedAccountCount = 10
 
-    private var knowsAlerts: Bool { cluster.formatVersion >= FormatVersion.teams }
-
     func changeAlerts(_ change: ChangeAlerts) throws(Failure) -> ControlAnswer {
-        guard knowsAlerts else { throw refusal(.malformed) }
         guard actor == 0 else { throw refusal(.forbidden, actor) }
         switch change.step {
         case .raise(let alert): try raise(alert)
@@ -30,7 +27,6 @@ extension Transaction {
     }
 
     func raise(_ alert: Alert) throws(Failure) {
-        guard knowsAlerts else { return }
         var alert = alert
         // An alert from a drive keeps its time, so that a late retry is still recognised.
         if alert.drive == nil { alert.time = time }
@@ -52,7 +48,7 @@ extension Transaction {
     /// Raises an alert if logins from one network have failed for many accounts within an hour. An
     /// account no longer counts after a success, since a whole office may share one address.
     func detectSpraying(_ attempt: RecordLogin) throws(Failure) {
-        guard knowsAlerts, let name = attempt.network else { return }
+        guard let name = attempt.network else { return }
         let key = ControlKeys.table(.suspectNetworks)
         var networks = try row(SuspectNetworksRow.self, at: key)?.networks ?? []
         if attempt.hasSucceeded, networks.isEmpty { return }

@@ -10,7 +10,6 @@ extension Transaction {
     private static let suspectPeriodCountMax = 8
 
     func containAccount(_ contain: ContainAccount) throws(Failure) -> ControlAnswer {
-        guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
         let before = try account(contain.account)
         var periods = before.containment?.periods ?? []
         // The period stays open, because a request that was admitted may still create a link.

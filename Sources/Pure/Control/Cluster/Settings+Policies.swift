@@ -8,21 +8,21 @@ extension Setting {
     static let linkAgeMax = Setting(
         PolicyKind.linkAge.settingName,
         .duration(0...PolicyKind.linkAge.limits.upperBound, default: 0),
-        since: FormatVersion.teams, "How long a link works after its creation; 0 for no limit.")
+        "How long a link works after its creation; 0 for no limit.")
     static let linksNeedPassword = Setting(
-        PolicyKind.linkPassword.settingName, .flag(default: false), since: FormatVersion.teams,
+        PolicyKind.linkPassword.settingName, .flag(default: false),
         "Whether only links with a password work.")
     static let membersOnly = Setting(
-        PolicyKind.membersOnly.settingName, .flag(default: false), since: FormatVersion.teams,
+        PolicyKind.membersOnly.settingName, .flag(default: false),
         "Whether only a team's members have access to the files of its drive.")
     static let trashTime = Setting(
         PolicyKind.trashTime.settingName,
-        .duration(PolicyKind.trashTime.limits, default: 30 * oneDay), since: FormatVersion.teams,
+        .duration(PolicyKind.trashTime.limits, default: 30 * oneDay),
         "How long the trash keeps an item.")
     static let versionTime = Setting(
         PolicyKind.versionTime.settingName,
         .duration(PolicyKind.versionTime.limits, default: 365 * oneDay),
-        since: FormatVersion.teams, "How long a version is kept after a newer one has replaced it.")
+        "How long a version is kept after a newer one has replaced it.")
 
     fileprivate static let policies: [(PolicyKind, Setting)] = [
         (.noLinks, linksAllowed), (.linkAge, linkAgeMax), (.linkPassword, linksNeedPassword),
@@ -50,7 +50,6 @@ extension SettingsAnswer {
 extension Transaction {
     /// Returns nil while all policies have their defaults.
     func drivePolicy() throws(Failure) -> DrivePolicy? {
-        guard cluster.formatVersion >= FormatVersion.teams else { return nil }
         let policy = try DrivePolicy(settings: value(of:))
         return policy.rules.isEmpty ? nil : policy
     }

@@ -78,7 +78,6 @@ extension Transaction {
     }
 
     private func backupSchedule() throws(Failure) -> BackupScheduleRow {
-        guard cluster.formatVersion >= Setting.backupVersion else { throw refusal(.malformed) }
         return try row(at: regional(ControlKeys.backupSchedule))
             ?? BackupScheduleRow(
                 revision: 0, since: 0, sequence: 0, history: BackupHistory(), backupRequest: 0,

@@ -42,24 +42,8 @@ extension Transaction {
             guard node.state != .removed else { return }
             try requireSupportsVersion(raise.version, number, node.versionMin, node.versionMax)
         }
-        if cluster.formatVersion < Setting.shardsVersion, raise.version >= Setting.shardsVersion {
-            try keepShardsAsTheyAre()
-        }
         cluster.formatVersion = raise.version
         return try record(.versionRaised, value: UInt64(raise.version))
-    }
-
-    /// Stores the settings that keep new defaults from changing an existing cluster for the worse.
-    /// It tolerates as many failures as before, and shards that an operator has added stay.
-    private func keepShardsAsTheyAre() throws(Failure) {
-        func keep(_ setting: Setting, _ value: SettingValue) throws(Failure) {
-            let key = ControlKeys.setting(setting.name)
-            guard try bytes(at: key) == nil else { return }
-            try put(SettingRow(value: value, setBy: actor, set: time, revision: revision), at: key)
-        }
-        // Removed nodes count too, because a restored cluster has yet to get its nodes back.
-        if cluster.nodeCount >= 5 { try keep(.replicaCount, value(of: .replicaCount)) }
-        if cluster.shardCount > 2 { try keep(.automaticShards, SettingValue(flag: false)) }
     }
 
     func requireSupportsVersion(
@@ -98,16 +82,14 @@ extension Transaction {
     }
 
     private func setting(_ name: String) throws(Failure) -> Setting {
-        guard let setting = Setting.named(name), setting.version <= cluster.formatVersion else {
-            throw refusal(.noSetting, name: name)
-        }
+        guard let setting = Setting.named(name) else { throw refusal(.noSetting, name: name) }
         return setting
     }
 
     /// A setting's effective value: the stored one, or else the default.
     func value(of setting: Setting) throws(Failure) -> SettingValue {
         try row(SettingRow.self, at: ControlKeys.setting(setting.name))?.value
-            ?? setting.defaultValue(at: cluster.formatVersion)
+            ?? setting.defaultValue
     }
 
     func number(of setting: Setting) throws(Failure) -> UInt64 {

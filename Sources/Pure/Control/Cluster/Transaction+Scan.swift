@@ -18,9 +18,7 @@ extension Transaction {
     }
 
     func recordReview(_ review: RecordReview) throws(Failure) -> ControlAnswer {
-        guard cluster.formatVersion >= Setting.scanMode.version, review.action != .rescan else {
-            throw refusal(.malformed)
-        }
+        guard review.action != .rescan else { throw refusal(.malformed) }
         return try record(
             review.action == .release ? .quarantineReleased : .quarantineDeleted, review.owner,
             name: review.name, value: review.version)

@@ -10,15 +10,6 @@ internal import Schema
 //    tokens, end its own sessions, and read its own row and tokens.
 extension Transaction {
     func authorise(_ command: ControlCommandBody) throws(Failure) {
-        switch command {
-        case .addRegion, .changeColdStore:
-            guard cluster.formatVersion >= FormatVersion.tiers else { throw refusal(.malformed) }
-        case .preferZone:
-            guard cluster.formatVersion >= FormatVersion.tiers else { throw refusal(.malformed) }
-        case .changeHold, .eraseData:
-            guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
-        default: break
-        }
         guard actor != 0 else { return }
         let account = try actingAccount()
         switch command {

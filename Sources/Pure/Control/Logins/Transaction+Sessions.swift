@@ -11,7 +11,6 @@ internal import Schema
 //    `account.session-max-age`.
 extension Transaction {
     func changeLogins(_ change: ChangeLogins) throws(Failure) -> ControlAnswer {
-        guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
         return switch change.step {
         case .setProvider(let step): try setProvider(step)
         case .providerLogin(let step): try providerLogin(step)

@@ -106,9 +106,7 @@ extension Transaction {
             throw refusal(.noNode, set.node)
         }
         try check(set.revision, against: before.revision, set.node)
-        let isDeclaredDead =
-            set.isDead == true && set.state == .draining && before.isDead != true
-            && cluster.formatVersion >= FormatVersion.tiers
+        let isDeclaredDead = set.isDead == true && set.state == .draining && before.isDead != true
         if before.state == set.state, !isDeclaredDead { return ControlAnswer(number: set.node) }
         guard before.state == set.state || before.state.leads(to: set.state, isForced: set.isForced)
         else {

@@ -103,8 +103,7 @@ extension Transaction {
     }
 
     private func coldStore() throws(Failure) -> ColdStoreRow? {
-        cluster.formatVersion >= FormatVersion.tiers
-            ? try row(at: regional(ControlKeys.coldStore)) : nil
+        try row(at: regional(ControlKeys.coldStore))
     }
 }
 

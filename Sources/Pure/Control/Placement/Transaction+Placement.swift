@@ -23,8 +23,7 @@ extension Transaction {
         }
         let before = latest == 0 ? nil : try placement(latest)
         var row = before ?? PlacementRow(members: [], created: time, table: [])
-        (row.members, row.table) = (members, begin.table)
-        if cluster.formatVersion >= FormatVersion.tiers { row.coding = begin.coding }
+        (row.members, row.table, row.coding) = (members, begin.table, begin.coding)
         try checkCoding(of: row, after: before)
         let isCodingChanged = row.code != before?.code || row.accepted != before?.accepted
         guard before?.members != members || isCodingChanged else {
@@ -75,15 +74,13 @@ extension Transaction {
 
     /// Creates the row that tracks a placement change. A node that already owns a partition needn't
     /// confirm it, unless there will be fewer replicas. Then the owners that leave may be the only
-    /// ones with a chunk. Nodes confirm such partitions from `shrinkingVersion` on.
+    /// ones with a chunk.
     private func change(
         from current: PlacementTable, to next: PlacementTable
     ) -> PlacementChangeRow {
         var change = PlacementChangeRow(
             places: [UInt8](repeating: 0, count: Self.placeCount / 8), placeCount: 0)
-        if next.copyCount < current.copyCount, cluster.formatVersion >= Self.shrinkingVersion {
-            return change
-        }
+        if next.copyCount < current.copyCount { return change }
         for partition in 0..<PlacementTable.partitionCount {
             let former = current.owners(of: partition)
             for (copy, owner) in next.owners(of: partition).enumerated()
@@ -137,9 +134,6 @@ extension Transaction {
     }
 
     // MARK: Rows
-
-    /// The format version from which all owners confirm a change to fewer replicas.
-    private static let shrinkingVersion: UInt32 = 3
 
     private static let placeCount = PlacementTable.partitionCount * PlacementTable.copyCountMax
 

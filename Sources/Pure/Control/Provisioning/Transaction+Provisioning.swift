@@ -12,7 +12,6 @@ package import Schema
 //    auditor. So its token doesn't lead to control of the cluster.
 extension Transaction {
     func provision(_ command: Provision) throws(Failure) -> ControlAnswer {
-        guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
         switch command.step {
         case .setToken(let set):
             guard let hash = set.hash else {

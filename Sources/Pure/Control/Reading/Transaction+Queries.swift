@@ -5,9 +5,9 @@ internal import Schema
 extension Transaction {
     func settings() throws(Failure) -> SettingsAnswer {
         var items: [SettingInfo] = []
-        for setting in Setting.all where setting.version <= cluster.formatVersion {
+        for setting in Setting.all {
             let row = try row(SettingRow.self, at: ControlKeys.setting(setting.name))
-            let value = row?.value ?? setting.defaultValue(at: cluster.formatVersion)
+            let value = row?.value ?? setting.defaultValue
             items.append(SettingInfo(name: setting.name, value: value, row: row))
         }
         return SettingsAnswer(settings: items)

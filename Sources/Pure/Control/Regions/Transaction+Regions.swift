@@ -124,13 +124,12 @@ extension Transaction {
 
     /// Nil if the cluster has never had a region.
     func regionTable() throws(Failure) -> RegionTable? {
-        cluster.formatVersion >= FormatVersion.tiers ? try row(at: ControlKeys.regions) : nil
+        try row(at: ControlKeys.regions)
     }
 
-    /// Loads the region that a command names. Below format version 7 the field is ignored, as by
-    /// the previous release.
+    /// Loads the region that a command names.
     func existingRegion(_ number: UInt32?) throws(Failure) -> RegionRow? {
-        guard let number, cluster.formatVersion >= FormatVersion.tiers else { return nil }
+        guard let number else { return nil }
         guard let row = try regionTable()?[number] else {
             throw refusal(.noRegion, name: "\(number)")
         }

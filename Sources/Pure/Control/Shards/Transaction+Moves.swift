@@ -15,8 +15,8 @@ internal import Schema
 // 2. A step that a move has passed, or that belongs to a finished move, changes nothing. No step is
 //    left out, and none goes back after the switch.
 // 3. The settings limit how many moves are in progress at once.
-// 4. From format version 3, the audit trail has only the plan and aborts. The steps of thousands of
-//    moves would displace all other records.
+// 4. The audit trail has only the plan and aborts. The steps of thousands of moves would displace
+//    all other records.
 extension Transaction {
     func planMoves(_ plan: PlanMoves) throws(Failure) -> ControlAnswer {
         try requireServing(plan.to)
@@ -187,7 +187,7 @@ extension Transaction {
     /// Records a step in the audit trail, if it belongs there (invariant 4).
     private func recordStep(_ number: UInt64, _ state: MoveState) throws(Failure) -> ControlAnswer {
         var answer = ControlAnswer(number: number)
-        if !state.isOnTheWay || cluster.formatVersion < Setting.shardsVersion {
+        if !state.isOnTheWay {
             answer = try record(.moveAdvanced, number, value: UInt64(state.rawValue))
         }
         answer.moveState = state

@@ -16,7 +16,6 @@ extension Transaction {
     private var today: UInt32 { ClusterUsageRow.day(at: time) }
 
     func recordUsage(_ command: RecordUsage) throws(Failure) -> ControlAnswer {
-        try requireUsageFormat()
         try removeExpiredRows(of: .usage)
         try removeExpiredRows(of: .clusterUsage)
         switch command.step {
@@ -30,10 +29,6 @@ extension Transaction {
             try put(new, at: key)
         }
         return ControlAnswer()
-    }
-
-    private func requireUsageFormat() throws(Failure) {
-        guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
     }
 
     /// A measurement may have begun before midnight.
@@ -98,7 +93,6 @@ extension Transaction {
     // MARK: Queries
 
     func usage(_ query: UsageQuery) throws(Failure) -> UsageAnswer {
-        try requireUsageFormat()
         let prefix = ControlKeys.usage(on: query.day)
         let page = try page(of: prefix, after: [UInt8](fixed: query.after), countMax: 1_000) {
             (key, value) throws(Failure) in
@@ -110,7 +104,6 @@ extension Transaction {
     }
 
     func clusterUsage(_ query: ClusterUsageQuery) throws(Failure) -> ClusterUsageAnswer {
-        try requireUsageFormat()
         let days = try numberedPage(
             of: .clusterUsage, after: nil, countMax: query.countMax, descending: true
         ) { (_, row: ClusterUsageRow) in row }.items
