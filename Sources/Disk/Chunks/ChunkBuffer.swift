@@ -98,7 +98,7 @@ package final class ChunkBuffer: @unchecked Sendable {
     }
 
     /// Prepares a compressed record for later writes, if that saves an eighth. The content stays
-    /// as it is. Takes up to five seconds per gigabyte, and needs format version 7.
+    /// as it is. Takes up to five seconds per gigabyte.
     @discardableResult package func compress() -> Bool {
         guard let record = CompressedFrames.compress(self) else { return false }
         record.freeze()

@@ -19,12 +19,11 @@ internal import Placement
 /// are nanoseconds since 1970. Every batch records the volume position that it covers, and crash
 /// recovery scans the volumes from there.
 ///
-/// A last use is in seconds. Releases before format version 7 ignore the original byte count and the
-/// last use, and write rows without them. The keys of a store of fragments begin with one more byte,
+/// A last use is in seconds. The keys of a store of fragments begin with one more byte,
 /// `PieceKind.number`, so that all stores of a disk share one database.
 ///
 /// Block checksums follow from a chunk's content, so they stay valid wherever it is stored. A chunk
-/// has none if it is one block long, or if recovery or an earlier release has indexed it.
+/// has none if it is one block long, or if recovery has indexed it.
 struct ChunkIndex: Sendable {
     struct Entry: Equatable {
         var place: ChunkLocation
@@ -94,7 +93,7 @@ struct ChunkIndex: Sendable {
     private var defaultLastUseKey: [UInt8] { prefix + [9] }
     private let store: any Store
     private let prefix: [UInt8]
-    /// When this index began to record uses. Older chunks age from then on, across restarts.
+    /// When this index first knew the time. Restored chunks have no last use, and age from then on.
     private var defaultLastUse: UInt32 = 0
 
     /// `now` is zero if the time is unknown.
@@ -339,7 +338,6 @@ extension ChunkIndex.Entry {
             condemnation = DeletionMark(number: value.uint64(at: 12), end: value.uint64(at: 20))
         }
         let rest = value.extracting((condemnation == nil ? 12 : 28)...)
-        guard rest.byteCount >= 8 else { return }
         byteCount = Int(rest.uint32(at: 0))
         if rest.uint32(at: 4) > 0 { lastUse = rest.uint32(at: 4) }
     }
@@ -353,7 +351,7 @@ extension ChunkIndex.Entry {
 extension ChunkIndex.DeletedChunk {
     fileprivate init(_ id: Digest, _ value: RawSpan) {
         let place = ChunkLocation(value)
-        let byteCount = value.byteCount >= 24 ? value.uint32(at: 20) : place.byteCount
+        let byteCount = value.uint32(at: 20)
         self.init(id: id, place: place, time: value.uint64(at: 12), byteCount: Int(byteCount))
     }
 

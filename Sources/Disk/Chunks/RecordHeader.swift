@@ -15,9 +15,8 @@ internal import World
 /// header contains its own location, so that a volume stored inside a user's file isn't mistaken
 /// for records.
 ///
-/// `original` is zero unless the content is compressed (`CompressedFrames`, from format version 7
-/// on). It then has the byte count and the CRC-32C of the original bytes. A new `kind` would be
-/// unsafe, because earlier releases haven't kept imitations of it out of their volumes.
+/// `original` is zero unless the content is compressed (`CompressedFrames`). It then has the byte
+/// count and the CRC-32C of the original bytes.
 struct RecordHeader: Equatable {
     enum Kind: UInt32 {
         case chunk = 1

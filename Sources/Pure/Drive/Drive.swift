@@ -352,8 +352,7 @@ package struct Drive: Sendable {
                 drive: query.drive, actor: query.actor, time: query.time, limits, on: state,
                 ancestors, even: isAboutShares ? .unmade : [])
             transaction.queryWorkMax = workMax
-            return DriveQueryAnswer(
-                answer: try transaction.addingDigests(to: transaction.answer(query.question)))
+            return DriveQueryAnswer(answer: try transaction.answer(query.question))
         } catch {
             guard case .refused(let reason) = error else { throw error }
             return DriveQueryAnswer(answer: .refused(reason))

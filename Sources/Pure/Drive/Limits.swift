@@ -294,8 +294,6 @@ package struct Limits: Sendable {
     /// The maximum number of manifest pages that a shard hashes for one digest. Gateways compute
     /// the digests of larger files.
     package var hashedPageCountMax: UInt32 = 128
-    /// The bytes that one query hashes for the digests that older releases didn't store.
-    package var hashedByteCountMax = 16 << 20
     /// The number of rows that a drive keeps in each of its audit trails, and their maximum age in
     /// nanoseconds.
     package var auditCountMax: UInt64 = 100_000

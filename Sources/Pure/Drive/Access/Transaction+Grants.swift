@@ -330,8 +330,7 @@ extension Transaction {
                 uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount),
             at: keys.link(put.token))
         try self.put(bytes: [], at: keys.linked(walk.number, put.token))
-        // Only a drive at format version 6 has a rewind time.
-        if before == nil, rewindTime != nil { try countNewLink() }
+        if before == nil { try countNewLink() }
         try audit(of: walk, .linkPut, put.token, put.isUploadOnly == true ? nil : put.role)
         return try changeAccess(of: walk, grants: 0)
     }

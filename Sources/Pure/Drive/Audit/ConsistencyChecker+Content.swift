@@ -18,8 +18,7 @@ extension ConsistencyChecker {
                 try rows.bytes(at: rows.keys.version(file, number)) != nil
             else { return report("kept for ever, but not there: \(fullKey)") }
         }
-        // Every row of the checksum index must match a version. The reverse doesn't hold, because
-        // older versions predate the index.
+        // Every row of the checksum index must match a version.
         try forEach(.checksum) { (key, _, fullKey) throws(Failure) in
             guard let checksum = key.bytes(32), let file = key.ordered(),
                 let number = key.ordered(),
@@ -63,8 +62,7 @@ extension ConsistencyChecker {
             if number == entry.version, let saved = entry.saved, saved != version.created {
                 report("\(file) has another time of saving than its version")
             }
-            // File entries that older releases wrote have no checksum.
-            if number == entry.version, let listed = entry.checksum, listed != version.checksum {
+            if number == entry.version, entry.checksum != version.checksum {
                 report("\(file) has another checksum than its version")
             }
             if number == entry.version, entry.hashes != version.hashes {
@@ -157,10 +155,8 @@ extension ConsistencyChecker {
                 if try rows.bytes(at: rows.keys.expiring(mark.due, number)) == nil {
                     report("upload \(number) never expires")
                 }
-                // Older releases charged no quota for an upload's list of chunks, so their uploads
-                // have no chunk count.
                 let counted = try rows.declaredCount(at: rows.keys.expiring(mark.due, number))
-                if counted > chunkCount || counted < chunkCount && mark.created != nil {
+                if counted != chunkCount {
                     report("upload \(number) has \(chunkCount) chunks, counted \(counted)")
                 }
             }

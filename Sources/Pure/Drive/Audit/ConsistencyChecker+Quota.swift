@@ -37,8 +37,7 @@ extension ConsistencyChecker {
             }
             for (version, shared) in zip(versions, try rows.sharedByteCounts(of: versions)) {
                 let stated = version.byteCountShared ?? 0
-                // A version that predates metadata fees may have no discount for its shared bytes.
-                if stated != shared, stated != 0 || version.fee != nil {
+                if stated != shared {
                     report("a version of \(entry.item) shares \(shared) bytes, not \(stated)")
                 }
             }

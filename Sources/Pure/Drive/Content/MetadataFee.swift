@@ -4,7 +4,7 @@ package import Schema
 ///
 /// Items, grants and uploads are charged by their counts, so changing their fees is like changing a
 /// stored format. Other rows state the fee that was charged for them, and their removal refunds
-/// exactly that. Rows from before there were fees state none.
+/// exactly that.
 package enum MetadataFee {
     /// The bytes of quota that a file or folder costs, for its name and its index rows.
     package static let item: UInt64 = 512

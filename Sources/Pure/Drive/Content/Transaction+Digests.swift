@@ -1,13 +1,12 @@
 internal import Crypto
 internal import KeyValue
-internal import Schema
+package import Schema
 
 // The digests of versions.
 //
 // 1. A digest is the SHA-256 of the bytes if a version has at most one chunk, and otherwise of its
 //    chunks' hashes. Unlike a checksum, it never rests on a client's claim.
-// 2. A save stores the digest in the version and in the file's entry. Queries compute the digests
-//    that older releases didn't store, within a budget.
+// 2. A save stores the digest in the version and in the file's entry.
 // 3. A shard doesn't hash very long chunk lists. A gateway that needs such a digest computes it.
 // 4. Hashing counts against the read budget, and versions that share a manifest share the work.
 extension Transaction {
@@ -33,49 +32,22 @@ extension Transaction {
         try ids.count == ChunkList.idByteCount ? FixedBytes(array: ids) : hash(ids)
     }
 
-    /// The digest of a file's current version. Nil for a folder, and once the budget is used up.
-    func digest(of entry: EntryRow) throws(Failure) -> FixedBytes<32>? {
-        guard entry.kind == .file, entry.digest == nil, hasHashBudget else { return entry.digest }
-        guard let version = entry.version else { return try hash([]) }
-        return try digest(of: storedVersion(version, of: entry.item))
-    }
-
-    var hasHashBudget: Bool { hashedByteCount < limits.hashedByteCountMax && hasPageBudget }
-
-    /// Adds the digests that aren't stored to the items and versions of an answer (invariant 2).
-    func addingDigests(to answer: DriveQueryAnswerAnswer) throws(Failure) -> DriveQueryAnswerAnswer
-    {
-        switch answer {
-        case .stat(var stat):
-            stat.info.entry.digest = try digest(of: stat.info.entry)
-            return .stat(stat)
-        case .list(var list):
-            try addDigests(to: &list.items)
-            return .list(list)
-        case .found(var found):
-            try addDigests(to: &found.items)
-            return .found(found)
-        case .versions(var list):
-            for index in list.versions.indices where hasHashBudget {
-                list.versions[index].version.digest = try digest(of: list.versions[index].version)
-            }
-            return .versions(list)
-        default: return answer
-        }
-    }
-
-    private func addDigests(to items: inout [ItemInfo]) throws(Failure) {
-        // The array is shared with the answer, so the first assignment copies it.
-        for index in items.indices
-        where items[index].entry.kind == .file && items[index].entry.digest == nil {
-            items[index].entry.digest = try digest(of: items[index].entry)
-        }
-    }
-
     private func hash(_ bytes: [UInt8]) throws(Failure) -> FixedBytes<32> {
         try countWork(onByteCount: bytes.count)
-        hashedByteCount += bytes.count
         let digest = unsafe SHA256.digest(of: bytes.span.bytes)
         return FixedBytes(bytes: digest.bytes)
     }
+}
+
+extension EntryRow {
+    /// The digest of a file's current content. A file without a version is empty.
+    package var contentDigest: FixedBytes<32>? {
+        kind == .file && version == nil ? Self.emptyDigest : digest
+    }
+
+    private static let emptyDigest: FixedBytes<32> = {
+        let empty: [UInt8] = []
+        let digest = unsafe SHA256.digest(of: empty.span.bytes)
+        return FixedBytes(bytes: digest.bytes)
+    }()
 }

@@ -40,7 +40,7 @@ extension Transaction {
                 answer.trashedByteCount += file.byteCountCharged
             } else if file.byteCountCharged >= query.byteCountMin || file.oldByteCount > 0 {
                 file.checksum = entry.checksum
-                if entry.checksum == nil { file.digest = try digest(of: entry) }
+                if entry.checksum == nil { file.digest = entry.contentDigest }
                 answer.files.append(file)
             }
             return true

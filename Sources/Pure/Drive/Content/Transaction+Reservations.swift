@@ -205,7 +205,7 @@ extension Transaction {
 
 extension UploadMark {
     /// The file's size; nil if it isn't known.
-    package var size: UInt64? { isOpen == true ? nil : byteCount ?? byteCountReserved }
+    package var size: UInt64? { isOpen == true ? nil : byteCount }
 
     /// When the cleanup sweep must next visit the upload: the end of its quota reservation, or its
     /// expiry if that is earlier.

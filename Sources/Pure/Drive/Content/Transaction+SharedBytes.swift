@@ -60,7 +60,6 @@ extension Transaction {
                 guard let bytes = try uncountedBytes(at: key) else { continue }
                 found.append((earlier, try decode(VersionRow.self, bytes, at: key)))
             }
-            // Earlier releases scan, and all replicas must count the same work.
             try countReads(1 + found.count)
         } else {
             found = try versions(of: file, beyond: number, descending: true, laterThan: .max)
@@ -83,7 +82,7 @@ extension Transaction {
 
     /// Derives the number of a version's chunks from its fee, which saves reading its manifest.
     private func chargedChunkCount(of version: VersionRow) throws(Failure) -> Int {
-        guard let fee = version.fee else { return try chunkCount(of: version) }
+        let fee = version.fee ?? 0
         let base = MetadataFee.version(chunkCount: 0) + MetadataFee.headers(version.headers)
         return Int(Int32(clamping: (fee - min(fee, base)) / MetadataFee.chunk))
     }

@@ -60,9 +60,6 @@ extension Transaction {
             // The save won't be refused for lack of space, so the edit is.
             try requireSpace(for: UInt64(session.length), below: drive.byteCountMax)
             try requireFewAbandoned()
-            if submit.isProtected == true, drive.editsProtected == nil {
-                drive.editsProtected = time
-            }
             session.unsaved = UnsavedEdits(
                 first: session.unsaved?.first ?? time, last: time, user: actor.user)
         }

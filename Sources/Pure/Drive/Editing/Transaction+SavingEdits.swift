@@ -8,8 +8,7 @@ internal import TextMerge
 // 2. The edits were acknowledged, so they are saved even if the drive is full, their authors have lost
 //    access, or the file is in the trash. Only a lock makes them wait.
 // 3. A save replaces the session's previous one for `replacementTime`, unless that is kept forever.
-// 4. The version that unsaved edits are based on can't be deleted, and doesn't expire. For edits from
-//    before format version 7 it does expire, and is then read from the retained rows.
+// 4. The version that unsaved edits are based on can't be deleted, and doesn't expire.
 // 5. The chunk of a refused save counts as abandoned bytes, once however often the save is repeated.
 extension Transaction {
     /// Whether a gateway acts for itself, and not for a user.
@@ -74,7 +73,7 @@ extension Transaction {
         }
         if isReplacingSave {
             // The limit on retained saves follows the real quota.
-            if drive.editsProtected != nil { drive.byteCountMax = quota }
+            drive.byteCountMax = quota
             try drop(version: previous, of: walk.number)
             drive.byteCountMax = Limits.driveByteCountMax
             try recharge(walk.number, afterRemoving: [previous])
@@ -97,15 +96,12 @@ extension Transaction {
 
     /// The version that doesn't expire, because unsaved edits need it (invariant 4).
     func protectedBase(of file: UInt64) throws(Failure) -> UInt64? {
-        guard let start = drive.editsProtected, let session = try editingSession(of: file),
-            let unsaved = session.unsaved, unsaved.last >= start
-        else { return nil }
+        guard let session = try editingSession(of: file), session.unsaved != nil else { return nil }
         return session.version
     }
 
     /// Lets the former base version expire after a save.
     func releaseBase(of file: UInt64) throws(Failure) {
-        guard drive.editsProtected != nil else { return }
         let walk = try walk(from: file)
         try updateAging(of: walk, entry(of: walk))
     }

@@ -34,7 +34,7 @@ extension Transaction {
     func trimOldestChange() throws(Failure) {
         let sequence = drive.changeFirst
         let end = try storedChange(sequence).time
-        let start = drive.trimmedTime ?? (sequence == 1 ? drive.created : end)
+        let start = drive.trimmedTime ?? drive.created
         if end >= start, end - start >= limits.pauseTimeMin {
             try remember(FeedPause(sequence: sequence, start: start, end: end))
         }

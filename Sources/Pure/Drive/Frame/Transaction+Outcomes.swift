@@ -12,7 +12,7 @@ extension Transaction {
     ) throws(Failure) -> [UInt8]? {
         guard let item = result.item else { return nil }
         do throws(Failure) {
-            let answer = try addingDigests(to: outcome(of: action, on: item))
+            let answer = try outcome(of: action, on: item)
             return try encode(DriveQueryAnswer(answer: answer))
         } catch {
             guard case .refused(let reason) = error, reason.code == .noItem else { throw error }

@@ -23,8 +23,6 @@ final class Transaction: TypedRows {
     /// The number of grants that this transaction has examined. Moving an item counts the grants on
     /// its old and new ancestors, and copying counts those on the copied items.
     var comparedGrantCount = 0
-    /// The bytes of content and chunk lists that this transaction has hashed for digests.
-    var hashedByteCount = 0
     /// The digests that this transaction has computed from manifest pages, by manifest.
     var knownDigests: [UInt64: FixedBytes<32>] = [:]
     /// Whether the limits on changed and read rows apply. Sweeps and auditors are exempt: a

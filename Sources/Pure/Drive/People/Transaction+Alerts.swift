@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// Security alerts that a drive raises, from format version 6 on.
+// Security alerts that a drive raises.
 //
 // 1. An alert notifies the owner at once. A job takes it to the control group, for administrators.
 // 2. A drive raises one alert an hour for each kind and account.

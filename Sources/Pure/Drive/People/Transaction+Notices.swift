@@ -30,8 +30,7 @@ extension Transaction {
     /// Notifies the owner of a file that came through a link. Within an hour, a folder gets one
     /// unseen notification and the drive `requestCountMax`, so that guests can't displace others.
     func notifyOfLinkUpload(into folder: AncestorWalk) throws(Failure) {
-        // Only a drive with job queues is sure to be at a format version that has this kind.
-        guard actor.link != nil, actor.user != drive.owner, !drive.jobQueues.isEmpty else { return }
+        guard actor.link != nil, actor.user != drive.owner else { return }
         let last = (drive.noticeNext ?? 1) - 1
         var count = 0
         for back in 0..<min(last - min(last, drive.noticeSeen ?? 0), Self.searchedNoticeCount) {

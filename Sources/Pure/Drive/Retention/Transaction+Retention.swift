@@ -15,10 +15,10 @@ package import Schema
 // 6. One keystroke can replace a whole save of an editing session. So replaced saves have their own
 //    limit, and push nothing out. Beyond that limit, only a drive on hold retains them.
 extension Transaction {
-    /// How long deleted data is retained. Nil before format version 6.
-    var rewindTime: UInt64? { drive.retention?.time }
+    /// How long deleted data is retained.
+    var rewindTime: UInt64 { drive.retention?.time ?? 0 }
     var isOnHold: Bool { drive.retention?.isOnHold == true }
-    var isRetaining: Bool { drive.deleted == nil && (isOnHold || rewindTime ?? 0 > 0) }
+    var isRetaining: Bool { drive.deleted == nil && (isOnHold || rewindTime > 0) }
 
     /// The retained bytes that belong to replaced saves (invariant 6).
     var replacedSaveByteCount: UInt64 {
@@ -49,8 +49,7 @@ extension Transaction {
     ) throws(Failure) -> Bool {
         guard isRetaining else { return false }
         let byteCount = version.byteCountCharged + (version.fee ?? 0)
-        let isReplacedSave = isReplacingSave && drive.editsProtected != nil
-        if isReplacedSave, !isOnHold {
+        if isReplacingSave, !isOnHold {
             let limit = min(drive.byteCountMax / 4, limits.editing.replacedByteCountMax)
             guard replacedSaveByteCount &+ byteCount <= limit else { return false }
         }
@@ -59,7 +58,7 @@ extension Transaction {
         try retain(
             .version(version), at: keys.retained(.version, file, number),
             byteCount: byteCount, withItemAt: deleted, isKept: isKept,
-            isReplacedSave: isReplacedSave)
+            isReplacedSave: isReplacingSave)
         return true
     }
 

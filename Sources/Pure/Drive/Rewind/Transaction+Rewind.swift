@@ -30,7 +30,7 @@ extension Transaction {
     private func newRewind(of target: RewindTarget) throws(Failure) -> RewindRow {
         try requireMayRewind(target.folder)
         guard target.time <= time else { throw refusal(.rewindInFuture) }
-        let earliest = try earliestRewindTime()
+        let earliest = earliestRewindTime
         guard target.time >= earliest else { throw refusal(.rewindTooFar, limit: earliest) }
         let stored = try storedRewinds()
         let kept = stored.filter { $0.phase != .expired }
@@ -116,7 +116,7 @@ extension Transaction {
     // MARK: Reading
 
     func rewinds(_ query: RewindsQuery) throws(Failure) -> RewindsAnswer {
-        var answer = RewindsAnswer(earliest: try earliestRewindTime())
+        var answer = RewindsAnswer(earliest: earliestRewindTime)
         guard let number = query.number else {
             try requireMayRewind(query.folder)
             answer.rewinds = try storedRewinds().reversed().filter {

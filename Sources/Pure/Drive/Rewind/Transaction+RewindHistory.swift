@@ -3,7 +3,7 @@ internal import Schema
 
 // What the feed keeps for rewinds, and the alert about mass changes.
 //
-// 1. Each change after `historyStart` has the state of its item before the change.
+// 1. Each change has the state of its item before the change.
 // 2. The feed keeps the changes of `rewindTime`, up to `RewindLimits.changeCountMax`.
 // 3. The alert counts an item once, and ignores the items that the account has just created.
 // 4. Some ransomware writes new files before it deletes the originals. So the alert offers the time
@@ -13,10 +13,6 @@ extension Transaction {
     func noteHistory(
         of kind: ChangeKind, _ number: UInt64, sequence: UInt64
     ) throws(Failure) -> ItemState? {
-        if drive.historyStart == nil {
-            guard rewindTime != nil else { return nil }
-            drive.historyStart = try startOfHistory(after: sequence - 1)
-        }
         if time - min(time, drive.changeTime ?? 0) >= limits.rewind.quietTime {
             drive.busySince = time
         }
@@ -30,27 +26,18 @@ extension Transaction {
         return ItemState(item, entry)
     }
 
-    private func startOfHistory(after sequence: UInt64) throws(Failure) -> UInt64 {
-        sequence == 0 ? 0 : try timeOfChange(sequence) ?? time
-    }
-
     /// The earliest time to which the drive can be rewound.
-    func earliestRewindTime() throws(Failure) -> UInt64 {
-        let start =
-            if let known = drive.historyStart { known } else {
-                try startOfHistory(after: drive.changeNext - 1)
-            }
-        return max(start, drive.trimmedTime ?? 0, time - min(time, rewindTime ?? 0))
+    var earliestRewindTime: UInt64 {
+        max(drive.trimmedTime ?? 0, time - min(time, rewindTime))
     }
 
     /// Whether the feed's oldest change stays, although sync clients don't need it (invariant 2).
     /// Millions of changes can expire together, so a command trims only a few more than it adds.
     func keepsOldestChange() throws(Failure) -> Bool {
-        guard drive.historyStart != nil else { return false }
         let count = drive.changeNext - drive.changeFirst
         guard count <= limits.rewind.changeCountMax else { return false }
         if count + limits.raisedChangeCount <= changeCountBefore { return true }
-        return try storedChange(drive.changeFirst).time > earliestRewindTime()
+        return try storedChange(drive.changeFirst).time > earliestRewindTime
     }
 
     private func countForAlert(

@@ -26,7 +26,7 @@ extension Transaction {
         let start = answer.cursor.sequence
         let end = min(answer.cursor.head.sequence, start + 4 * UInt64(limits.pageCountMax))
         while answer.cursor.sequence < end, reported.count < countMax,
-            answer.cursor.sequence == start || hasHashBudget
+            answer.cursor.sequence == start || hasPageBudget
         {
             answer.cursor.sequence += 1
             let change = try storedChange(answer.cursor.sequence)

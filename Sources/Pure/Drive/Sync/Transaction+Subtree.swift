@@ -53,7 +53,7 @@ extension Transaction {
     }
 
     private func mayContinue(after items: [SyncedItemInfo]) -> Bool {
-        hasHashBudget && items.last?.lacksDigest != true
+        hasPageBudget && items.last?.lacksDigest != true
     }
 
     /// Lists children of the innermost open folder, until one of them is opened, the folder is

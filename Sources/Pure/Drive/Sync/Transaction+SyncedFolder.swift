@@ -62,7 +62,7 @@ extension Transaction {
             item: entry.item, parent: parent, name: name, kind: entry.kind,
             revision: entry.revision, modified: entry.modified, isWritable: role.includes(.editor),
             isSymlink: entry.isSymlink ? true : nil, mode: entry.mode, version: entry.version,
-            byteCount: entry.byteCount, digest: try digest(of: entry), saved: entry.saved)
+            byteCount: entry.byteCount, digest: entry.contentDigest, saved: entry.saved)
     }
 
     /// Skips to the end of the feed if nothing below the folder has changed after `sequence`. So

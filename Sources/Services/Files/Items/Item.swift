@@ -1,4 +1,5 @@
 package import Crypto
+internal import Drive
 package import Identity
 internal import Schema
 package import World
@@ -125,7 +126,7 @@ extension Item.File {
             mediaType: entry.type ?? "application/octet-stream", tag: EntityTag(tag),
             checksum: entry.checksum.map { Digest(bytes: $0.bytes) },
             hashes: ContentHashes(entry.hashes),
-            digest: entry.digest.map { Digest(bytes: $0.bytes) },
+            digest: entry.contentDigest.map { Digest(bytes: $0.bytes) },
             saved: WallTime(stored: tag.saved), blurHash: entry.blurHash,
             scan: entry.scan.map(ScanStatus.init), text: entry.text)
     }
