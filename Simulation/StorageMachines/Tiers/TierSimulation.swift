@@ -202,7 +202,7 @@ final class TierSimulation: @unchecked Sendable {
 
     /// Follows the disks of a node that has recovered, and serves no requests yet.
     func observe(_ node: UInt64, _ storage: StorageNode) async {
-        await storage.enableTiers(lastUseGranularity: .zero)
+        await storage.setLastUseGranularity(.zero)
         let failed = await storage.diskReports().filter { $0.failure != nil }.map(\.path)
         if !failed.isEmpty, node != ledger.unreliableNode { fail("s\(node) can't open \(failed)") }
         for disk in disks(of: node) {

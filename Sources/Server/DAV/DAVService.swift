@@ -35,7 +35,6 @@ package final class DAVService: ProtocolService {
         return try await admitter.serve(request, with: credentials, noting: &record) {
             try await authenticate(credentials, for: route, request)
         } handle: { caller, ticket in
-            try await authenticator.requireFormatVersion(4)
             let call = try DAVCall(request, origin, caller, ticket, names: names)
             defer { call.bodyMemory?.release() }
             if route.access != .anonymous { try await applyIfHeader(to: call) }

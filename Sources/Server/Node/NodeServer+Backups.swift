@@ -9,7 +9,7 @@ package import World
 // What scheduled backups need from their node.
 extension NodeServer {
     /// The schedule of this node's region, from its replica, which may be stale. Nil if it can't be
-    /// read, as during an upgrade.
+    /// read.
     package func backupSchedule() async -> BackupScheduleAnswer? {
         let own = try? await LocalControlClient(replicas).queryLocal(.node(NodeQuery(node: node)))
         guard case .nodes(let found) = own, let row = found.nodes.first?.row else { return nil }

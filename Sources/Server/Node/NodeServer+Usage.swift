@@ -8,7 +8,7 @@ internal import World
 
 // Measures the drives and the disks, for usage reports.
 extension NodeServer {
-    /// The schedule in this node's replica, which may be stale. Nil during an upgrade.
+    /// The schedule in this node's replica, which may be stale. Nil if it can't be read.
     package func usageSchedule() async -> ClusterUsageAnswer? {
         let answer = try? await LocalControlClient(replicas).queryLocal(
             .clusterUsage(ClusterUsageQuery(countMax: 1)))

@@ -36,7 +36,6 @@ package final class S3Service: ProtocolService {
         to request: Request, from origin: RequestOrigin, noting record: inout RequestRecord
     ) async throws -> Response {
         try admitter.requireService()
-        try await authenticator.requireFormatVersion(4)
         let head = try RequestHead(
             method: request.method, path: request.target.path, prefix: prefix,
             query: request.target.queryItems(), headers: request.headers)

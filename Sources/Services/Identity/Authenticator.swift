@@ -51,7 +51,6 @@ package final class Authenticator: Sendable {
     let rateLimiter: RequestRateLimiter
     let tokens = TokenCache()
     let linkCreators = LinkCreatorCache()
-    private let knownFormatVersion = Atomic<UInt32>(0)
     private let cachedSealer = Mutex<TokenEncryptor?>(nil)
 
     /// Creates the authenticator. The executor `lane` must allow blocking, because checking a
@@ -94,21 +93,6 @@ package final class Authenticator: Sendable {
             key: row.key.withBytes { SecretBytes(copying: $0) }, random: random)
         cachedSealer.withLock { $0 = sealer }
         return sealer
-    }
-
-    /// Refuses a feature whose commands some nodes may not understand yet, during an upgrade.
-    package func requireFormatVersion(_ version: UInt32) async throws {
-        if knownFormatVersion.load(ordering: .relaxed) >= version { return }
-        guard case .cluster(let found) = try await query(.cluster(ClusterQuery())) else {
-            throw ControlError(code: .malformed)
-        }
-        knownFormatVersion.max(found.cluster.formatVersion, ordering: .relaxed)
-        guard found.cluster.formatVersion >= version else {
-            throw ServiceError(
-                .unavailable, "upgrade_unfinished",
-                "this feature is available once the cluster's upgrade is finished; an "
-                    + "administrator can check that with `cairn admin upgrade status`")
-        }
     }
 
     // MARK: Queries

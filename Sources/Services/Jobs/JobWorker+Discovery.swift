@@ -88,7 +88,6 @@ extension JobWorker {
     private func readControlGroup() async throws {
         discovery.isControlStale = false
         do {
-            try await authenticator.requireFormatVersion(FormatVersion.jobs)
             let values = try await authenticator.settings()
             let answer = try await groups.query(
                 control: .slots(SlotsQuery()), by: 0, until: deadline)
@@ -97,8 +96,6 @@ extension JobWorker {
             }
             take(slots, in: slots.regions == nil ? nil : try settings.region())
             take(values)
-        } catch let error as ServiceError where error.code == "upgrade_unfinished" {
-            // Finishing the upgrade changes the control group.
         } catch {
             discovery.isControlStale = true
             throw error

@@ -27,8 +27,6 @@ package struct UsageReport: Sendable {
         }
     }
 
-    package static let formatVersion = FormatVersion.teams
-
     package let month: Month
     package let grouping: Grouping
     package let currency: String

@@ -58,7 +58,6 @@ struct ErasureCommands {
     /// Returns nil in a dry run.
     private func run(_ step: ErasureStep, _ subject: String) async throws -> AccountInfo? {
         let answer = try await UserCommands(admin: admin).named()
-        try answer.requireRetention()
         let found = answer.account
         let command = ControlCommandBody.eraseData(EraseData(step: step, account: found.account))
         if !admin.isDryRun {
@@ -87,14 +86,5 @@ struct ErasureCommands {
             (policy.keepMonthly, 31 * Self.day),
         ].map { count, period in count * max(period, policy.fullInterval) }
         return (chunks, schedule.row.destination.map { _ in now + (kept.max() ?? 0) + Self.day })
-    }
-}
-
-extension AccountAnswer {
-    /// Refuses a cluster that knows no retention, auditors or erasure yet.
-    func requireRetention() throws {
-        guard rewindTime == nil else { return }
-        throw AdminCommands.Refused(
-            description: "this needs a finished upgrade; see `cairn admin upgrade status`")
     }
 }

@@ -25,14 +25,6 @@ extension UserCommands {
     }
 
     private func convert(toTeam team: String, managedBy name: String) async throws {
-        guard case .cluster(let found) = try await admin.cluster.control(.cluster(ClusterQuery())),
-            found.cluster.formatVersion >= FormatVersion.teams
-        else {
-            throw AdminCommands.Refused(
-                description:
-                    "team drives need format version \(FormatVersion.teams); see `cairn admin upgrade`"
-            )
-        }
         let user = try await named().account
         guard
             case .account(let manager) = try await admin.cluster.control(

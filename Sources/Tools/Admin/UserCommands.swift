@@ -300,7 +300,6 @@ struct UserCommands {
             return try await change(
                 found, by: .setSecondFactor(remove), "no longer uses two-factor authentication")
         }
-        if settings[Self.auditor] != nil { try await named().requireRetention() }
         let update = UpdateAccount(
             account: found.account, revision: found.row.revision,
             displayName: settings[Self.displayName], email: settings[Self.email],

@@ -112,7 +112,7 @@ actor AccountDriveReconciler {
         }
         retentionTimes = settings.policy.retention
         let quota = try await control.number(of: .quota)
-        let rewindTime = try await retention.rewindTime()
+        let rewindTime = try await control.number(of: .rewindTime)
         var last: UInt64 = 0
         while true {
             let query = AccountsQuery(after: last, countMax: 100)

@@ -13,14 +13,7 @@ struct RetentionReconciler {
     private var control: LocalControlClient { LocalControlClient(replicas) }
     private var deadline: Instant { SystemClock.shared.now() + .seconds(10) }
 
-    /// Nil before format version 6.
-    func rewindTime() async throws -> UInt64? {
-        guard try await control.cluster().formatVersion >= FormatVersion.teams else { return nil }
-        return try await control.number(of: .rewindTime)
-    }
-
-    func settle(_ account: AccountInfo, _ quota: UInt64, _ rewindTime: UInt64?) async throws {
-        guard let rewindTime else { return }
+    func settle(_ account: AccountInfo, _ quota: UInt64, _ rewindTime: UInt64) async throws {
         if account.row.erasure?.examined != nil { try await erase(account.account) }
         let id = SharedWithMeDrives.drive(ofAccount: account.account)
         if let drive = try await drive(of: account.account) {
@@ -74,7 +67,7 @@ struct RetentionReconciler {
     }
 
     private func evict(keeping share: Double) async throws {
-        guard let rewindTime = try await rewindTime() else { return }
+        let rewindTime = try await control.number(of: .rewindTime)
         let now = await replicas.client.timeAgreed()
         let cut = now - min(now, UInt64(Double(rewindTime) * share))
         for shard in try await control.shards() where shard.row.slotCount > 0 {

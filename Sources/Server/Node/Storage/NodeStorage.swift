@@ -153,10 +153,7 @@ package final class NodeStorage: Sendable {
             settings.coldAfter = .nanoseconds(number(.coldAfter))
             settings.tierInterval = .nanoseconds(number(.tierInterval))
         }
-        guard let version = try? await control.cluster().formatVersion else { return nil }
-        if version >= FormatVersion.tiers {
-            await disk.enableTiers(lastUseGranularity: maintenance.lastUseGranularity)
-        }
+        await disk.setLastUseGranularity(maintenance.lastUseGranularity)
         // A short lease is renewed at each turn.
         return lostTime < .seconds(120) ? began : began + lostTime / 6
     }

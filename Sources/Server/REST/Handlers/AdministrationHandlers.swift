@@ -19,7 +19,6 @@ extension RESTService {
     }
 
     private func getJobStatus(_: API.GetJobStatus, _: APICall) async throws -> API.FreeFormObject {
-        try await authenticator.requireFormatVersion(5)
         return API.FreeFormObject(await node.backgroundStatus())
     }
 

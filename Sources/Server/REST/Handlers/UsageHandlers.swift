@@ -28,7 +28,6 @@ extension RESTService {
     }
 
     private func getForecast(_: API.GetForecast, _: APICall) async throws -> API.FreeFormObject {
-        try await authenticator.requireFormatVersion(UsageReport.formatVersion)
         return API.FreeFormObject(try await Forecast(from: directory).json)
     }
 
@@ -39,7 +38,6 @@ extension RESTService {
                 status: 400, code: "bad_query", message: "`month` must look like 2027-01",
                 details: ["field": "month"])
         }
-        try await authenticator.requireFormatVersion(UsageReport.formatVersion)
         return try await UsageReport(
             month: month, by: .init(rawValue: selection.grouping.rawValue) ?? .user, from: directory
         )

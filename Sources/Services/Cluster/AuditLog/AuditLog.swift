@@ -122,8 +122,7 @@ package struct AuditLog: Sendable {
             case .refused(let error): throw error
             default: throw DriveError(code: .malformed)
             }
-            // A replica of an older release ignores the filter.
-            for item in page.items where wanted.admits(item.row) {
+            for item in page.items {
                 let position = AuditLogEntry.Position(
                     time: item.row.time, drive: drive, trail: trail, sequence: item.sequence)
                 if position.precedes(end) {

@@ -11,8 +11,7 @@ extension NodeAddress {
         self.init(host: endpoint.host, port: UInt32(endpoint.port))
     }
 
-    /// The whole URL takes the place of the host, and the port means nothing. So nodes of earlier
-    /// releases store it like any other address.
+    /// The whole URL takes the place of the host, and the port means nothing.
     package init(publicURL: String) {
         self.init(host: publicURL, port: 443)
     }

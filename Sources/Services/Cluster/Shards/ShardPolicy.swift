@@ -3,7 +3,7 @@ package import Schema
 
 /// The settings that decide how many shards a cluster should have.
 package struct ShardPolicy: Equatable, Sendable {
-    /// Whether shards follow the nodes. False below format version 3, which lacks the setting.
+    /// Whether shards follow the nodes.
     package var isAutomatic = false
     package var replicaCount = MembershipPlanner.voterCountMax
     package var replicaCountPerNode = 2
@@ -14,9 +14,7 @@ package struct ShardPolicy: Equatable, Sendable {
 
     package init(_ settings: SettingsAnswer) {
         func count(_ setting: Setting) -> Int { Int(clamping: settings[setting].number ?? 0) }
-        isAutomatic = settings.settings.contains {
-            $0.name == Setting.automaticShards.name && $0.value.flag == true
-        }
+        isAutomatic = settings[.automaticShards].flag == true
         replicaCount = max(1, count(.replicaCount))
         replicaCountPerNode = count(.replicaCountPerNode)
         settleTime = .nanoseconds(count(.shardSettleTime))

@@ -69,7 +69,6 @@ final class AdviceAdmission: Sendable {
 extension Files {
     /// Examines the caller's own drive, and changes nothing. Each list has at most `limit` elements.
     package func storageAdvice(limit: Int, for caller: Caller) async throws -> StorageAdvice {
-        try await authenticator.requireFormatVersion(5)
         try adviceAdmission.enter(caller.account, countMax: settings.advice.driveCountMax)
         defer { adviceAdmission.leave(caller.account) }
         var tally = UsageTally(

@@ -86,7 +86,6 @@ extension Files {
         of id: ItemID, after revision: RevisionID, client: UInt64, for caller: Caller,
         renewal: @escaping CallerRenewal
     ) async throws -> EditWatcher {
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         let state = try await edits(of: id, after: nil, caller)
         try auditRead(of: id, version: state.session.version, by: caller)
         let listener = try await DriveListener(self, for: caller)

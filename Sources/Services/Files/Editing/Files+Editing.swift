@@ -7,7 +7,6 @@ internal import TextMerge
 extension Files {
     /// Returns the text from which a client starts to edit or to follow.
     package func editableText(of id: ItemID, for caller: Caller) async throws -> EditableText {
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         let found = try await latestText(of: id, caller)
         try auditRead(of: id, version: found.version, by: caller)
         noteDownload(of: id, byteCount: found.text.utf8.count, by: caller)
@@ -48,7 +47,6 @@ extension Files {
 
     /// Returns once the edit is durable. A client may repeat it until its watcher reports it.
     package func submit(_ request: EditRequest, to id: ItemID, for caller: Caller) async throws {
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         guard let steps = (request.edit?.steps ?? TextEdit()).stored else {
             throw DriveError(code: .editTooLarge)
         }
@@ -58,7 +56,6 @@ extension Files {
             selection: TextSelection(
                 anchor: UInt32(clamping: request.selection.anchor),
                 head: UInt32(clamping: request.selection.head)))
-        if request.edit != nil, await protectsEdits() { submit.isProtected = true }
         do {
             try await change(.submit(submit), of: id, caller)
         } catch let error as DriveError
@@ -75,7 +72,6 @@ extension Files {
 
     /// Saves the edits as a version, without waiting for the job.
     package func saveEdits(of id: ItemID, for caller: Caller) async throws {
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         if caller.isReadOnly { throw ServiceError.readOnly }
         let state = try await edits(of: id, after: nil, caller)
         guard state.mayEdit else { throw DriveError(code: .forbidden) }
@@ -86,13 +82,7 @@ extension Files {
 
     /// Removes a client's cursor.
     package func stopEditing(_ id: ItemID, client: UInt64, for caller: Caller) async throws {
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         try await change(.leave(LeaveEditing(client: client)), of: id, caller)
-    }
-
-    /// Whether all nodes know `SubmitEdit.isProtected` and `AbandonSave`.
-    func protectsEdits() async -> Bool {
-        (try? await authenticator.requireFormatVersion(FormatVersion.tiers)) != nil
     }
 
     func change(_ step: EditingChangeStep, of id: ItemID, _ caller: Caller, checked: UInt64? = nil)

@@ -31,7 +31,7 @@ extension Files {
             do {
                 try await change(.save(save), of: id, gateway, checked: checked)
             } catch let error as DriveError {
-                if case .inlineChunks(let stored) = save.content?.source, await protectsEdits() {
+                if case .inlineChunks(let stored) = save.content?.source {
                     let refused = AbandonSave(
                         chunks: stored.chunks, user: state.session.unsaved?.user ?? 0)
                     try await change(.abandon(refused), of: id, gateway)

@@ -163,7 +163,7 @@ final class FeedFanOut: Sendable {
     }
 
     private func ask(_ query: AudienceQuery, in drive: DriveID) async -> AudienceAnswer? {
-        guard (try? await authenticator.requireFormatVersion(FormatVersion.teams)) != nil,
+        guard
             case .audience(let answer)? = try? await groups.query(
                 drive: drive.rawValue, by: Schema.Actor(user: 0), .audience(query),
                 until: lane.clock.now() + .seconds(2))

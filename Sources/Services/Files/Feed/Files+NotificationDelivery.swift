@@ -25,7 +25,6 @@ extension Files {
         func others(than wanted: [UserNotification.Kind]) -> UInt64 {
             NoticeKind.allCases.filter { !wanted.contains(.init($0)) }.reduce(0) { $0 | $1.bit }
         }
-        try await authenticator.requireFormatVersion(Setting.mailVersion)
         let mute = MuteNotices(mail: mail.map(others), push: push.map(others))
         _ = try await change(
             .changeNotices(ChangeNotices(step: .mute(mute))), in: caller.drive, caller,

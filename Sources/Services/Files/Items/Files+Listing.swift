@@ -55,9 +55,7 @@ extension Files {
         var question = ListQuery(
             folder: folder.number, order: order.stored, isDescending: order.isDescending,
             countMax: UInt32(clamping: limit))
-        if (try? await authenticator.requireFormatVersion(FormatVersion.teams)) != nil {
-            question.knownFingerprints = Array(known.joined())
-        }
+        question.knownFingerprints = Array(known.joined())
         let answer = try await list(question, skipping: 0, in: folder.drive, caller)
         let page = ResultPage(
             elements: answer.items.map { Item($0, in: folder.drive) },

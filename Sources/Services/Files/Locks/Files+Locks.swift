@@ -67,7 +67,6 @@ extension Files {
     /// Removes the locks that cover an item or are below it. Owners can remove any lock, and editors
     /// their own.
     package func breakLocks(on id: ItemID, for caller: Caller) async throws {
-        try await authenticator.requireFormatVersion(4)
         let unlock = UnlockItem(item: id.reference)
         _ = try await change(.unlock(unlock), in: id.drive, caller, request: caller.request)
     }

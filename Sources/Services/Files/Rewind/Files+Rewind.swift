@@ -11,7 +11,6 @@ extension Files {
         _ folder: ItemID, to time: WallTime, by author: String? = nil, isPreview: Bool = false,
         for caller: Caller
     ) async throws -> FolderRewind {
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         do {
             let answer = try await change(in: folder.drive, caller, request: caller.request) {
                 var target = RewindTarget(folder: folder.number, time: time.stored)
@@ -73,7 +72,6 @@ extension Files {
     private func send(
         _ step: RewindChangeStep, _ folder: ItemID, _ caller: Caller
     ) async throws -> FolderRewind {
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         let result = try await change(
             .rewind(RewindChange(step: step)), in: folder.drive, caller, request: caller.request)
         return try FolderRewind(result.rewind)
@@ -82,7 +80,6 @@ extension Files {
     private func read(
         _ question: RewindsQuery, _ folder: ItemID, _ caller: Caller
     ) async throws -> RewindsAnswer {
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         guard
             case .rewinds(let answer) = try await query(
                 .rewinds(question), in: folder.drive, caller)

@@ -71,7 +71,6 @@ package enum PolicyChange: Sendable {
 extension Files {
     /// Returns the policies of an item's drive, to any user who can see the item.
     package func policies(of id: ItemID, for caller: Caller) async throws -> DrivePolicies {
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         let answer = try await query(.policy(PolicyQuery(item: id.number)), in: id.drive, caller)
         guard case .policy(let found) = answer else { throw ServiceError.unexpectedAnswer }
         var effective = found.cluster.tightened(by: found.team)

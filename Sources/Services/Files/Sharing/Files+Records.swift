@@ -40,7 +40,6 @@ extension Files {
     package func records(
         _ kind: ExportRecord.Kind, in drive: DriveID, _ page: PageRequest, for caller: Caller
     ) async throws -> ResultPage<ExportRecord> {
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         let scope = CursorScope(
             "records", [drive.rawValue, kind.stored.rawValue, caller.actor.isAuditor == true],
             for: caller)

@@ -89,7 +89,6 @@ extension Authenticator {
         parts.status = change.isActive.map {
             SetAccountStatus(account: id.rawValue, status: $0 ? .active : .disabled)
         }
-        if change.isAuditor != nil { try await requireFormatVersion(FormatVersion.teams) }
         if change.quota != nil || change.email != nil || change.isAuditor != nil {
             parts.update = UpdateAccount(
                 account: id.rawValue, email: change.email, isAuditor: change.isAuditor,

@@ -107,7 +107,6 @@ extension Authenticator {
         async throws
     {
         try caller.requireAdministrator()
-        try await requireFormatVersion(FormatVersion.teams)
         _ = try await command(from: .administrator(caller), request: caller.request) {
             try await confirm(confirmation, for: caller)
             return .eraseData(erase)

@@ -8,7 +8,6 @@ extension Authenticator {
         _ rule: SetPolicy, confirmation: Confirmation, for caller: Caller
     ) async throws {
         try caller.requireAdministrator()
-        try await requireFormatVersion(FormatVersion.teams)
         _ = try await command(from: .administrator(caller), request: caller.request) {
             try await confirm(confirmation, for: caller)
             let name = rule.kind.settingName

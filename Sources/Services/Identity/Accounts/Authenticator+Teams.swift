@@ -110,7 +110,6 @@ extension Authenticator {
         for caller: Caller, _ prepare: () async throws -> ControlCommandBody
     ) async throws -> Team {
         try caller.requireAdministrator()
-        try await requireFormatVersion(FormatVersion.teams)
         let answer = try await command(
             from: .administrator(caller), request: caller.request, preparing: prepare)
         guard let found = try await account(AccountQuery(account: answer.number ?? 0)),

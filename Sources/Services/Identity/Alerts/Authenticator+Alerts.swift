@@ -21,14 +21,12 @@ package struct SecurityAlert: Sendable {
 extension Authenticator {
     /// Stores an alert, unless it repeats one of the last hour. Its notifications follow.
     package func raise(_ alert: Alert) async throws {
-        try await requireFormatVersion(FormatVersion.teams)
         _ = try await command(.changeAlerts(ChangeAlerts(step: .raise(alert))), from: .cluster)
     }
 
     /// Lists the stored alerts, newest first.
     package func listAlerts(for caller: Caller) async throws -> [SecurityAlert] {
         try caller.requireAdministrator()
-        try await requireFormatVersion(FormatVersion.teams)
         guard case .alerts(let found) = try await query(.alerts(AlertsQuery(after: 0))) else {
             throw ControlError(code: .malformed)
         }

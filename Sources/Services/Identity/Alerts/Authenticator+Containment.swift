@@ -7,7 +7,6 @@ extension Authenticator {
     package func containAccount(_ id: AccountID, since: WallTime?, for caller: Caller) async throws
     {
         try caller.requireAdministrator()
-        try await requireFormatVersion(FormatVersion.teams)
         let contain = ContainAccount(account: id.rawValue, since: await takeoverTime(since))
         _ = try await command(
             .containAccount(contain), from: .administrator(caller), request: caller.request)
@@ -18,7 +17,6 @@ extension Authenticator {
         -> [(owner: String, changeCount: UInt64, time: WallTime, command: String)]
     {
         try caller.requireAdministrator()
-        try await requireFormatVersion(FormatVersion.teams)
         let rewinds = try await directory.suggestedRewinds(
             for: id.rawValue, since: takeoverTime(since)
         ) {

@@ -28,7 +28,7 @@ package struct Caller: Sendable {
     package let quota: UInt64
     /// Whether `drive` is a team drive, which the request uses in place of the account's own.
     package private(set) var isInTeamDrive = false
-    /// How long a new drive retains deleted data. Nil before format version 6.
+    /// How long a new drive retains deleted data.
     package internal(set) var rewindTime: UInt64?
     package internal(set) var isAuditor = false
     package internal(set) var isAdministrator = false
@@ -52,11 +52,14 @@ package struct Caller: Sendable {
     var readOnlyReason: String?
     var earlyBarrier: EarlyBarrier?
 
-    package init(account: AccountID, name: String, drive: DriveID, quota: UInt64) {
+    package init(
+        account: AccountID, name: String, drive: DriveID, quota: UInt64, rewindTime: UInt64? = nil
+    ) {
         self.account = account
         self.name = name
         self.drive = drive
         self.quota = quota
+        self.rewindTime = rewindTime
         actor = Schema.Actor(user: account.rawValue)
     }
 

@@ -26,7 +26,6 @@ extension Authenticator {
         for caller: Caller
     ) async throws -> NewAccessKey {
         _ = try caller.session()
-        try await requireFormatVersion(4)
         let sealer = try await sealer()
         let id = try AccessKeyID.draw(from: random.bytes)
         let created = try await create(

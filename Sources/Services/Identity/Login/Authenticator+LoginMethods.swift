@@ -23,13 +23,12 @@ package struct LoginMethods: Sendable {
 extension Authenticator {
     package func loginOptions() async throws -> LoginOptions {
         let settings = try await settings()
-        let isUpgraded = settings.settings.contains { $0.name == Setting.ssoRequired.name }
-        let provider = isUpgraded ? try await storedProvider() : nil
+        let provider = try await storedProvider()
         let site = SiteAddress(settings[.clusterURL].text ?? "")
         return LoginOptions(
             url: site?.origin, provider: provider.map { $0.label ?? "single sign-on" },
             isProviderRequired: provider != nil && settings[.ssoRequired].flag == true,
-            offersPasskeys: isUpgraded && site?.allowsPasskeys == true)
+            offersPasskeys: site?.allowsPasskeys == true)
     }
 
     package func loginMethods(for caller: Caller) async throws -> LoginMethods {

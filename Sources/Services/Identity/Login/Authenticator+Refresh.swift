@@ -19,7 +19,6 @@ extension Authenticator {
         async throws -> Session
     {
         let owner = try AccountSession(caller)
-        try await requireFormatVersion(FormatVersion.teams)
         let current = BearerToken(text: credentials.token ?? "")
         let secret = try await sealer().code(of: ["refresh", current.text].map { Array($0.utf8) })
         let next = current.refreshed(with: secret.array)

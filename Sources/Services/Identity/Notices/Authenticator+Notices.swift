@@ -17,7 +17,6 @@ extension Authenticator {
         by caller: Caller
     ) async {
         guard options.notifiesOwners,
-            (try? await requireFormatVersion(Setting.mailVersion)) != nil,
             let owner = try? await account(AccountQuery(account: (id ?? caller.account).rawValue))
         else { return }
         var notice = NoticeRow(kind: .security, time: 0, name: name)

@@ -84,7 +84,6 @@ extension Authenticator {
     package func removePasskey(
         _ id: String, confirmation: Confirmation = Confirmation(), for caller: Caller
     ) async throws {
-        try await requireFormatVersion(FormatVersion.teams)
         _ = try await command(from: .user(caller), request: caller.request) {
             try await confirm(confirmation, for: caller)
             guard let id = Digest(hex: id) else { throw ControlError(code: .noPasskey) }
@@ -124,7 +123,6 @@ extension Authenticator {
     private func passkeyChallenge(to purpose: LoginTicket.Purpose, for caller: Caller) async throws
         -> String
     {
-        try await requireFormatVersion(FormatVersion.teams)
         _ = try await site()
         return try await issueTicket(to: purpose, in: Self.ticketContext, for: caller)
     }

@@ -9,7 +9,6 @@ extension Authenticator {
         async throws -> String
     {
         try caller.requireAdministrator()
-        try await requireFormatVersion(FormatVersion.teams)
         let token = try BearerToken.draw(from: random.bytes)
         let request = try caller.request?.keeping(token.text)
         let answer = try await command(from: .administrator(caller), request: request) {
@@ -21,7 +20,6 @@ extension Authenticator {
 
     package func revokeProvisioningToken(for caller: Caller) async throws {
         try caller.requireAdministrator()
-        try await requireFormatVersion(FormatVersion.teams)
         _ = try await command(
             .provision(Provision(step: .setToken(SetProvisioningToken()))),
             from: .administrator(caller), request: caller.request)

@@ -47,7 +47,6 @@ package struct Provisioner: Sendable {
         self.authenticator = authenticator
         self.token = BearerToken(text: token).hash
         issuer = Authenticator.CommandIssuer(address: "SCIM \(address)", isSelfService: true)
-        try await authenticator.requireFormatVersion(FormatVersion.teams)
         _ = try await query(ProvisionedQuery(token: self.token))
     }
 

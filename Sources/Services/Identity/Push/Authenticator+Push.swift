@@ -101,7 +101,6 @@ extension Authenticator {
         for caller: Caller, to subscription: () async throws -> PushSubscription?
     ) async throws {
         let session = try caller.session()
-        try await requireFormatVersion(Setting.pushVersion)
         do {
             _ = try await command(from: .user(caller), request: caller.request) {
                 .setPushSubscription(

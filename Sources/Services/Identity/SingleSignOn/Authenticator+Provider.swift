@@ -105,7 +105,6 @@ extension Authenticator {
     }
 
     func storedProvider() async throws -> IdentityProviderRow? {
-        try await requireFormatVersion(FormatVersion.teams)
         guard
             case .identityProvider(let found) = try await query(
                 .identityProvider(IdentityProviderQuery()))

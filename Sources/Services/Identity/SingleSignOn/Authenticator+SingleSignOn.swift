@@ -176,7 +176,6 @@ extension Authenticator {
     package func unlinkIdentity(confirmation: Confirmation = Confirmation(), for caller: Caller)
         async throws
     {
-        try await requireFormatVersion(FormatVersion.teams)
         _ = try await command(from: .user(caller), request: caller.request) {
             try await confirm(confirmation, for: caller)
             guard try await loginMethods(for: caller).hasPassword,

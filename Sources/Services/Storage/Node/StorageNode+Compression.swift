@@ -2,8 +2,8 @@ internal import Chunks
 internal import Crypto
 internal import Placement
 
-// Compressing records, from `FormatVersion.tiers` on. Fragments are compressed when they are
-// written. Replicas wait for the scrub, because compression is slower than an upload.
+// Compressing records. Fragments are compressed when they are written. Replicas wait for the
+// scrub, because compression is slower than an upload.
 extension StorageNode {
     /// Reads and verifies a piece. Then compresses its record, if that saves enough space.
     func scrub(_ id: Digest, _ kind: PieceKind) async throws(StorageError) {
@@ -16,9 +16,8 @@ extension StorageNode {
 
     /// Prepares a compressed record on the maintenance lane, where no upload waits for it.
     @discardableResult func compress(_ piece: ChunkBuffer) async -> Bool {
-        let hasTiers = lastUseGranularity != nil
         // A disk that hangs may still use the buffer.
-        guard hasTiers, !hasHangingDisk,
+        guard !hasHangingDisk,
             let reader = disksInService.first?.reader(of: .replica, for: .maintenance)
         else { return false }
         return (try? await reader.lane.call { piece.compress() }) ?? false
@@ -28,7 +27,7 @@ extension StorageNode {
     var byteCountSaved: Int {
         get async {
             var byteCount = 0
-            for disk in disksInService where lastUseGranularity != nil {
+            for disk in disksInService {
                 byteCount += await disk.writer.look { $0.byteCountSaved } ?? 0
             }
             return byteCount

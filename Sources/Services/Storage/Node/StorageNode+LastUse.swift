@@ -17,18 +17,16 @@ extension StorageNode {
     /// Uploads wait for at most this many updates of the index.
     private static let touchedCountMax = 128
 
-    /// Call this once the cluster is at `FormatVersion.tiers`. From then on, a read updates a
-    /// piece's last use if that is older than the granularity.
-    package func enableTiers(lastUseGranularity: Duration) {
-        self.lastUseGranularity = UInt32(clamping: lastUseGranularity.components.seconds)
-        unsavedUses.withLock { $0 = $0 ?? [:] }
+    /// A read updates a piece's last use only if that is older than the granularity.
+    package func setLastUseGranularity(_ granularity: Duration) {
+        lastUseGranularity = UInt32(clamping: granularity.components.seconds)
     }
 
     nonisolated func recordUse(of ids: some Sequence<Digest>, _ kind: PieceKind) {
         unsavedUses.withLock { uses in
-            guard uses != nil, LastUse.isRecorded, uses?[kind]?.count ?? 0 < Self.unsavedUseCountMax
+            guard LastUse.isRecorded, uses[kind]?.count ?? 0 < Self.unsavedUseCountMax
             else { return }
-            for id in ids { uses?[kind, default: []].insert(id) }
+            for id in ids { uses[kind, default: []].insert(id) }
         }
     }
 
@@ -38,9 +36,8 @@ extension StorageNode {
     }
 
     func saveLastUse() async {
-        guard let granularity = lastUseGranularity,
-            let uses = unsavedUses.withLock({ exchange(&$0, with: [:]) })
-        else { return }
+        let granularity = lastUseGranularity
+        let uses = unsavedUses.withLock { exchange(&$0, with: [:]) }
         for (kind, used) in uses.sorted(by: { $0.key < $1.key }) {
             for part in used.sorted().batches(countMax: Self.touchedCountMax) {
                 // The next checkpoint reports an index that can't be written.

@@ -84,9 +84,9 @@ package actor StorageNode {
     var duplicates = DuplicateSearch()
     /// The stores that may still have volumes to retire.
     var retiring: [(disk: OpenDisk, kind: PieceKind)]
-    /// In seconds. This and `unsavedUses` are nil until `enableTiers`.
-    var lastUseGranularity: UInt32?
-    nonisolated let unsavedUses = Mutex<[PieceKind: Set<Digest>]?>(nil)
+    /// In seconds.
+    var lastUseGranularity: UInt32 = 86_400
+    nonisolated let unsavedUses = Mutex<[PieceKind: Set<Digest>]>([:])
     /// The bytes written since the last checkpoint, which recovery must scan after a crash.
     var byteCountUnsaved = 0
     /// Pieces that could not be read, and are to be replaced.

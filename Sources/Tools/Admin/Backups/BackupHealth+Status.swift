@@ -31,17 +31,10 @@ extension BackupHealth {
 
 extension ClusterConnection {
     func backupSchedule(of region: UInt32? = nil) async throws -> BackupScheduleAnswer {
-        // A cluster at an older format version refuses the query, and an older node can't decode it.
-        do {
-            if case .backupSchedule(let schedule) = try await control(
-                .backupSchedule(BackupScheduleQuery(region: region)))
-            {
-                return schedule
-            }
-        } catch let error as ControlError where error.code == .malformed {
-        } catch ClientError.refused(let failure) where failure.reason == .malformed {}
-        throw AdminCommands.Refused(
-            description: "backups can be scheduled once the cluster's upgrade is finished; check "
-                + "`cairn admin upgrade status`")
+        let answer = try await control(.backupSchedule(BackupScheduleQuery(region: region)))
+        guard case .backupSchedule(let schedule) = answer else {
+            throw ControlError(code: .malformed)
+        }
+        return schedule
     }
 }

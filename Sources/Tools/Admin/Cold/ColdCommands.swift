@@ -81,7 +81,6 @@ struct ColdCommands {
     private var settings: Settings { admin.settings }
 
     func run(_ job: AdminSubcommand) async throws {
-        try await admin.requireFinishedUpgrade(to: FormatVersion.tiers)
         let region = try await RegionFlag.region(settings, admin.cluster, key: RegionFlag.dataKey)
         try await RegionFlag.noteOtherRegions(settings, admin.cluster)
         if case .coldAdd = job { return try await add(to: region) }

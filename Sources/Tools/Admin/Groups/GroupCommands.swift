@@ -134,7 +134,6 @@ struct GroupCommands {
     }
 
     private func preferZone(_ look: ClusterStatus) async throws {
-        try await admin.requireFinishedUpgrade(to: FormatVersion.tiers)
         let group = try look.group(UInt64(admin.settings[Self.group])).number
         let word = admin.settings[Self.zone].lowercased()
         let zone = word == "none" ? nil : word

@@ -32,10 +32,6 @@ struct RegionCommands {
     let admin: AdminCommands
 
     func add() async throws {
-        guard try await admin.cluster.cluster().formatVersion >= FormatVersion.tiers else {
-            throw AdminCommands.Refused(
-                description: "regions need a finished upgrade; see `cairn admin upgrade status`")
-        }
         let name = admin.settings[Self.name].lowercased()
         let add = ControlCommandBody.addRegion(AddRegion(name: name))
         let limits =

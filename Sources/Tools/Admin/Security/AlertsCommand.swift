@@ -17,7 +17,6 @@ struct AlertsCommand {
     let admin: AdminCommands
 
     func run() async throws {
-        try await admin.requireFinishedUpgrade(to: FormatVersion.teams)
         guard
             case .alerts(let found) = try await admin.cluster.control(
                 .alerts(AlertsQuery(after: 0)))

@@ -33,7 +33,6 @@ struct ContainCommand {
     private var users: UserCommands { UserCommands(admin: admin) }
 
     func run() async throws {
-        try await admin.requireFinishedUpgrade(to: FormatVersion.teams)
         let found = try await users.named().account
         try await admin.settings[Self.undo] ? release(found) : contain(found)
     }

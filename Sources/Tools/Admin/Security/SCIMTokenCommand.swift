@@ -21,7 +21,6 @@ struct SCIMTokenCommand {
     let admin: AdminCommands
 
     func run() async throws {
-        try await admin.requireFinishedUpgrade(to: FormatVersion.teams)
         guard !admin.settings[Self.revoke] else {
             guard try await store(nil, "revoke the SCIM token") else { return }
             return admin.say("Revoked the SCIM token.", object([("done", .boolean(true))]))

@@ -89,7 +89,7 @@ struct ClusterStatus: Sendable {
     /// The connection that provided this status. `caveat` warns if it read only local data.
     let source: ClusterConnection
     let caveat: String?
-    /// Nil during an upgrade from a release without scheduled backups.
+    /// Nil if the schedule can't be read.
     let backups: BackupHealth?
     /// Only `cairn admin status` asks the shards for their jobs.
     var jobs: [JobSummary] = []

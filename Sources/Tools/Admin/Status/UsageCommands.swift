@@ -38,7 +38,6 @@ struct UsageCommands {
             }
             return month
         }
-        try await requireUpgrade()
         let report = try await UsageReport(
             month: month, by: admin.settings[Self.grouping], from: admin.cluster)
         if admin.settings[Self.csv] { return Terminal.put(report.csv) }
@@ -61,7 +60,6 @@ struct UsageCommands {
     }
 
     func forecast() async throws {
-        try await requireUpgrade()
         let forecast = try await Forecast(from: admin.cluster)
         guard let (day, disks) = forecast.latest else {
             return admin.say("The disks haven't been measured yet. \(Self.schedule)", forecast.json)
@@ -82,11 +80,4 @@ struct UsageCommands {
         admin.say(table.text, forecast.json)
     }
 
-    private func requireUpgrade() async throws {
-        guard try await admin.cluster.cluster().formatVersion >= UsageReport.formatVersion else {
-            throw AdminCommands.Refused(
-                description: "usage is recorded once the cluster's upgrade is finished; check "
-                    + "`cairn admin upgrade status`")
-        }
-    }
 }

@@ -286,9 +286,7 @@ struct StorageCommands {
         while last.verified == before.verified {
             try await Task.sleep(for: .seconds(1))
             last = try await report(attemptCount: 60)
-            // Detect a restart during the scrub. Older releases don't report `started`, but their
-            // `verified` count goes back to zero.
-            guard last.started == before.started, last.verified >= before.verified else {
+            guard last.started == before.started else {
                 throw AdminCommands.Refused(
                     description: "node \(node.node) restarted during the scrub; scrub again")
             }

@@ -81,7 +81,6 @@ struct TierCommands {
         guard code != nil || word == "off" else {
             throw UsageError(description: "the code must be 4+2, 3+2, 2+2 or off")
         }
-        try await admin.requireFinishedUpgrade(to: FormatVersion.tiers)
         let found = try await snapshot {
             $0.placement.latest?.members == $0.nodes.map(\.node).placementMembers
         }
@@ -209,7 +208,6 @@ struct TierCommands {
 
     /// Has each reachable node run a round of moves, and waits until all have ended.
     private func moveChunks() async throws {
-        try await admin.requireFinishedUpgrade(to: FormatVersion.tiers)
         // A new code takes effect when the nodes know that its placement is the current one.
         let found = try await snapshot { found in
             found.placement.next == nil

@@ -153,14 +153,7 @@ extension Transfers {
             $0.page = chunks.startIndex / Self.chunkCountPerPage
             $0.first = chunks.startIndex % Self.chunkCountPerPage
         }
-        do { try send(bytes, with: request, client) } catch let refusal as APIClient.Refused
-            where refusal.status == 404
-        {
-            // A gateway of an earlier release takes only single chunks.
-            for index in chunks.indices {
-                try send(chunks[index...index], of: source, for: upload, client)
-            }
-        }
+        try send(bytes, with: request, client)
     }
 
     private func send(_ bytes: [UInt8], with request: some APIOperation, _ client: APIClient) throws

@@ -269,7 +269,7 @@ import World
     @Test(arguments: DiskRack.kinds)
     func `only a user's read sets the last use`(kind: PieceKind) async throws {
         let node = try await rack.start()
-        await node.enableTiers(lastUseGranularity: .seconds(60))
+        await node.setLastUseGranularity(.seconds(60))
         let id = try await node.put(1, kind)
         func lastUse() async throws -> UInt32 {
             try await node.listPieces(kind, after: nil, through: nil, 1).pieces[0].lastUse

@@ -68,7 +68,7 @@ final class ReadCluster: @unchecked Sendable {
                 let node = try await StorageNode.start(
                     number, [disk], on: lane, makeLane: world.makeLane, .simulated)
                 await node.follow(1)
-                await node.enableTiers(lastUseGranularity: .seconds(1))
+                await node.setLastUseGranularity(.seconds(1))
                 _ = try await node.listen(
                     at: StorageMachines.address(number), over: world.messages,
                     isMember: { _ in true }, refused: { _, _ in })

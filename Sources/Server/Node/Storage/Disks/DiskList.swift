@@ -148,12 +148,6 @@ package struct DiskList {
     package mutating func add(_ path: String, isForFragments: Bool, isDryRun: Bool) throws
         -> ChunkDisk
     {
-        guard record.clusterVersion >= FormatVersion.tiers else {
-            throw DiskError(
-                "several disks need format version \(FormatVersion.tiers), but this node knows its "
-                    + "cluster at version \(record.clusterVersion); finish the upgrade, and let the "
-                    + "node run for a moment")
-        }
         var disk = ChunkDisk(path: Self.resolved(path), isForFragments: isForFragments)
         disk.id = try markedID(of: disk)
         let known = disks.firstIndex { $0.id != nil && $0.id == disk.id }

@@ -295,7 +295,7 @@ customElements.define(
             const { account, canWrite, startsEditing } = this.host;
             if (!account && !canWrite) return;
             const editAlone = () => this.#edit(item, text, etag);
-            const edit = account ? () => this.#editTogether(item, editAlone) : editAlone;
+            const edit = account ? () => this.#editTogether(item) : editAlone;
             // Outside a folder, only the server knows whether the user may edit.
             const isReader = this.host.isInFolder && !canWrite;
             this.actions.prepend(
@@ -310,7 +310,7 @@ customElements.define(
             if (startsEditing) edit();
         }
 
-        async #editTogether(item, editAlone) {
+        async #editTogether(item) {
             this.#rendering.abort();
             const { signal } = this.#rendering = new AbortController();
             try {
@@ -330,8 +330,7 @@ customElements.define(
                 this.#fill(editor);
             } catch (error) {
                 if (signal.aborted) return;
-                if (error.code === "upgrade_unfinished" && this.host.canWrite) editAlone();
-                else this.alert.textContent = errorMessage(error);
+                this.alert.textContent = errorMessage(error);
             }
         }
 
