@@ -1,9 +1,5 @@
-/// The format versions from which all nodes know a feature's rows, commands and settings.
+/// The version of everything that Cairn stores, and that its nodes send to each other.
 package enum FormatVersion {
-    /// Background jobs, and the features that need them, such as search by content.
-    package static let jobs: UInt32 = 5
-    /// Team drives, and the other features for organisations, such as rewind and single sign-on.
-    package static let teams: UInt32 = 6
-    /// Storage tiers: erasure coding, compression and the cold store. Also sites and regions.
-    package static let tiers: UInt32 = 7
+    /// The only version that this build reads and writes. Any change of a format raises it.
+    package static let current: UInt32 = 8
 }

@@ -66,6 +66,14 @@ package final class ArchiveStorage: Sendable {
         } catch { throw .invalid("\(error)") }
     }
 
+    /// Throws if the location has backups of another format. Call it before `lock`, which writes.
+    package func requireFormat(key: UnlockKey?) throws {
+        do {
+            try open(key: key).requireFormat()
+        } catch ArchiveError.empty {
+        } catch ArchiveError.store(let error) where error.kind == .notFound {}
+    }
+
     /// Returns nil if the archive isn't encrypted.
     package func keyring() throws(ArchiveError) -> Keyring? { try keyring(in: store()) }
 

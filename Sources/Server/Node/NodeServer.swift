@@ -78,9 +78,6 @@ package final class NodeServer: Sendable {
         whenFailed: @escaping @Sendable (NodeFailure) -> Void
     ) async throws {
         var record = try folder.readRecord(peers: settings.peers)
-        if let refusal = settings.versions.refusal(ofClusterAt: record.clusterVersion) {
-            throw NodeFailure(.tooOld, "node \(record.node): \(refusal)")
-        }
         let certificates = try folder.readCertificates()
         self.folder = folder
         cluster = record.cluster
@@ -121,10 +118,6 @@ package final class NodeServer: Sendable {
                 disk is just not mounted, stop the node, mount it and start again
                 """,
                 ["node": .text("\(record.node)"), "folder": .text(folder.replicas)])
-        }
-        if record.clusterVersion < FormatVersions.runningMin {
-            record.clusterVersion = FormatVersions.runningMin
-            try folder.write(record)
         }
         replicas = try await Replicas.start(
             folder, record, speaking: settings.versions, at: settings.nodeListen, tls: nodeTLS,

@@ -28,7 +28,6 @@ package struct BackupArchive: Sendable {
     static let complete = "complete"
     /// Ends the name of a full backup that was made in place of a log-only one.
     static let fallback = "-fallback"
-    static let version: UInt32 = 1
 
     package let store: any BackupStore
 
@@ -90,9 +89,12 @@ package struct BackupArchive: Sendable {
         }
         guard isThere else { throw .noBackup(name) }
         guard let manifest = found else { throw .damaged("backup \(name)") }
-        guard manifest.version == Self.version else { throw .version(name, manifest.version) }
+        guard manifest.version == FormatVersion.current else { throw .otherFormat(name) }
         return manifest
     }
+
+    /// Throws if the backups have another format. Call it before locking or changing the archive.
+    package func requireFormat() throws(BackupError) { _ = try lastReadable() }
 
     /// Writes the manifest after its blobs are durable (invariant 1). Returns the backup's name.
     /// `isFallback` marks a full backup that was made in place of a log-only one.
@@ -370,7 +372,7 @@ package enum BackupError: Error, CustomStringConvertible {
     case newestDamaged(String)
     case damaged(String)
     case blocksPruning(String)
-    case version(String, UInt32)
+    case otherFormat(String)
     case otherCluster(String)
     case otherRegion
     case notCovered(String, [String])
@@ -391,9 +393,9 @@ package enum BackupError: Error, CustomStringConvertible {
         case .damaged(let what):
             "\(what): the backup is damaged; `cairn admin backup verify` lists all damage, and "
                 + "`cairn admin backup create` creates a complete backup"
-        case .version(let name, let version):
-            "backup \(name) has format version \(version), which this release does not support; "
-                + "use the release that created it"
+        case .otherFormat(let name):
+            "backup \(name) has another format, but this build supports only format version "
+                + "\(FormatVersion.current); get its files out with the build that wrote it"
         case .otherRegion:
             "the archive belongs to another region; use one archive for each `--data-region`"
         case .otherCluster(let cluster):

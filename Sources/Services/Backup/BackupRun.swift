@@ -432,7 +432,7 @@ package struct BackupRun: Sendable {
         guard parts.values.allSatisfy({ $0.isLogDone && $0.isStateDone }) else { return }
         phase = .over
         effects.manifest = BackupManifest(
-            version: BackupArchive.version, cluster: cluster, time: cut, made: made,
+            version: FormatVersion.current, cluster: cluster, time: cut, made: made,
             groups: groups.compactMap { parts[$0]?.record }, region: region)
     }
 

@@ -152,6 +152,7 @@ enum KeyCommand: Sendable {
         _ settings: Settings, _ body: (inout Keyring, UnlockKey) throws -> Void
     ) throws {
         let folder = settings[data]
+        try DataFolder.requireFormat(of: folder)
         _ = try existingKeyring(in: folder)
         guard let key = try known.sourceOrCredential(settings)?.read() else {
             throw DataFolder.UnusableFolder.needsKey(folder)

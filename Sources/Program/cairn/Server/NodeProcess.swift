@@ -36,7 +36,7 @@ struct NodeProcess {
     func runUntilStopped() async throws {
         FileDescriptorLimit.raiseLimit()
         let folder = try await DataFolder.open(
-            settings[ServerConfigKeys.data],
+            settings[ServerConfigKeys.data], versions: ServerConfigKeys.versions(settings),
             unlockingWith: InitFlags.key.sourceOrCredential(settings),
             logger: log.logger(for: "encryption"))
         let firstStart = FirstStartBootstrap(settings, folder)

@@ -3,19 +3,22 @@ internal import Encryption
 internal import Glibc
 internal import Node
 internal import Platform
+internal import Replication
 internal import Telemetry
 
 extension DataFolder {
     /// Opens the folder of a node that is about to start, and converts its files if that is due.
     /// Waits for as long as the key is absent.
     static func open(
-        _ path: String, unlockingWith source: UnlockKeySource?, logger: Logger
+        _ path: String, versions: FormatVersions, unlockingWith source: UnlockKeySource?,
+        logger: Logger
     ) async throws -> DataFolder {
-        guard let source else { return try DataFolder(path) }
+        guard let source else { return try DataFolder(path, versions: versions) }
         // Waiting and converting may take long, and are safe to interrupt.
         Signals.exitOnStop()
         defer { Signals.hold() }
-        var folder = try DataFolder(path, key: await key(from: source, logger: logger))
+        var folder = try DataFolder(
+            path, key: await key(from: source, logger: logger), versions: versions)
         if case .file(let file) = source, let device = device(of: file) {
             let disks = (try? DiskList(in: path))?.disks.map(\.path) ?? [path + "/chunks"]
             folder.isKeyBesideData = ([path, path + "/replicas"] + disks).contains {

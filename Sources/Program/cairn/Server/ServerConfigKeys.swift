@@ -232,7 +232,7 @@ enum ServerConfigKeys {
         help: "Trace one in this many Raft log entries. All nodes sample the same entries.")
     static let formatVersionMax = Key(
         optional: "format-version-max",
-        .integer(Int(FormatVersions.runningMin)...Int(FormatVersions.program.max) + 1),
+        .integer(Int(FormatVersions.program.min)...Int(FormatVersions.program.max) + 1),
         help: "The highest format version that this node announces. One above the program's "
             + "own simulates the next release.", reach: .outsideFile)
     static let slowAfter = Key(

@@ -93,6 +93,7 @@ struct ScheduledArchive {
         if try !isNew && storage.open(key: key).isEmpty() {
             throw ArchiveError.empty(storage.location)
         }
+        try storage.requireFormat(key: key)
         let lock = try await lock(within: .seconds(10))
         defer { lock.release() }
         let archive = try storage.open(key: key, mayCreate: isNew)

@@ -37,8 +37,8 @@ final class FolderEncryption: Sendable {
 
 /// Encryption at rest. A **conversion** brings all files under the current data key:
 ///
-/// 1. The first key writes the marker `converting`, then the keyring, then a `node.json` that older
-///    releases refuse. `cairn key renew` only changes the keyring.
+/// 1. The first key writes the marker `converting`, then the keyring, then a `node.json` that says
+///    so. `cairn key renew` only changes the keyring.
 /// 2. Each start rewrites the files that need it, except volumes. Storage maintenance retires those.
 /// 3. Then the older data keys leave the keyring, and the marker is removed. A disk may have been
 ///    unmounted all the while, so these keys are **retired**: kept in a file that is encrypted.

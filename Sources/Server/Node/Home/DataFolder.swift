@@ -4,7 +4,7 @@ internal import Journal
 package import NativeClient
 package import Platform
 package import Raft
-internal import Replication
+package import Replication
 package import World
 
 /// The files of a node. One process uses them at a time.
@@ -38,7 +38,9 @@ package struct DataFolder: Sendable {
     /// Opens and locks the folder, and creates it if it is missing. An encrypted folder needs its
     /// `key`. With a key, an empty folder becomes encrypted, and a plain node must run `convert`.
     /// This call blocks.
-    package init(_ path: String, key: UnlockKey? = nil) throws {
+    package init(_ path: String, key: UnlockKey? = nil, versions: FormatVersions = .program) throws
+    {
+        try Self.requireFormat(of: path, among: versions)
         self.path = path
         lock = try FolderLock(folder: path)
         encryption = try Self.unlock(path, with: key)
@@ -71,11 +73,13 @@ package struct DataFolder: Sendable {
         case noChunks(String)
         case standby(String)
         case noStandby(String)
+        case otherFormat(String, found: Int?, supported: FormatVersions)
 
         /// Whether restarting the node is pointless.
         package var isPermanent: Bool {
             switch self {
-            case .removed, .standby, .needsKey, .noKeyring, .locked(_, .wrongKey): true
+            case .removed, .standby, .needsKey, .noKeyring, .otherFormat, .locked(_, .wrongKey):
+                true
             default: false
             }
         }
@@ -128,6 +132,10 @@ package struct DataFolder: Sendable {
             case .noStandby(let path):
                 "\(path) is not a standby's folder; if a disk belongs there, mount it. `cairn "
                     + "standby follow` creates a standby"
+            case .otherFormat(let path, let found, let supported):
+                "\(path) has \(found.map { "format version \($0)" } ?? "an older format"), but this "
+                    + "build supports only \(supported), and has left it unchanged; get its files "
+                    + "out with the build that wrote it"
             }
         }
     }

@@ -76,7 +76,7 @@ package struct NodeRecord: Equatable, Sendable {
     }
 
     private static let version = 1
-    /// Older releases refuse this version. They would take encrypted files for damaged ones.
+    /// Marks the record of an encrypted folder.
     private static let encryptedVersion = 2
 
     package var text: String {
@@ -118,7 +118,10 @@ package struct NodeRecord: Equatable, Sendable {
             let store = value["store"]?.string.flatMap(ClusterID.init(hex:)),
             let isFounder = value["founder"]?.boolean, let hasStarted = value["started"]?.boolean,
             let isRemoved = value["removed"]?.boolean, let peers = value["peers"]?.addresses,
-            let clientAddresses = value["clientAddresses"]?.addresses
+            let clientAddresses = value["clientAddresses"]?.addresses,
+            let clusterVersion = value["clusterVersion"]?.integer.flatMap({ UInt32(exactly: $0) }),
+            let nodeLast = value["nodeLast"]?.string.flatMap({ UInt64($0) }),
+            case .array(let items)? = value["former"]?.content
         else { return nil }
         self.init(
             cluster: cluster, node: NodeID(node), incarnation: Incarnation(incarnation),
@@ -126,25 +129,19 @@ package struct NodeRecord: Equatable, Sendable {
         self.hasStarted = hasStarted
         self.isRemoved = isRemoved
         isEncrypted = version == Self.encryptedVersion
-        // `clusterVersion` is absent in records from before a cluster's first version upgrade.
-        clusterVersion = value["clusterVersion"]?.integer.flatMap { UInt32(exactly: $0) } ?? 1
+        self.clusterVersion = clusterVersion
         self.clientAddresses = clientAddresses
-        // `nodeLast` is absent in records that older releases wrote.
-        if let last = value["nodeLast"]?.string.flatMap({ UInt64($0) }) { nodeLast = NodeID(last) }
-        // `former` is absent in records that older releases wrote.
-        if case .array(let items)? = value["former"]?.content {
-            for item in items {
-                guard
-                    let incarnation = item["incarnation"]?.string.flatMap({ UInt64($0, radix: 16) }
-                    ),
-                    let store = item["store"]?.string.flatMap(ClusterID.init(hex:)),
-                    let isFounder = item["founder"]?.boolean
-                else { return nil }
-                former.append(
-                    FormerStore(
-                        incarnation: Incarnation(incarnation),
-                        store: StoreID(high: store.high, low: store.low), isFounder: isFounder))
-            }
+        self.nodeLast = NodeID(nodeLast)
+        for item in items {
+            guard
+                let incarnation = item["incarnation"]?.string.flatMap({ UInt64($0, radix: 16) }),
+                let store = item["store"]?.string.flatMap(ClusterID.init(hex:)),
+                let isFounder = item["founder"]?.boolean
+            else { return nil }
+            former.append(
+                FormerStore(
+                    incarnation: Incarnation(incarnation),
+                    store: StoreID(high: store.high, low: store.low), isFounder: isFounder))
         }
     }
 }

@@ -32,6 +32,7 @@ package struct StandbyPromotion {
     package func fence(_ archive: BackupArchive, at time: UInt64) throws {
         // The old cluster wouldn't see a mark in the mount point of a missing disk.
         guard try !archive.isEmpty() else { throw BackupError.noBackups }
+        try archive.requireFormat()
         try archive.markPromoted(backup().cluster, at: time)
     }
 

@@ -1,5 +1,6 @@
 internal import JSON
 internal import Platform
+internal import Schema
 
 /// The file `standby.json`: what a standby has done so far. It marks the folder as a standby's, and
 /// other processes read it without the folder's lock or key. Times are in nanoseconds since 1970.
@@ -45,6 +46,7 @@ package struct StandbyStatus: Equatable, Sendable {
 
     func write(in path: String) throws {
         let json = object([
+            ("clusterVersion", number(Int(FormatVersion.current))),
             ("cut", cut.map { number($0) } ?? .null),
             ("checked", checked.map { number($0) } ?? .null),
             ("error", error.map { .string($0) } ?? .null),

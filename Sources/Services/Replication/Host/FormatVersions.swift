@@ -1,9 +1,10 @@
 internal import Raft
+internal import Schema
 
 /// The format versions that a release supports, on disk and between nodes: from `min` to `max`.
 ///
 /// A release gets the next version if it writes or sends anything that the previous release doesn't
-/// understand. It still supports the previous version, so a cluster can be upgraded node by node.
+/// understand. If it also supports the previous version, a cluster can be upgraded node by node.
 ///
 /// 1. A cluster runs at one version, which the control group stores. Every node supports that
 ///    version, and it never decreases.
@@ -12,17 +13,12 @@ internal import Raft
 /// 3. A node whose release does not support the cluster's version exits with an error. Each log
 ///    entry names the version at which it was written, so a node that was down during the upgrade
 ///    finds out as well.
-/// 4. Version 1 predates folder sync and the first release. Its data is still read, but its nodes
-///    would ignore commits and store other rows. So a node never runs below `runningMin`, whatever
-///    the control group stores, and the nodes of version 1 can't connect to it.
 package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
     package var min: UInt32
     package var max: UInt32
 
     /// The versions that this release supports.
-    package static let program = FormatVersions(1...7)
-    /// The lowest version at which a server runs (invariant 4).
-    package static let runningMin: UInt32 = 2
+    package static let program = FormatVersions(FormatVersion.current...FormatVersion.current)
 
     package init(_ versions: ClosedRange<UInt32>) {
         min = versions.lowerBound
@@ -60,8 +56,7 @@ package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
             ? "the cluster is at format version \(version), but this release supports \(max) at "
                 + "most: start the node with the release that it ran before, or a newer one"
             : "the cluster is at format version \(version), but this release supports none before "
-                + "\(min): start the node with the previous release, and upgrade all nodes to "
-                + "that release first"
+                + "\(min): get its files out with the build that wrote them"
     }
 }
 

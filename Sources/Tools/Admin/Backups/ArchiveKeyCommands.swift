@@ -45,6 +45,7 @@ struct ArchiveKeyCommands {
         if job == .backupKeyList { return show(try keyring(of: storage), marking: key) }
         _ = try keyring(of: storage)
         guard let key else { throw ArchiveError.needsKey(storage.location) }
+        try storage.requireFormat(key: key)
         let lock = try await storage.waitForLock()
         defer { lock.release() }
         var keyring = try keyring(of: storage)

@@ -184,7 +184,9 @@ struct BackupCommands {
     }
 
     private func archive() throws -> BackupArchive {
-        try storage.open(key: ArchiveFlags.key(settings))
+        let archive = try storage.open(key: ArchiveFlags.key(settings))
+        try archive.requireFormat()
+        return archive
     }
 
     /// An exit skips `defer`, and a bucket would stay locked for minutes.
@@ -206,6 +208,7 @@ struct BackupCommands {
         let region = try await RegionFlag.region(settings, cluster, key: RegionFlag.dataKey)
         try await RegionFlag.requireUnambiguous(settings, cluster)
         try await RegionFlag.noteOtherRegions(settings, cluster)
+        try storage.requireFormat(key: key)
         if settings.isDryRun { return try await plan(cluster, key: key) }
         let lock = try await storage.waitForLock()
         defer { lock.release() }
