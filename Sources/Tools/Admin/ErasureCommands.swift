@@ -57,8 +57,7 @@ struct ErasureCommands {
 
     /// Returns nil in a dry run.
     private func run(_ step: ErasureStep, _ subject: String) async throws -> AccountInfo? {
-        let answer = try await UserCommands(admin: admin).named()
-        let found = answer.account
+        let found = try await UserCommands(admin: admin).named().account
         let command = ControlCommandBody.eraseData(EraseData(step: step, account: found.account))
         if !admin.isDryRun {
             try await admin.cluster.attempt(command)

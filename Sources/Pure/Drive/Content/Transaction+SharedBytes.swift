@@ -65,23 +65,23 @@ extension Transaction {
             found = try versions(of: file, beyond: number, descending: true, laterThan: .max)
             found.reverse()
         }
-        return Array(found[try firstCompared(with: found.count, in: found.map(\.row))...])
+        return Array(found[firstCompared(with: found.count, in: found.map(\.row))...])
     }
 
     /// The place of the oldest version that the one at `place` is compared with (invariant 1).
-    private func firstCompared(with place: Int, in versions: [VersionRow]) throws(Failure) -> Int {
+    private func firstCompared(with place: Int, in versions: [VersionRow]) -> Int {
         var (first, passed) = (place, 0)
         while first > max(0, place - limits.comparedVersionCount),
             passed < limits.comparedChunkCount
         {
             first -= 1
-            passed += try chargedChunkCount(of: versions[first])
+            passed += chargedChunkCount(of: versions[first])
         }
         return first
     }
 
     /// Derives the number of a version's chunks from its fee, which saves reading its manifest.
-    private func chargedChunkCount(of version: VersionRow) throws(Failure) -> Int {
+    private func chargedChunkCount(of version: VersionRow) -> Int {
         let fee = version.fee ?? 0
         let base = MetadataFee.version(chunkCount: 0) + MetadataFee.headers(version.headers)
         return Int(Int32(clamping: (fee - min(fee, base)) / MetadataFee.chunk))
@@ -112,7 +112,7 @@ extension Transaction {
         var holders = Holders()
         var counts: [UInt64] = []
         for (place, version) in versions.enumerated() {
-            let first = try firstCompared(with: place, in: versions)
+            let first = firstCompared(with: place, in: versions)
             var shared: UInt64 = 0
             for piece in try pieces(of: version) {
                 if holders.record(piece, in: place) >= first { shared += piece.byteCount }
@@ -136,7 +136,7 @@ extension Transaction {
             previous = version.number
             if passed < limits.comparedChunkCount {
                 run.append(version)
-                passed += try chargedChunkCount(of: version.row)
+                passed += chargedChunkCount(of: version.row)
             } else {
                 try recharge(file, consecutive: run)
                 run = []

@@ -106,7 +106,8 @@ extension Transaction {
         try updateAging(of: walk, entry(of: walk))
     }
 
-    /// Returns a version, even a retained one, if a gateway needs it to save edits (invariant 4).
+    /// Returns a version, even a retained one, if a gateway needs it to save edits. The
+    /// quarantine may have deleted it despite invariant 4.
     func versionForSavingEdits(_ number: UInt64, of file: UInt64) throws(Failure) -> VersionRow? {
         guard isSavingGateway, try baseOfUnsavedEdits(of: file) == number else { return nil }
         return try retainedVersion(number, of: file)
