@@ -34,8 +34,8 @@ package enum InitialClusterState {
     ) -> NodeIdentity {
         NodeIdentity(
             name: name, roles: roles, addresses: [NodeAddress(host: "10.0.0.\(key)", port: 7_000)],
-            zone: zone, weight: 100, incarnation: UInt64(key), versionMin: 1, versionMax: 1,
-            key: bytes(key),
+            zone: zone, weight: 100, incarnation: UInt64(key), versionMin: FormatVersion.current,
+            versionMax: FormatVersion.current, key: bytes(key),
             certificate: NodeCertificate(
                 fingerprint: bytes(1_000 + key), expires: expires))
     }

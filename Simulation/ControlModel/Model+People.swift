@@ -150,7 +150,6 @@ extension Model {
     }
 
     mutating func set(_ set: SetPushSubscription) throws(Refusal) -> ControlAnswer {
-        if version < Setting.pushVersion { throw Refusal(.malformed) }
         guard var tokens = accounts[set.account]?.tokens, tokens[set.session]?.kind == .session
         else { throw Refusal(.noAccountToken) }
         if [nil, tokens[set.session]?.push?.endpoint].contains(set.expectedEndpoint) {

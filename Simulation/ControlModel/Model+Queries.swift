@@ -72,7 +72,7 @@ extension Model {
 
     private var settingsAnswer: SettingsAnswer {
         SettingsAnswer(
-            settings: knownSettings.map { setting in
+            settings: Setting.all.map { setting in
                 let row = settings[setting.name]
                 return SettingInfo(
                     name: setting.name, value: row?.value ?? setting.defaultValue,
@@ -252,6 +252,17 @@ extension Model {
         return exchanges
     }
 
+    private var policy: DrivePolicy {
+        var policy = DrivePolicy()
+        for kind in PolicyKind.allCases {
+            guard let value = settings[kind.settingName]?.value,
+                value != Setting.named(kind.settingName)?.defaultValue
+            else { continue }
+            policy[kind] = value.number ?? 0
+        }
+        return policy
+    }
+
     private func answer(about account: Account, _ number: UInt64) -> AccountAnswer {
         let domain = account.domain.flatMap { domains[$0] == nil ? nil : $0 }
         let isFactorWanted = settings["account.require-two-factor"]?.value.flag == true
@@ -262,12 +273,12 @@ extension Model {
             },
             domain: domain, byteCountMax: account.row.byteCountMax ?? self.number("account.quota"),
             lockedUntil: account.lockedUntil, drive: SharedWithMeDrives.drive(ofAccount: number),
-            rewindTime: version < FormatVersion.teams ? nil : self.number("rewind.time"),
+            rewindTime: self.number("rewind.time"),
             domainDrive: domain.map(SharedWithMeDrives.drive(ofDomain:)),
             needsSecondFactor: isFactorWanted && account.factor == nil ? true : nil,
             areLinksForbidden: settings["links.allowed"]?.value.flag == false ? true : nil,
-            policy: version >= FormatVersion.teams && settings["links.allowed"]?.value.flag == false
-                ? DrivePolicy(rules: [PolicyRule(kind: .noLinks, limit: 0)]) : nil,
+            policy: policy.rules.isEmpty ? nil : policy,
+            auditsReads: settings["audit.reads"]?.value.flag == true ? true : nil,
             readOnlyReason: settings["cluster.read-only-reason"]?.value.text.flatMap {
                 $0.isEmpty ? nil : $0
             })

@@ -172,7 +172,7 @@ extension Model {
     private mutating func step(_ move: UInt64, _ state: MoveState) -> ControlAnswer {
         let revision = revision
         moves[move]?.state = state
-        if version >= 3, state != .aborting { return ControlAnswer(number: move, moveState: state) }
+        if state != .aborting { return ControlAnswer(number: move, moveState: state) }
         moves[move]?.revision = revision
         var answer = record(.moveAdvanced, move, nil, UInt64(state.rawValue))
         answer.moveState = state
@@ -181,7 +181,7 @@ extension Model {
 
     private mutating func over(_ move: UInt64, _ state: MoveState) -> ControlAnswer {
         moves[move] = nil
-        if version >= 3, state == .done { return ControlAnswer(number: move, moveState: state) }
+        if state == .done { return ControlAnswer(number: move, moveState: state) }
         var answer = record(.moveAdvanced, move, nil, UInt64(state.rawValue))
         answer.moveState = state
         return answer
@@ -208,7 +208,7 @@ extension Model {
         confirmed = []
         if let current = placements.isEmpty ? nil : placements[Int(placementEpoch) - 1] {
             isChanging = true
-            let isShrinking = version >= 3 && members.count < min(3, current.members.count)
+            let isShrinking = members.count < min(3, current.members.count)
             for place in 0..<12_288 where !isShrinking {
                 let (first, owner) = (place / 3 * 3, next.owner(place))
                 if let owner, (first..<first + 3).contains(where: { current.owner($0) == owner }) {

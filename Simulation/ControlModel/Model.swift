@@ -280,19 +280,12 @@ package struct Model {
                 throw Refusal(.versionUnsupported)
             }
         }
-        if version < 3, raise.version >= 3 {
-            let row = SettingRow(value: SettingValue(), setBy: actor, set: time, revision: revision)
-            if nodes.count >= 5, settings["shard.replicas"] == nil {
-                settings["shard.replicas", default: row].value.number = 7
-            }
-            if shards.count > 2 { settings["shard.auto", default: row].value.flag = false }
-        }
         version = raise.version
         return record(.versionRaised, nil, nil, UInt64(version))
     }
 
     private mutating func put(_ put: PutSetting) throws(Refusal) -> ControlAnswer {
-        guard let setting = knownSettings.first(where: { $0.name == put.name }) else {
+        guard let setting = Setting.all.first(where: { $0.name == put.name }) else {
             throw Refusal(.noSetting)
         }
         try check(put.revision, settings[put.name]?.revision ?? 0)
@@ -314,15 +307,13 @@ package struct Model {
     }
 
     private mutating func reset(_ reset: ResetSetting) throws(Refusal) -> ControlAnswer {
-        guard knownSettings.contains(where: { $0.name == reset.name }) else {
+        guard Setting.all.contains(where: { $0.name == reset.name }) else {
             throw Refusal(.noSetting)
         }
         try check(reset.revision, settings[reset.name]?.revision ?? 0)
         if settings.removeValue(forKey: reset.name) == nil { return ControlAnswer() }
         return record(.settingReset, nil, reset.name)
     }
-
-    var knownSettings: [Setting] { Setting.all.filter { $0.version <= version } }
 
     package func number(_ setting: String) -> UInt64 {
         if let set = settings[setting]?.value.number { return set }

@@ -40,13 +40,13 @@ package struct Workload {
             return draws.pick([
                 .initCluster(InitialClusterState.initial), .createClusterKey(create),
             ])
-        case 1: return .raiseVersion(RaiseVersion(version: UInt32(draws.below(5))))
+        case 1: return .raiseVersion(RaiseVersion(version: Self.version(draws.below(5) - 1)))
         case 2:
-            let setting = draws.pick(Setting.all.filter { $0.version < 5 })
+            let setting = draws.pick(Setting.all)
             return .resetSetting(
                 ResetSetting(name: setting.name, revision: revision(model.settings[setting.name])))
         case 3:
-            let setting = draws.pick(Setting.all.filter { $0.version < 5 })
+            let setting = draws.pick(Setting.all)
             let value = draws.pick([
                 SettingValue(number: 1), SettingValue(number: 120_000_000_000),
                 SettingValue(flag: true), SettingValue(text: "x"), SettingValue(),
@@ -62,6 +62,11 @@ package struct Workload {
                 .set("account.lockout-duration", 20 * InitialClusterState.second),
             ])
         }
+    }
+
+    /// The format version of a release that is this many steps ahead.
+    private static func version(_ steps: Int) -> UInt32 {
+        UInt32(Int(FormatVersion.current) + steps)
     }
 
     mutating func revision(_ row: SettingRow?) -> UInt64? {
@@ -98,7 +103,8 @@ package struct Workload {
             return .reportNode(
                 ReportNode(
                     node: node, revision: revision, incarnation: UInt64(draws.below(3)),
-                    versionMin: UInt32(draws.below(3)), versionMax: UInt32(1 + draws.below(4)),
+                    versionMin: draws.pick([0, Self.version(0), Self.version(1)]),
+                    versionMax: Self.version(draws.below(4)),
                     addresses: draws.chance(20) ? addresses() : []))
         case 9..<14:
             return .setNodeState(
@@ -138,8 +144,8 @@ package struct Workload {
             name: name(), roles: draws.chance(85) ? InitialClusterState.all : roles(),
             addresses: addresses(), zone: draws.chance(20) ? draws.pick(["a", "b", "no"]) : nil,
             weight: draws.chance(95) ? UInt32(draws.below(4)) : 2_000_000_000,
-            incarnation: UInt64(draws.below(5)), versionMin: draws.chance(95) ? 1 : 2,
-            versionMax: UInt32(draws.chance(95) ? 3 + draws.below(2) : 0),
+            incarnation: UInt64(draws.below(5)), versionMin: Self.version(draws.chance(95) ? 0 : 1),
+            versionMax: draws.chance(95) ? Self.version(2 + draws.below(2)) : 0,
             key: InitialClusterState.bytes(draws.below(12)),
             certificate: draws.chance(80) ? certificate() : nil)
     }

@@ -12,7 +12,7 @@ extension JobSimulation {
         defer { simulator.end() }
         cluster.hasFaults = false
         simulator.run(for: .seconds(5))
-        perform("the setup") { try await self.setUp($0, formatVersion: FormatVersion.tiers) }
+        perform("the setup") { try await self.setUp($0) }
         perform("creating the file") { [self] in
             let root = ItemReference(number: WellKnownItem.root)
             let create = CreateItem(parent: root, name: "notes.md", kind: .file, onClash: .refuse)

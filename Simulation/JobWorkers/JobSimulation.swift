@@ -113,14 +113,9 @@ package final class JobSimulation: @unchecked Sendable {
         }
     }
 
-    func setUp(_ gateway: JobCluster.Gateway, formatVersion: UInt32 = FormatVersion.jobs)
-        async throws
-    {
-        var initial = InitialClusterState.initial
-        initial.node.versionMax = formatVersion
+    func setUp(_ gateway: JobCluster.Gateway) async throws {
         for command in [
-            .initCluster(initial), InitialClusterState.administrator,
-            .raiseVersion(RaiseVersion(version: formatVersion)),
+            .initCluster(InitialClusterState.initial), InitialClusterState.administrator,
             .addShard(AddShard(members: [ShardMember(node: 1, role: .voter)])),
             .setShardState(SetShardState(shard: 2, state: .serving)),
         ] {
@@ -138,7 +133,8 @@ package final class JobSimulation: @unchecked Sendable {
             let drive = found.drive
             drives.append(drive)
             let create = CreateDrive(
-                drive: drive, owner: found.account.account, byteCountMax: 1 << 30)
+                drive: drive, owner: found.account.account, rewindTime: found.rewindTime,
+                byteCountMax: 1 << 30)
             try await gateway.send(.createDrive(create), to: drive)
             let schedule = PutJob(subject: 0, delay: Self.period, interval: Self.period)
             try await gateway.send(.put(schedule), .maintenance, to: drive)

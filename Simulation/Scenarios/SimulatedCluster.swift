@@ -55,7 +55,7 @@ final class SimulatedCluster: @unchecked Sendable {
     /// The versions that each node has reported to the control group, and the cluster's format
     /// version.
     private var versionsTold: [NodeID: FormatVersions] = [:]
-    private var version = releases.new.max
+    private var version = releases.old.max
     let hasDrives: Bool
     private let hasMoves: Bool
     private(set) var files: SimulatedStorageNodes?
@@ -81,9 +81,9 @@ final class SimulatedCluster: @unchecked Sendable {
         /// Damage to the whole store. It lasts until the store is set aside.
         var storeDamage: StoreDamage?
         /// The format versions of the release that the node starts with.
-        var versions = releases.new
+        var versions = releases.old
         /// The cluster's format version, as this node last learned it. Kept outside its disks.
-        fileprivate(set) var clusterVersion = releases.new.max
+        fileprivate(set) var clusterVersion = releases.old.max
         /// The node is considered permanently down.
         var isLost = false
         /// The peers that the node has learned of from the control group's tables, kept outside its
@@ -176,13 +176,9 @@ final class SimulatedCluster: @unchecked Sendable {
             return node
         }
         founders = Array(nodes[..<plan.nodeCount])
-        for node in nodes.prefix(plan.oldCount) { node.versions = Self.releases.old }
         if plan.oldCount > 0 {
-            version = Self.releases.old.max
-            for node in nodes {
-                node.clusterVersion = version
-                versionsTold[node.id] = node.versions
-            }
+            for node in nodes.dropFirst(plan.oldCount) { node.versions = Self.releases.new }
+            for node in nodes { versionsTold[node.id] = node.versions }
         }
         for (place, group) in plan.groupNumbers.enumerated() {
             let own = founders.dropFirst(3 * place).prefix(3)
@@ -258,8 +254,11 @@ final class SimulatedCluster: @unchecked Sendable {
     /// The downtime of a node that goes down outside the plan.
     private static let downtimes: ClosedRange<Duration> = .milliseconds(5)...(.seconds(3))
 
-    /// This release, and a next one with another format version.
-    static let releases = (old: FormatVersions(1...1), new: FormatVersions(1...2))
+    /// This release, and a pretended next one with another format version.
+    static let releases = (
+        old: FormatVersions.program,
+        new: FormatVersions(FormatVersions.program.min...FormatVersions.program.max + 1)
+    )
 
     /// Raises the cluster's format version as the control group does, once every node has reported
     /// a later one. The nodes learn of it one by one.

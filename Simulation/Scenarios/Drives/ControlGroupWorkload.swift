@@ -58,13 +58,16 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
             ? [.set(Setting.replicaCount.name, UInt64(MembershipChecker.voterCountMax))] : []
         if plan.hasAutomaticShards {
             care.append(.set(Setting.shardSettleTime.name, InitialClusterState.second))
+        } else {
+            let off = PutSetting(
+                name: Setting.automaticShards.name, value: SettingValue(flag: false))
+            care.insert(.putSetting(off), at: 0)
         }
         var initial = InitialClusterState.initial
-        if let memberships = cluster.memberships {
-            // Register the node with its real incarnation and version. Otherwise the node would
-            // report them before the cluster has an administrator.
+        if cluster.memberships != nil {
+            // Register the node with its real incarnation. Otherwise the node would report it
+            // before the cluster has an administrator.
             initial.node.incarnation = cluster.nodes[0].incarnation.rawValue
-            initial.node.versionMax = memberships.versions.upperBound
         }
         script = ([.initCluster(initial), InitialClusterState.administrator] + care + added)
             .reversed()
@@ -138,6 +141,7 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
             // run.
             case .putSetting(let put) where put.name == "slot.max-concurrent-moves": continue
             case .putSetting(let put) where put.name.hasPrefix("shard."): continue
+            case .resetSetting(let reset) where reset.name.hasPrefix("shard."): continue
             case .resetSetting where cluster.memberships != nil: continue
             // Skip commands that change nodes, because `MembershipChecker` sends those.
             case .registerNode, .updateNode, .reportNode, .setNodeState, .forgetNode,

@@ -40,8 +40,7 @@ final class MembershipChecker: @unchecked Sendable {
     }
 
     static let voterCountMax = 3
-    /// The nodes' format versions. Shards follow the nodes from version 3.
-    let versions: ClosedRange<UInt32>
+    private let hasAutomaticShards: Bool
     private static let shardCountMax = 4
     /// The time within which all nodes learn of a change to the node table.
     private static let newsDuration: Duration = .seconds(5)
@@ -51,7 +50,7 @@ final class MembershipChecker: @unchecked Sendable {
     private var model: Model? { cluster.record.control.model }
 
     init(_ cluster: SimulatedCluster, _ plan: Plan) {
-        versions = 1...(plan.hasAutomaticShards ? Setting.shardsVersion : 2)
+        hasAutomaticShards = plan.hasAutomaticShards
         self.cluster = cluster
         random = cluster.simulator.draws(for: "memberships")
         certificates = CertificateChecker(cluster)
@@ -61,7 +60,8 @@ final class MembershipChecker: @unchecked Sendable {
 
     /// The reconciler settings of the nodes in a cluster that manages its own memberships.
     var settings: GroupReconciler.Settings {
-        var settings = GroupReconciler.Settings(versions: versions)
+        var settings = GroupReconciler.Settings(
+            versions: FormatVersion.current...FormatVersion.current)
         settings.unlisted = [StateMachineFactory.map]
         settings.voterCountMax = Self.voterCountMax
         settings.awayTime = .seconds(1)
@@ -296,7 +296,6 @@ final class MembershipChecker: @unchecked Sendable {
         var identity = InitialClusterState.identity(
             "machine-\(number)", key: number,
             zone: zones.isEmpty ? nil : zones[number % zones.count], expires: .max)
-        identity.versionMax = versions.upperBound
         identity.incarnation = cluster.nodes[number - 1].incarnation.rawValue
         identity.certificate = nil
         newcomer.begin(.join(RegisterNode(tokenHash: hash, node: identity), number: UInt64(number)))
@@ -393,9 +392,8 @@ final class MembershipChecker: @unchecked Sendable {
                 }
             }
         }
-        let isAutomatic = versions.contains(Setting.shardsVersion)
         // Shards wait for an active node that is dead, and for a script that was cut short.
-        guard isAutomatic, alive.count == active.count,
+        guard hasAutomaticShards, alive.count == active.count,
             model.settings[Setting.shardSettleTime.name] != nil
         else { return nil }
         return model.unsettledShards(slotCount: Int(ShardChecker.slotCount))

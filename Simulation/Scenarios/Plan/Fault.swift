@@ -102,7 +102,7 @@ package struct Fault: Equatable, Sendable {
         case setBack = "set-back"
         /// A full backup is taken or, if `amount` is odd, a backup of the log only.
         case backup
-        /// The node is stopped and, if it ran an older release, restarted with the current one.
+        /// The node is stopped, and restarted with a pretended next release.
         case upgrade
         /// The next operations crash every state machine that executes them. If `amount` is odd, a
         /// node that crashes stays down for a while, and may return without the bug.

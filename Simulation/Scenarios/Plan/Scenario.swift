@@ -67,7 +67,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .backups:
             "Backups are taken of maps and drives, with all other troubles, and clocks that differ."
         case .upgrades:
-            "Nodes of an older release are upgraded one by one, with a share of all other troubles."
+            "Nodes are upgraded to a next release one by one, with a share of all other troubles."
         case .traps: "Entries crash the state machine, and the operator skips them; machines crash."
         case .accounts:
             "People log in while their tokens and passwords are revoked, with all other troubles."
@@ -344,7 +344,7 @@ extension Plan {
         }
     }
 
-    /// Some nodes begin with an older release, and most of them are upgraded.
+    /// Some nodes lack the next release at first, and most of them are upgraded.
     fileprivate mutating func addUpgrades(_ random: inout SeededGenerator) {
         oldCount = Int.random(in: 1...nodeCount, using: &random)
         for node in 1...oldCount where random.chance(0.9) {
