@@ -12,7 +12,7 @@ extension Model {
 
     /// All referenced chunks.
     package var chunks: Set<[UInt8]> {
-        var chunks: Set<[UInt8]> = []
+        var chunks = retainedChunks
         for item in items.values { chunks.formUnion(item.versions.flatMap(\.chunks)) }
         for upload in uploads.values { chunks.formUnion(upload.pages.flatMap { Self.ids(of: $0) }) }
         return chunks.union(chunksOfParts)
@@ -180,6 +180,7 @@ extension Model {
             return true
         }
         items[number] = item
+        retain(removed)
         abandon(removed)
         return result(number)
     }
@@ -207,6 +208,7 @@ extension Model {
             throw Refusal(code: .noVersion)
         }
         items[number]?.versions.remove(at: place)
+        retain([item.versions[place]])
         abandon([item.versions[place]])
         return result(number)
     }
@@ -281,6 +283,7 @@ extension Model {
         var waiting = [number]
         while let next = waiting.popLast() {
             waiting += children(of: next).map(\.number)
+            retain(items[next]?.versions ?? [])
             deleted[next] = items.removeValue(forKey: next)
         }
         return result

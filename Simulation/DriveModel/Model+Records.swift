@@ -98,14 +98,24 @@ extension Model {
             .reversed()
     }
 
-    /// Whether the drive's notifications match the model's. Quota notifications and access requests
-    /// aren't modelled.
+    /// Whether the drive's notifications match the model's.
     package func agrees(with told: [NoticeRow]) -> Bool {
-        let others = told.filter { $0.kind != .quota && $0.kind != .accessRequested }
+        let others = told.filter { !isOptional($0) }
         let isWhole = told.count < Int(limits.noticeCountMax)
         return told.count <= Int(limits.noticeCountMax)
             && others == Array(notices.suffix(others.count))
             && (!isWhole || others.count == notices.count)
+    }
+
+    /// Whether the drive may have this notification, although the model doesn't predict it.
+    private func isOptional(_ notice: NoticeRow) -> Bool {
+        switch (notice.kind, notice.alert?.kind) {
+        case (.quota, _), (.accessRequested, _): true
+        case (.linkUpload, _): linkUploads.contains(notice)
+        case (_, .hiddenDataDropped): hasDroppedEarly
+        case (_, .manyLinks): audits.count { $0.kind == .linkPut } >= 50
+        default: false
+        }
     }
 
     /// The activity of an item or a user, newest first, as the actor sees it.

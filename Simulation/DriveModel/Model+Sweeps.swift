@@ -33,8 +33,10 @@ extension Model {
             items[number]?.versions.removeAll { version in
                 old.contains { $0.number == version.number }
             }
+            retain(old)
             removed += old
         }
+        sweepRetained(leaving: stored)
         abandon(removed)
         (removed, unswept) = (unswept, [])
         abandonChunks(of: removed)

@@ -122,6 +122,14 @@ package struct Model {
     var surplusAuditCounts: [Bool: Int] = [:]
     /// The notifications, except those about the quota.
     package var notices: [NoticeRow] = []
+    /// The notifications that files which came through links may have caused.
+    var linkUploads: [NoticeRow] = []
+    /// How long the drive retains removed versions, in nanoseconds.
+    package var rewindTime: UInt64 = 0
+    /// The chunks of retained versions, each with the time of its latest removal.
+    var retained: [[UInt8]: UInt64] = [:]
+    /// Whether the drive has dropped retained data early.
+    var hasDroppedEarly = false
     package var uploads: [UInt64: Upload] = [:]
     /// The bytes that await garbage collection, for the owner (key true) and for all other users
     /// (key false).
@@ -542,6 +550,10 @@ package struct Model {
         if let content = create.content {
             if create.kind != .file { throw Refusal(code: .notAFile) }
             append(try take(content, modified: item.modified), to: &item)
+        }
+        if create.kind == .file, actor.link != nil, actor.user != owner {
+            linkUploads.append(
+                NoticeRow(kind: .linkUpload, time: time, item: parent, name: items[parent]?.name))
         }
         return try add(item, as: number)
     }

@@ -145,7 +145,8 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
             return command(
                 .createDrive(
                     CreateDrive(
-                        drive: drive, owner: shards.owner(of: drive), byteCountMax: 24_000)), drive)
+                        drive: drive, owner: shards.owner(of: drive), rewindTime: shards.rewindTime,
+                        byteCountMax: 24_000)), drive)
         }
         switch Int.random(in: 0..<100, using: &random) {
         // Propose a cleanup of expired data, as a leader does. A deposed leader may do so too.

@@ -22,3 +22,13 @@ extension Limits {
         clockSkewMax = 1_000_000_000
     }
 }
+
+extension Plan {
+    /// How long the run's drives retain deleted data, in nanoseconds. It is mostly short, so that
+    /// garbage collection has work.
+    var rewindTime: UInt64 {
+        var draws = SeededRandom(seed: ~seed)
+        let seconds: UInt64 = draws.pick([0, 1, 1, 3, 3_600])
+        return seconds * 1_000_000_000
+    }
+}

@@ -43,6 +43,7 @@ final class ShardChecker: @unchecked Sendable {
     private static let pastCountMax = 400
     private static let stepCountMax = 40
     let limits: Limits
+    let rewindTime: UInt64
     /// The slots of the run's drives, each with its initial group.
     let homes: [UInt32: UInt64]
     private(set) var step: UInt64 = 0
@@ -84,6 +85,7 @@ final class ShardChecker: @unchecked Sendable {
         var limits = plan.hasSharing ? Limits(forSharing: plan) : Limits(for: plan)
         if plan.hasSync { limits.drawForSync(seed: plan.seed) }
         self.limits = limits
+        rewindTime = plan.rewindTime
         maySetBack = plan.hasSetbacks
         hasDevices = plan.hasSync
         homes =
@@ -271,6 +273,7 @@ final class ShardChecker: @unchecked Sendable {
             model = Model(
                 limits: limits, owner: create.owner, time: time, byteCountMax: create.byteCountMax,
                 told)
+            model?.rewindTime = create.rewindTime ?? 0
             return DriveAnswer()
         }
         if case .deliver(let delivery) = command.body, model == nil {
@@ -288,6 +291,9 @@ final class ShardChecker: @unchecked Sendable {
             model?.sweep(time: time, leaving: left)
             if let difference = left.flatMap({ model?.difference(from: $0) }) {
                 note("in drive \(drive), \(difference), after a sweep")
+            }
+            if let left, model?.retainedChunks.isSubset(of: left.chunks(ofFiles: false)) == false {
+                note("at \(time), drive \(drive) has dropped a chunk that it should retain")
             }
         case .deliver(let delivery):
             deliveredCount += 1
@@ -360,8 +366,10 @@ final class ShardChecker: @unchecked Sendable {
         models.values.reduce(into: []) { $0.formUnion($1.chunks) }
     }
 
+    /// Chunks of versions, including the retained ones.
     var chunksOfFiles: Set<[UInt8]> {
         Set(models.values.flatMap(\.items.values).flatMap(\.versions).flatMap(\.chunks))
+            .union(models.values.flatMap(\.retainedChunks))
     }
 
     /// A chunk that only this drive refers to.

@@ -8,10 +8,12 @@ internal import Schema
 struct SimulatedAccounts: ControlClient {
     /// The drive of each account.
     private let drives: [UInt64: UInt64]
+    private let rewindTime: UInt64
 
     private static let quota: UInt64 = 600_000
 
     init(_ shards: ShardChecker) {
+        rewindTime = shards.rewindTime
         drives = Dictionary(
             uniqueKeysWithValues: shards.drives.map { (shards.owner(of: $0), $0) }
                 + StoryUser.drives(shards).map { (SharedWithMeDrives.account(ofDrive: $0), $0) })
@@ -22,7 +24,8 @@ struct SimulatedAccounts: ControlClient {
     func caller(_ account: UInt64) -> Caller {
         Caller(
             account: AccountID(rawValue: account), name: Self.name(of: account),
-            drive: DriveID(rawValue: drives[account] ?? 0), quota: Self.quota)
+            drive: DriveID(rawValue: drives[account] ?? 0), quota: Self.quota,
+            rewindTime: rewindTime)
     }
 
     func ask(_ question: ControlQueryQuestion) async -> ControlQueryAnswerAnswer {
@@ -43,7 +46,7 @@ struct SimulatedAccounts: ControlClient {
             return .account(
                 AccountAnswer(
                     account: AccountInfo(account: account, row: row), byteCountMax: Self.quota,
-                    drive: drive))
+                    drive: drive, rewindTime: rewindTime))
         default: return .refused(ControlError(code: .malformed))
         }
     }

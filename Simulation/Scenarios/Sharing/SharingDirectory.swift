@@ -26,10 +26,12 @@ final class SharingDirectory: ControlClient, @unchecked Sendable {
     var allowsLinks = true
     private var random: SeededGenerator
     private let failureProbability: Double
+    private let rewindTime: UInt64
 
     static let quota: UInt64 = 1 << 30
 
-    init(team: Int, slots: [UInt32], _ draws: SeededGenerator) {
+    init(team: Int, slots: [UInt32], rewindTime: UInt64, _ draws: SeededGenerator) {
+        self.rewindTime = rewindTime
         func numbers(_ count: Int, drive: (UInt64) -> UInt64) -> [UInt64] {
             var (found, number) = ([UInt64](), UInt64(team) << 20)
             while found.count < count {
@@ -162,7 +164,7 @@ final class SharingDirectory: ControlClient, @unchecked Sendable {
                 GroupNumber(group: $0, drive: SharedWithMeDrives.drive(ofGroup: $0))
             },
             domain: domainMembers.contains(account) ? domain : nil, byteCountMax: Self.quota,
-            drive: Self.drive(of: account))
+            drive: Self.drive(of: account), rewindTime: rewindTime)
         if let hash = query.token, let token {
             let row = AccountTokenRow(
                 kind: .program, hash: hash, name: "", created: 0, isReadOnly: token.isReadOnly)

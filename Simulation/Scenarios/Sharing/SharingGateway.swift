@@ -26,6 +26,7 @@ final class SharingGateways: @unchecked Sendable {
         directories = plan.clients.indices.map { team in
             SharingDirectory(
                 team: team, slots: plan.groupNumbers.map { UInt32($0) },
+                rewindTime: plan.rewindTime,
                 simulator.draws(for: "directory \(team)"))
         }
         var random = simulator.draws(for: "settings of sharing")

@@ -67,7 +67,8 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
             let account = SharedWithMeDrives.account(ofDrive: drive)
             return Caller(
                 account: AccountID(rawValue: account), name: SimulatedAccounts.name(of: account),
-                drive: DriveID(rawValue: drive), quota: quotas.chance(0.1) ? 80_000 : 20 << 20)
+                drive: DriveID(rawValue: drive), quota: quotas.chance(0.1) ? 80_000 : 20 << 20,
+                rewindTime: cluster.record.shards.rewindTime)
         }
     }
 
