@@ -1,16 +1,18 @@
 import Foundation  // Folders and files.
 import Glibc
+import Schema
 import TestSupport
 import Testing
 
-/// Processes of two releases in one cluster: `--format-version-max 8` stands for the next release.
+/// Processes of two releases in one cluster: `--format-version-max` pretends the next release.
 @Suite(.ownThread) struct UpgradeSlowTests {
     @Test(arguments: [[0, 1, 2], [2, 1, 0]])
     func `a running cluster is upgraded node by node, and can't be downgraded`(
         order: [Int]
     ) throws {
         try withFolder { folder in
-            let next = ["--format-version-max", "8"]
+            let (old, new) = (FormatVersion.current, FormatVersion.current + 1)
+            let next = ["--format-version-max", "\(new)"]
             let nodes = try RunningCluster(3, in: folder)
             func expectStatus(_ expected: String) throws {
                 var status = ""
@@ -28,7 +30,7 @@ import Testing
             #expect(
                 try nodes.cairn("admin", "settings", "set", "upgrade.manual", "true").code == 0)
             for (place, node) in order.enumerated() {
-                try expectStatus(#""format_version":7,"agreed":7,"manual":true"#)
+                try expectStatus(#""format_version":\#(old),"agreed":\#(old),"manual":true"#)
                 #expect(try nodes.cairn("kv", "put", "key \(place)", "\(place)").code == 0)
                 let early = try nodes.cairn("admin", "upgrade", "finish")
                 #expect(early.code == 1)
@@ -39,21 +41,21 @@ import Testing
                 }
                 try restart(node, next)
             }
-            try expectStatus(#""format_version":7,"agreed":8,"manual":true"#)
+            try expectStatus(#""format_version":\#(old),"agreed":\#(new),"manual":true"#)
             try restart(order[0])
-            try expectStatus(#""format_version":7,"agreed":7,"manual":true"#)
+            try expectStatus(#""format_version":\#(old),"agreed":\#(old),"manual":true"#)
             try restart(order[0], next)
-            try expectStatus(#""format_version":7,"agreed":8,"manual":true"#)
+            try expectStatus(#""format_version":\#(old),"agreed":\#(new),"manual":true"#)
 
             // The version is raised automatically.
             #expect(
                 try nodes.cairn("admin", "settings", "set", "upgrade.manual", "false").code == 0)
             for server in nodes.servers {
                 #expect(
-                    server.line(with: "the cluster is at format version 8") != nil,
+                    server.line(with: "the cluster is at format version \(new)") != nil,
                     "\(server.talk)")
             }
-            try expectStatus(#""format_version":8,"agreed":8,"manual":false"#)
+            try expectStatus(#""format_version":\#(new),"agreed":\#(new),"manual":false"#)
             #expect(
                 try nodes.cairn("kv", "range").output
                     == (0..<3).map { "key \($0)\t\($0)\n" }.joined())
@@ -63,27 +65,11 @@ import Testing
 
             // A downgrade is no longer possible.
             try restart(order[0])
-            #expect(nodes.servers[order[0]].exitCode() == 1)
+            #expect(nodes.servers[order[0]].exitCode() == 64)
             #expect(
-                nodes.servers[order[0]].talk.contains("this release supports 7 at most"),
+                nodes.servers[order[0]].talk.contains("supports only format version \(old)"),
                 "\(nodes.servers[order[0]].talk)")
         }
     }
 
-    @Test func `a data folder of format version 1 starts, and is closed to older builds`() throws {
-        try withFolder { folder in
-            let nodes = try RunningCluster(1, in: folder)
-            #expect(try nodes.cairn("kv", "put", "key", "value").code == 0)
-            #expect(nodes.servers[0].stop() == 0)
-            let path = folder + "/1/data/node.json"
-            let pattern = #/"clusterVersion": ?(\d+)/#
-            func record() throws -> String { try String(contentsOfFile: path, encoding: .utf8) }
-            try record().replacing(pattern, with: #""clusterVersion":1"#)
-                .write(toFile: path, atomically: false, encoding: .utf8)
-
-            try nodes.restart(0)
-            #expect(try nodes.cairn("kv", "range").output == "key\tvalue\n")
-            #expect(try record().firstMatch(of: pattern)?.1 != "1")
-        }
-    }
 }

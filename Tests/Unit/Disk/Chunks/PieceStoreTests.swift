@@ -54,11 +54,8 @@ import World
         #expect(try lastUses(open(at: 500, losingIndex: true)) == [500])
     }
 
-    @Test func `chunks of an earlier release age from the upgrade on`() throws {
+    @Test func `restored chunks age from the first start on`() throws {
         try open(at: 0).write([chunk([7])], at: 0)
-        var batch = WriteBatch()
-        batch.put([1] + id(of: [7]).array, [1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0])
-        try index.write(batch)
         #expect(try lastUses(open(at: 100)) == [100])
         #expect(try lastUses(open(at: 200)) == [100])
         #expect(try open().reader().content(of: id(of: [7])) == [7])

@@ -7,7 +7,7 @@ import Testing
 @Suite struct AlertTests {
     private var group: ControlGroup
 
-    init() throws { group = try .at(version: FormatVersion.teams) }
+    init() throws { group = try ControlGroup() }
 
     private func alerts() throws -> AlertsAnswer {
         guard case .alerts(let found) = try group.ask(.alerts(AlertsQuery(after: 0))) else {
@@ -99,18 +99,6 @@ import Testing
         #expect(try kinds() == [])
         try logIn(accounts[9])
         #expect(try kinds() == [.passwordSpraying])
-    }
-
-    @Test mutating func `an older format version stores nothing new`() throws {
-        group = try .at(version: FormatVersion.teams - 1)
-        let anna = try group.account("anna")
-        for _ in 0..<20 { try logIn(anna) }
-        try group.done(.updateAccount(UpdateAccount(account: anna, isAdministrator: true)))
-        #expect(try group.rows.pairs().allSatisfy { $0.key[0] < 120 })
-        for command in [
-            Self.raise(.manyLinks, of: 1), .containAccount(ContainAccount(account: anna, since: 0)),
-            .provision(Provision(step: .setToken(SetProvisioningToken()))),
-        ] { #expect(try group.refused(command) == .malformed) }
     }
 
     @Test mutating func `containment revokes all credentials, and the links of the takeover`()

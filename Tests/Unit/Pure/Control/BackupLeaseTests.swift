@@ -4,14 +4,6 @@ import Schema
 import Testing
 
 @Suite struct BackupLeaseTests {
-    private static func group(version: UInt32 = Setting.backupVersion) throws -> ControlGroup {
-        var group = ControlGroup(empty: ControlLimits())
-        var initial = ControlGroup.initial
-        initial.node.versionMax = version
-        try group.done(.initCluster(initial))
-        try group.done(InitialClusterState.administrator)
-        return group
-    }
 
     private static func set(_ location: String) -> ControlCommandBody {
         let destination = BackupDestination(location: location, isEncrypted: true, secrets: [1])
@@ -39,7 +31,7 @@ import Testing
     }
 
     @Test func `only a node that has seen the last renewal can take the lease`() throws {
-        var group = try Self.group()
+        var group = try ControlGroup()
         try group.done(Self.set("/a"))
         let free = try Self.row(of: group)
         try group.done(Self.hold(1, after: free, takes: true))
@@ -55,7 +47,7 @@ import Testing
     }
 
     @Test func `after a change of the destination, the holder can only release the lease`() throws {
-        var group = try Self.group()
+        var group = try ControlGroup()
         try group.done(Self.set("/a"))
         let before = try Self.row(of: group)
         try group.done(Self.hold(1, after: before, takes: true))
@@ -70,7 +62,7 @@ import Testing
     @Test func `only administrators set the schedule, and they can't read or forge the rest`()
         throws
     {
-        var group = try Self.group()
+        var group = try ControlGroup()
         group.actor = try group.account("anna")
         #expect(try group.refused(Self.set("/a")) == .forbidden)
         #expect(throws: ControlError.self) { try Self.row(of: group) }
@@ -81,14 +73,11 @@ import Testing
         #expect(try group.refused(Self.hold(1, after: row, takes: true)) == .forbidden)
     }
 
-    @Test func `neither a restored cluster nor an older format version has a schedule`() throws {
-        var group = try Self.group()
+    @Test func `a restored cluster has no schedule`() throws {
+        var group = try ControlGroup()
         try group.done(Self.set("/a"))
-        var node = ControlGroup.identity("restored", key: 77)
-        node.versionMax = Setting.backupVersion
+        let node = ControlGroup.identity("restored", key: 77)
         try group.done(.restoreCluster(RestoreCluster(cluster: FixedBytes { _ in 9 }, node: node)))
         #expect(try Self.row(of: group).destination == nil)
-        var older = try Self.group(version: Setting.backupVersion - 1)
-        #expect(try older.refused(Self.set("/a")) == .malformed)
     }
 }

@@ -17,26 +17,18 @@ import Testing
         cold(.add(AddColdStore(location: Self.location, secrets: Self.secrets, folder: "f")))
     }
 
-    /// Two nodes. From format version 7 on they have a cold store, and are at epoch 2.
-    private func group(version: UInt32 = FormatVersion.tiers) throws -> ControlGroup {
+    /// Two nodes with a cold store, at epoch 2.
+    private func group() throws -> ControlGroup {
         var group = try ControlGroup()
         _ = try group.node("n2", key: 2)
-        for node: UInt64 in 1...2 {
-            try group.done(
-                .reportNode(
-                    ReportNode(node: node, incarnation: node, versionMin: 1, versionMax: version)))
-        }
-        try group.done(.raiseVersion(RaiseVersion(version: version)))
         try group.done(group.placing(after: 0))
-        guard version >= FormatVersion.tiers else { return group }
         try group.done(add)
         try group.done(.finishPlacement(FinishPlacement(epoch: 2)))
         return group
     }
 
-    @Test func `there is at most one cold store, from format version 7 on`() throws {
-        var (old, group) = (try group(version: FormatVersion.teams), try group())
-        #expect(try old.refused(add) == .malformed)
+    @Test func `there is at most one cold store`() throws {
+        var group = try group()
         #expect(try group.refused(add) == .coldStoreExists)
         #expect(
             try group.refused(cold(.verify(VerifyColdStore(percent: 1)), number: 1)) == .noColdStore
@@ -94,8 +86,7 @@ import Testing
 
     @Test func `a restored cluster has no cold store`() throws {
         var group = try group()
-        var node = ControlGroup.identity("restored", key: 77)
-        node.versionMax = FormatVersion.tiers
+        let node = ControlGroup.identity("restored", key: 77)
         try group.done(.restoreCluster(RestoreCluster(cluster: FixedBytes { _ in 9 }, node: node)))
         #expect(try group.refused(cold(.verify(VerifyColdStore(percent: 1)))) == .noColdStore)
     }

@@ -3,15 +3,6 @@ import ControlModel
 import Schema
 
 extension ControlGroup {
-    static func at(version: UInt32, _ limits: ControlLimits = ControlLimits()) throws
-        -> ControlGroup
-    {
-        var (group, initial) = (ControlGroup(empty: limits), initial)
-        initial.node.versionMax = version
-        try group.done(.initCluster(initial))
-        try group.done(InitialClusterState.administrator)
-        return group
-    }
 
     mutating func promoteWithToken(_ account: UInt64) throws {
         try done(.updateAccount(UpdateAccount(account: account, isAdministrator: true)))

@@ -6,16 +6,9 @@ import Testing
 
 @Suite struct FragmentPlacementTests {
     /// A group whose first placement has these many nodes.
-    private func group(nodeCount: Int, version: UInt32 = FormatVersion.tiers) throws -> ControlGroup
-    {
+    private func group(nodeCount: Int) throws -> ControlGroup {
         var group = try ControlGroup()
         for key in 2...nodeCount { _ = try group.node("n\(key)", key: key) }
-        for node in 1...UInt64(nodeCount) {
-            try group.done(
-                .reportNode(
-                    ReportNode(node: node, incarnation: node, versionMin: 1, versionMax: version)))
-        }
-        try group.done(.raiseVersion(RaiseVersion(version: version)))
         try group.done(group.placing(after: 0))
         return group
     }
@@ -30,11 +23,9 @@ import Testing
                 coding: row.coding, table: row.table))
     }
 
-    @Test func `coding needs three nodes and format version 7`() throws {
+    @Test func `coding needs three nodes`() throws {
         var small = try group(nodeCount: 2)
         #expect(try small.refused(choosing(.twoPlusTwo, small)) == .malformed)
-        var old = try group(nodeCount: 3, version: FormatVersion.teams)
-        #expect(try old.refused(choosing(.twoPlusTwo, old)) == .placementSame)
     }
 
     @Test func `a code keeps its table after it is turned off`() throws {
@@ -102,15 +93,13 @@ import Testing
         #expect(try members(among: [1, 2], lost: []) == [1, 2])
     }
 
-    @Test(arguments: [FormatVersion.teams, FormatVersion.tiers])
-    func `a node that is declared dead stays so until it returns to service`(version: UInt32) throws
-    {
-        var group = try group(nodeCount: 2, version: version)
+    @Test func `a node that is declared dead stays so until it returns to service`() throws {
+        var group = try group(nodeCount: 2)
         let declare = SetNodeState(node: 2, state: .draining, isForced: false, isDead: true)
         try group.done(.state(2, .draining))
         try group.done(.setNodeState(declare))
         #expect(try group.isIdle(.setNodeState(declare)))
-        #expect(try group.node(2)?.isDead == (version == FormatVersion.tiers ? true : nil))
+        #expect(try group.node(2)?.isDead == true)
         try group.done(.state(2, .active))
         #expect(try group.node(2)?.isDead == nil)
     }

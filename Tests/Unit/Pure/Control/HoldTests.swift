@@ -10,11 +10,9 @@ import Testing
     private let ben: UInt64
 
     init() throws {
-        var (initial, limits) = (ControlGroup.initial, ControlLimits())
-        (initial.node.versionMax, limits.pageCountMax) = (FormatVersion.teams, 3)
-        group = ControlGroup(empty: limits)
-        try group.done(.initCluster(initial))
-        try group.done(InitialClusterState.administrator)
+        var limits = ControlLimits()
+        limits.pageCountMax = 3
+        group = try ControlGroup(limits: limits)
         (auditor, ben) = (try group.account("ada"), try group.account("ben"))
         try group.done(.updateAccount(UpdateAccount(account: auditor, isAuditor: true)))
     }
@@ -101,12 +99,4 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test mutating func `an older cluster has no holds, auditors or retention`() throws {
-        group = try ControlGroup()
-        #expect(try group.refused(hold(.add)) == .malformed)
-        #expect(try group.refused(erase(.begin)) == .malformed)
-        try group.done(.updateAccount(UpdateAccount(account: 1, isAuditor: true)))
-        let found = try #require(try group.account(AccountQuery(account: 1)))
-        #expect(found.account.row.isAuditor == nil && found.rewindTime == nil)
-    }
 }

@@ -182,20 +182,21 @@ import Testing
     @Test func `the version rises once every node supports it, and never decreases`() throws {
         var group = try ControlGroup()
         let node = try group.node("n2", key: 2)
+        let (old, new) = (FormatVersion.current, FormatVersion.current + 1)
         func report(_ node: UInt64, _ max: UInt32) -> ControlCommandBody {
-            .reportNode(ReportNode(node: node, incarnation: node, versionMin: 1, versionMax: max))
+            .reportNode(ReportNode(node: node, incarnation: node, versionMin: old, versionMax: max))
         }
-        try group.done(report(1, 2))
-        let raise = ControlCommandBody.raiseVersion(RaiseVersion(version: 2))
+        try group.done(report(1, new))
+        let raise = ControlCommandBody.raiseVersion(RaiseVersion(version: new))
         #expect(try group.refused(raise) == .versionUnsupported)
-        try group.done(report(node, 2))
-        #expect(try group.isIdle(report(node, 2)))
+        try group.done(report(node, new))
+        #expect(try group.isIdle(report(node, new)))
         try group.done(raise)
         #expect(try group.isIdle(raise))
-        #expect(try group.refused(.raiseVersion(RaiseVersion(version: 1))) == .versionFalls)
+        #expect(try group.refused(.raiseVersion(RaiseVersion(version: old))) == .versionFalls)
         // A node can't return to an older version.
-        #expect(try group.refused(report(node, 1)) == .versionUnsupported)
-        #expect(try group.cluster()?.formatVersion == 2)
+        #expect(try group.refused(report(node, old)) == .versionUnsupported)
+        #expect(try group.cluster()?.formatVersion == new)
     }
 
     @Test func `a zone with nodes can't be removed`() throws {

@@ -10,12 +10,8 @@ import Testing
             provider: IdentityProviderRow(
                 issuer: "idp", client: "cairn", secret: [], groupsClaim: "groups")))
 
-    private func cluster(version: UInt32 = FormatVersion.teams) throws -> ControlGroup {
-        var group = ControlGroup(empty: ControlLimits())
-        var initial = ControlGroup.initial
-        initial.node.versionMax = version
-        try group.done(.initCluster(initial))
-        try group.done(InitialClusterState.administrator)
+    private func cluster() throws -> ControlGroup {
+        var group = try ControlGroup()
         return group
     }
 
@@ -35,11 +31,6 @@ import Testing
             result: LoginResult(effect: .start(session)), name: "carla",
             groups: [ClaimedGroupName(name: "staff")])
         return command(.providerLogin(login))
-    }
-
-    @Test func `the commands wait for their format version`() throws {
-        var group = try cluster(version: FormatVersion.teams - 1)
-        #expect(try group.refused(command(Self.provider)) == .malformed)
     }
 
     @Test func `no account can claim a login, and users change only their own`() throws {

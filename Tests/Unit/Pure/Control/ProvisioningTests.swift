@@ -9,7 +9,7 @@ import Testing
     init() throws {
         var limits = ControlLimits()
         limits.pageCountMax = 4
-        group = try .at(version: FormatVersion.teams, limits)
+        group = try ControlGroup(limits: limits)
         try group.done(
             .provision(Provision(step: .setToken(SetProvisioningToken(hash: Self.token)))))
     }

@@ -6,15 +6,12 @@ import Testing
 /// The subscriptions of account 1. Every command must get the same answer from the model.
 @Suite struct PushSubscriptionTests {
     private struct Cluster {
-        var group = ControlGroup(empty: ControlLimits())
+        var group: ControlGroup
         var model: Model
 
-        init(version: UInt32 = Setting.pushVersion) throws {
-            var initial = ControlGroup.initial
-            initial.node.versionMax = version
-            try group.done(.initCluster(initial))
-            try group.done(InitialClusterState.administrator)
-            model = Model(limits: ControlLimits(), time: group.time, initial: initial)
+        init() throws {
+            group = try ControlGroup()
+            model = Model(limits: ControlLimits(), time: group.time)
         }
 
         mutating func apply(_ body: ControlCommandBody) throws -> ControlAnswer {
@@ -67,9 +64,4 @@ import Testing
         #expect(try cluster.set("other", session) == .forbidden)
     }
 
-    @Test func `an older format version has no subscriptions`() throws {
-        var cluster = try Cluster(version: Setting.pushVersion - 1)
-        let session = try cluster.logIn(1)
-        #expect(try cluster.set("new", session) == .malformed)
-    }
 }

@@ -11,11 +11,6 @@ import Testing
 
     init() throws {
         var group = try ControlGroup()
-        #expect(try group.refused(Self.add("eu")) == .malformed)
-        let version = FormatVersion.tiers
-        try group.done(
-            .reportNode(ReportNode(node: 1, incarnation: 1, versionMin: 1, versionMax: version)))
-        try group.done(.raiseVersion(RaiseVersion(version: version)))
         for number in 0..<50 { _ = try group.account("early\(number)") }
         try group.done(group.placing(after: 0))
         try group.done(Self.add("EU"))
@@ -23,8 +18,7 @@ import Testing
             hash: ControlGroup.bytes(5), roles: ControlGroup.all, useCount: 1,
             expires: group.time + ControlGroup.hour, notes: "", region: 1)
         try group.done(.createToken(token))
-        var identity = ControlGroup.identity("paris", key: 2)
-        identity.versionMax = version
+        let identity = ControlGroup.identity("paris", key: 2)
         let answer = try group.done(
             .registerNode(RegisterNode(tokenHash: token.hash, node: identity)))
         node = answer.number ?? 0
@@ -122,8 +116,7 @@ import Testing
         }
         #expect(try group.problems() == [])
 
-        var identity = ControlGroup.identity("restored", key: 77)
-        identity.versionMax = FormatVersion.tiers
+        let identity = ControlGroup.identity("restored", key: 77)
         try group.done(
             .restoreCluster(
                 RestoreCluster(cluster: FixedBytes { _ in 9 }, node: identity, region: 1)))

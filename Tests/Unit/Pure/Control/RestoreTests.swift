@@ -54,16 +54,11 @@ import Testing
     }
 
     @Test func `the backup of a read-only cluster is restored as a writable one`() throws {
-        var group = ControlGroup(empty: ControlLimits())
-        var initial = ControlGroup.initial
-        initial.node.versionMax = Setting.readOnlyReason.version
-        try group.done(.initCluster(initial))
-        try group.done(InitialClusterState.administrator)
+        var group = try ControlGroup()
         let put = PutSetting(name: Setting.readOnlyReason.name, value: SettingValue(text: "moving"))
         try group.done(.putSetting(put))
         #expect(try group.account(AccountQuery(account: 1))?.readOnlyReason == "moving")
-        var node = ControlGroup.identity("restored", key: 77)
-        node.versionMax = initial.node.versionMax
+        let node = ControlGroup.identity("restored", key: 77)
         try group.done(.restoreCluster(RestoreCluster(cluster: FixedBytes { _ in 9 }, node: node)))
         #expect(try #require(try group.account(AccountQuery(account: 1))).readOnlyReason == nil)
     }

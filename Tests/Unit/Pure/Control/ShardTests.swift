@@ -104,42 +104,17 @@ import Testing
         #expect(try group.refused(.planMoves(twice)) == .slotMoving)
     }
 
-    @Test func `from format version 3, the steps of a move aren't audited`() throws {
+    @Test func `the steps of a move aren't audited`() throws {
         var group = try Self.planned()
-        func auditCount(of move: UInt64) throws -> UInt64 {
-            let before = try #require(try group.cluster()).changeNext
-            try group.advance(move, to: .begun, .frozen, .copied, .switched, .done)
-            return try #require(try group.cluster()).changeNext - before
-        }
-        #expect(try auditCount(of: 1) == 5)
-        try group.upgrade()
-        #expect(try auditCount(of: 2) == 0)
+        let before = try #require(try group.cluster()).changeNext
+        try group.advance(1, to: .begun, .frozen, .copied, .switched, .done)
+        #expect(try group.cluster()?.changeNext == before)
         #expect(try group.problems() == [])
     }
 
-    @Test(arguments: [(4, 1, 3, true), (5, 1, 7, true), (3, 2, 3, false)])
-    func `an upgrade keeps the voters of a large cluster, and an operator's shards`(
-        nodeCount: Int, shardCount: Int, voterCount: Int, isAutomatic: Bool
-    ) throws {
-        var group = try ControlGroup()
-        for number in 2...nodeCount { _ = try group.node("n\(number)", key: number) }
-        if shardCount > 1 { _ = try group.shard() }
-        func value(_ name: String) throws -> SettingValue? {
-            try group.settings().first { $0.name == name }?.value
-        }
-        #expect(try value("shard.replicas")?.number == 7)
-        #expect(try value("shard.auto") == nil)
-        #expect(try group.refused(.set("shard.replicas-per-node", 1)) == .noSetting)
-        try group.upgrade()
-        #expect(try value("shard.replicas")?.number == UInt64(voterCount))
-        #expect(try value("shard.auto")?.flag == isAutomatic)
-        #expect(try group.problems() == [])
-    }
-
-    @Test func `from format version 3, the nodes that stay confirm a smaller placement`() throws {
+    @Test func `the nodes that stay confirm a smaller placement`() throws {
         var group = try ControlGroup()
         _ = try group.node("n2", key: 2)
-        try group.upgrade()
         for (epoch, count) in [(0, 2), (1, 1)] as [(UInt64, UInt64)] {
             let members = (1...count).map { PlacementMember(node: $0, weight: 100) }
             let table = InitialClusterState.table(of: members)
@@ -339,11 +314,9 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `a group prefers an existing zone, from format version 7 on`() throws {
+    @Test func `a group prefers an existing zone`() throws {
         let prefer = ControlCommandBody.preferZone(PreferZone(shard: 1, zone: "Bern"))
-        var group = try ControlGroup.at(version: FormatVersion.tiers - 1)
-        #expect(try group.refused(prefer) == .malformed)
-        group = try .at(version: FormatVersion.tiers)
+        var group = try ControlGroup()
         #expect(try group.refused(prefer) == .noZone)
         try group.done(.putZone(PutZone(name: "bern", notes: "")))
         try group.done(prefer)
@@ -372,17 +345,5 @@ import Testing
         #expect(try group.problems() == [])
         try group.done(place([]))
         #expect(try group.shards().last?.row.homes.map(\.node) == [])
-    }
-}
-
-extension ControlGroup {
-    /// Raises the format version to 3.
-    fileprivate mutating func upgrade() throws {
-        for node in 1..<(try cluster()?.nodeNext ?? 1) {
-            try done(
-                .reportNode(ReportNode(node: node, incarnation: node, versionMin: 1, versionMax: 3))
-            )
-        }
-        try done(.raiseVersion(RaiseVersion(version: 3)))
     }
 }

@@ -9,17 +9,9 @@ import Testing
     private let team: UInt64
 
     init() throws {
-        group = try Self.cluster(at: FormatVersion.teams)
+        group = try ControlGroup()
         anna = try group.account("anna", email: "anna@example.org")
         team = try #require(try group.done(Self.create("Design")).number)
-    }
-
-    private static func cluster(at version: UInt32) throws -> ControlGroup {
-        var (group, initial) = (ControlGroup(empty: ControlLimits()), ControlGroup.initial)
-        initial.node.versionMax = version
-        try group.done(.initCluster(initial))
-        try group.done(InitialClusterState.administrator)
-        return group
     }
 
     private static func create(_ name: String, manager: UInt64 = 1, from account: UInt64? = nil)
@@ -32,9 +24,7 @@ import Testing
         .setAccountStatus(SetAccountStatus(account: team, status: status))
     }
 
-    @Test mutating func `teams need an administrator, a manager and their format version`() throws {
-        var old = try Self.cluster(at: FormatVersion.teams - 1)
-        #expect(try old.refused(Self.create("sales")) == .malformed)
+    @Test mutating func `teams need an administrator and a manager`() throws {
         #expect(try group.refused(Self.create("sales", manager: team)) == .isTeam)
         #expect(
             try group.refused(Self.create("sales", manager: anna, from: anna)) == .accountNotActive)

@@ -20,10 +20,10 @@ import Usage
     private let ben: UInt64
 
     init() throws {
-        var (limits, initial) = (ControlLimits(), ControlGroup.initial)
-        (limits.pageCountMax, initial.node.versionMax) = (3, FormatVersion.teams)
+        var limits = ControlLimits()
+        limits.pageCountMax = 3
         var group = ControlGroup(empty: limits)
-        try group.done(.initCluster(initial))
+        try group.done(.initCluster(ControlGroup.initial))
         try group.done(
             .createAccount(CreateAccount(name: "root", displayName: "root", isAdministrator: true)))
         (anna, ben) = (try group.account("anna"), try group.account("ben"))
@@ -135,17 +135,12 @@ import Usage
         }
     }
 
-    @Test mutating func `only the cluster records usage, for recent days and after the upgrade`()
-        throws
-    {
+    @Test mutating func `only the cluster records usage, for recent days`() throws {
         #expect(try group.refused(finish(today + 1)) == .malformed)
         #expect(try group.refused(finish(today - 2)) == .malformed)
         try group.done(finish(today - 1))
         group.actor = 1
         #expect(try group.refused(finish(today)) == .forbidden)
-        var old = try ControlGroup()
-        old.time = group.time
-        #expect(try old.refused(finish(today)) == .malformed)
     }
 
     @Test mutating func `a measurement without disks keeps those of the same day`() throws {

@@ -23,7 +23,6 @@ import Testing
     @Test func `fifty links in an hour raise one alert, with a job for the administrators`() throws
     {
         var shard = try Shard()
-        _ = try shard.apply(.setRetention(SetRetention(drive: Shard.drive, time: 0)))
         try addLinks(0..<1, to: &shard)
         shard.time += 3_600 * Shard.second
         try addLinks(1..<50, to: &shard)
@@ -37,12 +36,6 @@ import Testing
         shard.time += 3_600 * Shard.second
         try addLinks(101..<151, to: &shard)
         #expect(try alerts(in: shard).count == 2 && shard.problems() == [])
-    }
-
-    @Test func `a drive at an older format version counts no links`() throws {
-        var shard = try Shard()
-        try addLinks(0..<50, to: &shard)
-        #expect(try alerts(in: shard) == [] && shard.row()?.alertTallies == [])
     }
 
     @Test func `a footprint counts an account's recent changes of files, page by page`() throws {

@@ -10,8 +10,6 @@ import Testing
     private var shard: Shard
     private let file: UInt64
     private var counter: UInt64 = 0
-    /// Nil stands for a gateway at format version 6.
-    private var isProtected: Bool? = true
 
     /// The file has five code points. Its session keeps four edits, and takes two editors.
     init() throws {
@@ -71,8 +69,7 @@ import Testing
         let submit = SubmitEdit(
             revision: try base ?? state().session.latest, client: client, counter: counter,
             steps: [EditStep(keepCount: place, text: Array(text.utf8))],
-            selection: TextSelection(anchor: place, head: place + 1), baseLength: length,
-            isProtected: isProtected)
+            selection: TextSelection(anchor: place, head: place + 1), baseLength: length)
         return try send(.submit(submit), as: actor)
     }
 
@@ -378,9 +375,7 @@ import Testing
         #expect(try shard.row()?.retention?.replacedByteCount == nil)
     }
 
-    @Test(arguments: [true, nil] as [Bool?])
-    mutating func `a hold retains all replaced saves`(isProtected: Bool?) throws {
-        self.isProtected = isProtected
+    @Test mutating func `a hold retains all replaced saves`() throws {
         let hold = SetRetention(drive: Shard.drive, hold: .init(isOnHold: true, changed: 1))
         _ = try shard.apply(.setRetention(hold))
         _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 9 << 20)))
@@ -402,21 +397,6 @@ import Testing
         }
         let row = try #require(try shard.row())
         #expect(row.abandonedByOthers?.byteCount == 2_097_152 && row.abandonedByOwner == nil)
-    }
-
-    @Test mutating func `a gateway can read the expired base of unsaved edits`() throws {
-        isProtected = nil
-        try retainDeletedData()
-        try type()
-        try saveOutside()
-        shard.time += 366 * 86_400 * Shard.second
-        try shard.sweep()
-        for actor in [shard.actor, Self.gateway] {
-            shard.actor = actor
-            let answer = try shard.ask(.manifest(ManifestQuery(item: file, version: 1, page: 0)))
-            let isRead = if case .manifest = answer { true } else { false }
-            #expect(isRead == (actor == Self.gateway))
-        }
     }
 
     @Test func `a backup finds the chunk of a save`() throws {

@@ -186,17 +186,13 @@ private let editor: UInt64 = 8
         #expect(try shard.row().map { $0.changeNext - $0.changeFirst } == 18)
     }
 
-    @Test func `changes from before the upgrade can't be rewound, and answers hide former names`()
-        throws
-    {
+    @Test func `answers hide former names`() throws {
         var shard = try Shard()
         let file = try shard.put("secret", 1)
         let past = shard.time
-        #expect(try shard.row()?.historyStart == nil)
         _ = try shard.apply(.setRetention(SetRetention(drive: Shard.drive, time: day)))
         _ = try shard.done(.rename(file, "public"))
         #expect(try shard.changes().allSatisfy { $0.change.before == nil })
-        #expect(try shard.refusal(of: .to(past - 1)) == .rewindTooFar)
         #expect(try shard.rewind(to: past).items.map(\.path) == ["secret"])
     }
 

@@ -253,9 +253,7 @@ import Testing
         }
     }
 
-    @Test func `a digest is the hash of the bytes or of the chunk list, also for older rows`()
-        throws
-    {
+    @Test func `a digest is the hash of the bytes or of the chunk list`() throws {
         func hash(_ bytes: [UInt8]) -> [UInt8] { unsafe SHA256.digest(of: bytes.span.bytes).array }
         let (one, two) = (ContentTests.chunk(1), ContentTests.chunk(2))
         var shard = try Shard()
@@ -266,18 +264,13 @@ import Testing
         let expected = [
             hash([]), hash([7]), ContentTests.id(1), hash(ContentTests.id(1) + ContentTests.id(2)),
         ]
-        func expectDigests(_ shard: Shard) throws {
-            var mirror = FolderMirror(of: WellKnownItem.root, as: Self.owner)
-            try mirror.catchUp(shard)
-            let items = mirror.items.values.sorted { $0.name < $1.name }
-            #expect(items.map { $0.digest?.array } == expected)
-            #expect(try items.map { try shard.info($0.name)?.entry.digest?.array } == expected)
-            #expect(
-                try shard.versions(of: items[3].item).first?.version.digest?.array == expected[3])
-        }
-        try expectDigests(shard)
-        try shard.removeDigests()
-        try expectDigests(shard)
+        var mirror = FolderMirror(of: WellKnownItem.root, as: Self.owner)
+        try mirror.catchUp(shard)
+        let items = mirror.items.values.sorted { $0.name < $1.name }
+        #expect(items.map { $0.digest?.array } == expected)
+        #expect(try items.map { try shard.info($0.name)?.entry.contentDigest?.array } == expected)
+        #expect(
+            try shard.versions(of: items[3].item).first?.version.digest?.array == expected[3])
     }
 
     @Test func `a fetch answers each range alone, with bytes or with the chunks that it covers`()
@@ -306,24 +299,5 @@ import Testing
             try parts()[2] == FetchPart(chunks: chunks[1] + chunks[2], start: 100, byteCount: 300))
         shard.actor = Self.guest
         #expect(try parts().map(\.refused?.code) == [nil, .noVersion, .noItem, .noItem])
-    }
-}
-
-extension Shard {
-    /// Rewrites the rows as a release without digests wrote them.
-    fileprivate mutating func removeDigests() throws {
-        let keys = DriveKeys(drive: Self.drive)
-        for pair in try rows.pairs() {
-            let (key, value) = (pair.key, pair.value)
-            if key.starts(with: keys.table(.entry)), var row = decoded(EntryRow.self, value) {
-                row.digest = nil
-                rows.put(key, encoded(row))
-            }
-            if key.starts(with: keys.table(.version)), var row = decoded(VersionRow.self, value) {
-                row.digest = nil
-                rows.put(key, encoded(row))
-            }
-        }
-        try move(to: MemoryStore(on: InMemoryDisk()))
     }
 }

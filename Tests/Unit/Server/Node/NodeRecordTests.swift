@@ -35,26 +35,6 @@ import World
         }
     }
 
-    @Test func `an older record without former stores can be read`() throws {
-        let record = NodeRecord(
-            cluster: ClusterID(high: 1, low: 2), node: 3, incarnation: Incarnation(4),
-            store: StoreID(high: 5, low: 6), isFounder: true)
-        let former = try #require(record.text.firstRange(of: "\"former\"")).lowerBound
-        let comma = try #require(record.text[..<former].lastIndex(of: ","))
-        #expect(NodeRecord(String(record.text[..<comma]) + "}") == record)
-    }
-
-    @Test func `an older record derives the highest node number from its peers`() {
-        var record = NodeRecord(
-            cluster: ClusterID(high: 1, low: 2), node: 3, incarnation: Incarnation(4),
-            store: StoreID(high: 5, low: 6), isFounder: true,
-            peers: [7: Endpoint(host: "b", port: 1)])
-        record.nodeLast = 9
-        let text = record.text.replacing("\"nodeLast\": \"9\",", with: "")
-        #expect(text != record.text)
-        #expect(NodeRecord(text)?.nodeLast == 7)
-    }
-
     @Test func `a truncated record or an unknown version is rejected`() throws {
         let text = NodeRecord(
             cluster: ClusterID(high: 1, low: 2), node: 3, incarnation: Incarnation(4),
@@ -67,7 +47,7 @@ import World
         #expect(NodeRecord(text.replacing("\"version\": 1", with: "\"version\": 3")) == nil)
     }
 
-    @Test func `only an encrypted node's record has the version that older releases refuse`() {
+    @Test func `a record says whether its folder is encrypted`() {
         var record = NodeRecord(
             cluster: ClusterID(high: 1, low: 2), node: 3, incarnation: Incarnation(4),
             store: StoreID(high: 5, low: 6), isFounder: true)

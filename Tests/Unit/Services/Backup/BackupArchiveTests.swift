@@ -38,7 +38,8 @@ import World
             let sum = try archive.put(bytes)
             return try archive.publish(
                 BackupManifest(
-                    version: 1, cluster: FixedBytes { _ in 1 }, time: time, made: time,
+                    version: FormatVersion.current, cluster: FixedBytes { _ in 1 }, time: time,
+                    made: time,
                     groups: [
                         BackupGroup(
                             group: 7, state: state, stateByteCount: 0, lists: [],

@@ -134,7 +134,8 @@ import Testing
             logs: [], through: 5, throughTerm: 1, throughSum: throughSum)
         var run = try BackupRun(
             continuing: BackupManifest(
-                version: 1, cluster: FixedBytes { _ in 1 }, time: 60, made: 1, groups: [record]),
+                version: FormatVersion.current, cluster: FixedBytes { _ in 1 }, time: 60, made: 1,
+                groups: [record]),
             groups: [7], made: 2)
         var effects = BackupRun.Effects()
         run.begin(into: &effects)
@@ -182,7 +183,8 @@ import Testing
 
     @Test func `a group that the last backup does not have needs its state`() throws {
         let manifest = BackupManifest(
-            version: 1, cluster: FixedBytes { _ in 1 }, time: 60, made: 1, groups: [])
+            version: FormatVersion.current, cluster: FixedBytes { _ in 1 }, time: 60, made: 1,
+            groups: [])
         #expect(throws: BackupRun.Failure.otherShards) {
             try BackupRun(continuing: manifest, groups: [9], made: 2)
         }
@@ -208,7 +210,8 @@ import Testing
             group: 7, state: Self.state(7, through: 3).state, stateByteCount: 0, lists: [],
             logs: [], through: 5, throughTerm: 1)
         let manifest = BackupManifest(
-            version: 1, cluster: FixedBytes { _ in 1 }, time: 60, made: 1, groups: [record])
+            version: FormatVersion.current, cluster: FixedBytes { _ in 1 }, time: 60, made: 1,
+            groups: [record])
         #expect(throws: BackupRun.Failure.otherShards) {
             try BackupRun(continuing: manifest, groups: [], made: 2)
         }
@@ -220,7 +223,8 @@ import Testing
             group: 0, state: Self.state(0, through: 3).state, stateByteCount: 0, lists: [],
             logs: [], through: 5, throughTerm: 1)
         let manifest = BackupManifest(
-            version: 1, cluster: FixedBytes { _ in 1 }, time: 60, made: 1, groups: [record])
+            version: FormatVersion.current, cluster: FixedBytes { _ in 1 }, time: 60, made: 1,
+            groups: [record])
         var run = try BackupRun(continuing: manifest, groups: [0], made: 2)
         var effects = BackupRun.Effects()
         run.begin(into: &effects)

@@ -26,7 +26,7 @@ import Testing
         let source = Source()
         var archive: BackupArchive { BackupArchive(store) }
         var manifest = BackupManifest(
-            version: 1, cluster: FixedBytes { _ in 1 }, time: 10, made: 10,
+            version: FormatVersion.current, cluster: FixedBytes { _ in 1 }, time: 10, made: 10,
             groups: [
                 BackupGroup(
                     group: 7, state: BackupArchiveTests.state, stateByteCount: 0, lists: [],

@@ -33,15 +33,10 @@ import VirtualWorld
         #expect((1_001...1_032).contains(tally.byteCountMin))
     }
 
-    @Test func `advice waits for the upgrade, and an account examines once at a time`() throws {
+    @Test func `an account examines once at a time`() throws {
         let node = try VirtualFiles()
         _ = try node.addUser("root")
         let (anna, bob) = (try node.addUser("anna"), try node.addUser("bob"))
-        let refusal = node.refusal { try await $0.storageAdvice(limit: 1, for: anna) }
-        #expect(refusal == "upgrade_unfinished")
-        try node.command(
-            .reportNode(ReportNode(node: 1, incarnation: 1, versionMin: 1, versionMax: 5)))
-        try node.command(.raiseVersion(RaiseVersion(version: 5)))
         try node.run { try await $0.storageAdvice(limit: 1, for: anna) }
 
         let calls = try [anna, anna, anna, anna, anna, bob].map { caller in

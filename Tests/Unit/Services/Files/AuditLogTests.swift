@@ -1,4 +1,5 @@
 import Cluster
+import Drive
 import Schema
 import Testing
 
@@ -25,7 +26,7 @@ import Testing
         }
     }
 
-    /// Each trail has five rows. The drives ignore filters, like those of older releases.
+    /// Each trail has five rows.
     private let log = AuditLog(FakeControl()) { _, _, question in
         guard case .audit(let query) = question else {
             return .refused(DriveError(code: .malformed))
@@ -33,7 +34,7 @@ import Testing
         let rows = (1..<(query.before ?? 6)).reversed().map {
             DriveAuditRowInfo(
                 sequence: $0, row: DriveAuditRow(kind: .deleted, time: $0 / 2 + 1, user: $0 % 3))
-        }
+        }.filter { query.filter?.admits($0.row) ?? true }
         return .audit(DriveAuditAnswer(items: Array(rows.prefix(2)), hasMore: rows.count > 2))
     }
 

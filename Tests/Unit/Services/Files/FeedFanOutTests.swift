@@ -23,11 +23,6 @@ import World
     init() throws {
         let node = try VirtualFiles()
         _ = try node.addUser("root")
-        try node.command(
-            .reportNode(
-                ReportNode(node: 1, incarnation: 1, versionMin: 1, versionMax: FormatVersion.teams))
-        )
-        try node.command(.raiseVersion(RaiseVersion(version: FormatVersion.teams)))
         try node.command(.createGroup(CreateGroup(name: "staff", notes: "")))
         let directory = try #require(node.authenticator).directory
         staff = try #require(

@@ -6,14 +6,9 @@ import TextMerge
 
 @Suite struct SavingEditsTests {
     /// The node has no storage, so an attempt to store the chunk would end with another error.
-    @Test(arguments: [FormatVersion.teams, FormatVersion.tiers])
-    func `a lock refuses a save before its chunk is stored`(version: UInt32) throws {
+    @Test func `a lock refuses a save before its chunk is stored`() throws {
         let node = try VirtualFiles()
         let anna = try node.addUser("root")
-        try node.command(
-            .reportNode(ReportNode(node: 1, incarnation: 1, versionMin: 1, versionMax: version)))
-        try node.command(.raiseVersion(RaiseVersion(version: version)))
-        #expect(try node.run { await $0.protectsEdits() } == (version == FormatVersion.tiers))
         let id = try node.run { files in
             let file = UploadRequest(.name("a.txt", in: .root(of: anna.drive)))
             let id = try await files.upload(file, from: InMemoryByteSource([]), for: anna).id

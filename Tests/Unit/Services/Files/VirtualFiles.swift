@@ -40,7 +40,7 @@ final class VirtualFiles: @unchecked Sendable {
     private var indexDisk: (files: any FileSystem, lane: any Lane)?
     private var tasks: ClusterBackgroundTasks?
 
-    /// `hasStorage` adds three storage nodes that collect garbage, and uses the newest format version.
+    /// `hasStorage` adds three storage nodes that collect garbage.
     init(hasStorage: Bool = false) throws {
         machine = VirtualWorld.Machine(name: "a", simulator: simulator)
         let network = VirtualNetwork(simulator: simulator)
@@ -52,7 +52,6 @@ final class VirtualFiles: @unchecked Sendable {
             groups: [StateMachineFactory.control: alone, 1: alone],
             store: StoreID(high: 1, low: 1), isNew: true)
         small.journal.segmentByteCount = 8 << 20
-        if hasStorage { small.clusterVersion = FormatVersions.program.max }
         let setup = small
         let (device, notifier) = (InMemoryDisk(), DriveChangeNotifier())
         machine.boot { [unowned self] process in
@@ -77,10 +76,6 @@ final class VirtualFiles: @unchecked Sendable {
         try run { _ in await storageClient.follow(storage.view) }
         references = ShardReferences(groups, on: lane)
         storage.references = references
-        let version = FormatVersions.program.max
-        try command(
-            .reportNode(ReportNode(node: 1, incarnation: 1, versionMin: 1, versionMax: version)))
-        try command(.raiseVersion(RaiseVersion(version: version)))
     }
 
     /// Without this, each test would keep its disk in memory until the process ends.

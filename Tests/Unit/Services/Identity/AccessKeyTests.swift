@@ -6,7 +6,7 @@ import Testing
     private let anna: Caller
 
     init() throws {
-        gateway = try VirtualGateway(formatVersion: 4)
+        gateway = try VirtualGateway()
         anna = try gateway.logIn().caller
     }
 
@@ -48,11 +48,4 @@ import Testing
         #expect(try refusal(ofKey: key.id) == "unauthorized")
     }
 
-    @Test func `no key is created before the upgrade is finished`() throws {
-        let old = try VirtualGateway(formatVersion: 3)
-        let anna = try old.logIn().caller
-        #expect(
-            try old.refusal { try await $0.createAccessKey("a", isReadOnly: false, for: anna) }
-                == "upgrade_unfinished")
-    }
 }

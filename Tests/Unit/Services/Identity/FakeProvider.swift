@@ -72,7 +72,7 @@ extension VirtualGateway {
 
     /// A cluster at https://cairn.example that trusts `provider`.
     static func withProvider() throws -> VirtualGateway {
-        let gateway = try VirtualGateway(formatVersion: FormatVersion.teams)
+        let gateway = try VirtualGateway()
         try gateway.set("cluster.url", SettingValue(text: "https://cairn.example"))
         try gateway.trustProvider()
         return gateway

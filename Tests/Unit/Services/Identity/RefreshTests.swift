@@ -7,7 +7,7 @@ import World
 @Suite struct RefreshTests {
     private let gateway: VirtualGateway
 
-    init() throws { gateway = try VirtualGateway(formatVersion: FormatVersion.teams) }
+    init() throws { gateway = try VirtualGateway() }
 
     @Test func `the previous token works for a minute, and a later use ends the session`() throws {
         let (first, other) = try (gateway.logIn().token, gateway.logIn().token)

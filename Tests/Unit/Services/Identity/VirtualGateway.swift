@@ -29,7 +29,7 @@ final class VirtualGateway: @unchecked Sendable {
         var all: [Result<Value, any Error>] = []
     }
 
-    init(formatVersion: UInt32 = 1) throws {
+    init() throws {
         machine = VirtualWorld.Machine(name: "a", simulator: simulator)
         let network = VirtualNetwork(simulator: simulator)
         var setup = NodeSetup(
@@ -51,9 +51,7 @@ final class VirtualGateway: @unchecked Sendable {
         }
         simulator.run(for: .seconds(5))
         let verifier = try PasswordHash.make(Self.password, cost: .negligible)
-        var initial = InitialClusterState.initial
-        (initial.node.versionMin, initial.node.versionMax) = (formatVersion, formatVersion)
-        try command(.initCluster(initial))
+        try command(.initCluster(InitialClusterState.initial))
         for name in ["root", "anna"] {
             try command(
                 .createAccount(

@@ -183,7 +183,7 @@ import World
         private let node: UInt64
         private let versions: FormatVersions
 
-        init(as node: UInt64 = 1, speaking versions: FormatVersions = FormatVersions(1...1)) {
+        init(as node: UInt64 = 1, speaking versions: FormatVersions = .program) {
             self.node = node
             self.versions = versions
         }

@@ -90,7 +90,6 @@ final class MeteredCluster: @unchecked Sendable {
         for peer in 1...3 where peer != node {
             setup.peers[NodeID(UInt64(peer))] = Endpoint(host: "n\(peer)", port: 7000)
         }
-        setup.clusterVersion = FormatVersions.program.max
         setup.journal.segmentByteCount = 8 << 20
         setup.settings.balanceTicks = 0
         let (device, notifier) = (InMemoryDisk(), DriveChangeNotifier())
