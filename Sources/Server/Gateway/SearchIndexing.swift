@@ -63,9 +63,7 @@ final class SearchIndexing: Sendable {
             guard let settings, let regions = node.regions, !gateways.all.isEmpty, !Task.isCancelled
             else { continue }
             // The cluster lists the setting once all nodes can answer requests to indexes.
-            let isOn = settings.settings.contains {
-                $0.name == Setting.searchEnabled.name && $0.value.flag == true
-            }
+            let isOn = settings[.searchEnabled].flag == true
             var layout = IndexLayout(
                 gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,
                 own: node.node, language: settings[.searchLanguage].text ?? "")

@@ -152,13 +152,8 @@ struct EmbeddingsCommands {
     }
 
     private func settings() async throws -> SettingsAnswer {
-        guard case .settings(let all) = try await admin.cluster.control(.settings(SettingsQuery())),
-            all.settings.contains(where: { $0.name == Setting.embeddingsURL.name })
-        else {
-            throw AdminCommands.Refused(
-                description: "search by meaning needs a finished upgrade; check `cairn admin "
-                    + "upgrade status`")
-        }
+        guard case .settings(let all) = try await admin.cluster.control(.settings(SettingsQuery()))
+        else { throw ControlError(code: .malformed) }
         return all
     }
 }

@@ -158,13 +158,8 @@ struct MailCommands {
     }
 
     private func current() async throws -> SettingsAnswer {
-        guard case .settings(let all) = try await admin.cluster.control(.settings(SettingsQuery())),
-            all.settings.contains(where: { $0.name == Setting.mailServer.name })
-        else {
-            throw AdminCommands.Refused(
-                description: "mail can be sent once the cluster's upgrade is finished; check "
-                    + "`cairn admin upgrade status`")
-        }
+        guard case .settings(let all) = try await admin.cluster.control(.settings(SettingsQuery()))
+        else { throw ControlError(code: .malformed) }
         return all
     }
 

@@ -84,14 +84,9 @@ struct SingleSignOnCommands {
     func run(_ job: AdminSubcommand) async throws {
         guard
             case .settings(let values) = try await admin.cluster.control(.settings(SettingsQuery())),
-            values.settings.contains(where: { $0.name == Setting.ssoRequired.name }),
             case .identityProvider(let stored) = try await admin.cluster.control(
                 .identityProvider(IdentityProviderQuery()))
-        else {
-            throw AdminCommands.Refused(
-                description:
-                    "single sign-on needs a finished upgrade; check `cairn admin upgrade status`")
-        }
+        else { throw ControlError(code: .malformed) }
         switch job {
         case .ssoSet: try await set(replacing: stored.provider, values)
         case .ssoCheck: try await check(stored.provider, values)

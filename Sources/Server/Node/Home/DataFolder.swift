@@ -133,9 +133,9 @@ package struct DataFolder: Sendable {
                 "\(path) is not a standby's folder; if a disk belongs there, mount it. `cairn "
                     + "standby follow` creates a standby"
             case .otherFormat(let path, let found, let supported):
-                "\(path) has \(found.map { "format version \($0)" } ?? "an older format"), but this "
-                    + "build supports only \(supported), and has left it unchanged; get its files "
-                    + "out with the build that wrote it"
+                "\(path) has \(found.map { "format version \($0)" } ?? "an older format"), but "
+                    + "this build supports only \(supported), and has left it unchanged; get its "
+                    + "files out with the build that wrote it"
             }
         }
     }

@@ -88,14 +88,9 @@ struct SearchIndexCommands {
     }
 
     private func isEnabled() async throws -> Bool {
-        guard case .settings(let all) = try await admin.cluster.ask(.settings(SettingsQuery())),
-            let setting = all.settings.first(where: { $0.name == Setting.searchEnabled.name })
-        else {
-            throw AdminCommands.Refused(
-                description: "content can be searched once the cluster's upgrade is finished; "
-                    + "check `cairn admin upgrade status`")
-        }
-        return setting.value.flag == true
+        guard case .settings(let all) = try await admin.cluster.ask(.settings(SettingsQuery()))
+        else { throw ControlError(code: .malformed) }
+        return all[.searchEnabled].flag == true
     }
 
     /// Sends the request to each active gateway. An unreachable one has no report.
