@@ -399,6 +399,26 @@ import Testing
         #expect(row.abandonedByOthers?.byteCount == 2_097_152 && row.abandonedByOwner == nil)
     }
 
+    @Test mutating func `a gateway can read a base that the quarantine has deleted`() throws {
+        try retainDeletedData()
+        try type()
+        try saveOutside()
+        let owner = shard.actor
+        shard.actor = Self.gateway
+        let verdict = ScanVerdict(version: 1, scan: VersionScan(state: .infected))
+        _ = try shard.done(.setScan(SetScan(item: file, verdicts: [verdict])))
+        let review = ReviewVersion(action: .delete, item: file, version: 1, administrator: 1)
+        _ = try shard.apply(
+            .job(JobCommand(drive: Shard.drive, kind: .scan, step: .review(review))))
+        #expect(try versions() == [2])
+        for actor in [owner, Self.gateway] {
+            shard.actor = actor
+            let answer = try shard.ask(.manifest(ManifestQuery(item: file, version: 1, page: 0)))
+            let isRead = if case .manifest = answer { true } else { false }
+            #expect(isRead == (actor == Self.gateway))
+        }
+    }
+
     @Test func `a backup finds the chunk of a save`() throws {
         let (hash, start) = ([UInt8](repeating: 7, count: 32), try state().session.latest)
         let content = Content(source: .inlineChunks(ShortContent(chunks: hash + [1, 0, 0, 0])))
