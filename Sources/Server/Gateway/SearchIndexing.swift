@@ -62,7 +62,6 @@ final class SearchIndexing: Sendable {
             let gateways = await node.indexingGateways()
             guard let settings, let regions = node.regions, !gateways.all.isEmpty, !Task.isCancelled
             else { continue }
-            // The cluster lists the setting once all nodes can answer requests to indexes.
             let isOn = settings[.searchEnabled].flag == true
             var layout = IndexLayout(
                 gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,

@@ -21,9 +21,7 @@ package struct Setting: Sendable {
     /// Commands never show the value of a secret.
     package let isSecret: Bool
 
-    init(
-        _ name: String, _ kind: Kind, isSecret: Bool = false, _ summary: String
-    ) {
+    init(_ name: String, _ kind: Kind, isSecret: Bool = false, _ summary: String) {
         self.isSecret = isSecret
         self.name = name
         self.kind = kind

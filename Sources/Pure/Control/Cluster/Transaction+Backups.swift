@@ -78,7 +78,7 @@ extension Transaction {
     }
 
     private func backupSchedule() throws(Failure) -> BackupScheduleRow {
-        return try row(at: regional(ControlKeys.backupSchedule))
+        try row(at: regional(ControlKeys.backupSchedule))
             ?? BackupScheduleRow(
                 revision: 0, since: 0, sequence: 0, history: BackupHistory(), backupRequest: 0,
                 verificationRequest: 0)

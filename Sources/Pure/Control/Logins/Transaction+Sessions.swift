@@ -11,7 +11,7 @@ internal import Schema
 //    `account.session-max-age`.
 extension Transaction {
     func changeLogins(_ change: ChangeLogins) throws(Failure) -> ControlAnswer {
-        return switch change.step {
+        switch change.step {
         case .setProvider(let step): try setProvider(step)
         case .providerLogin(let step): try providerLogin(step)
         case .providerLogout(let step): try providerLogout(step)

@@ -49,10 +49,8 @@ extension ClusterConnection {
         let query = encoded(ShardQuery(question: .jobs(JobsQuery(question: question))))
         switch try ShardQueryAnswer(decoding: await client.read(shard, query)).answer {
         case .jobs(let answer): return answer
-        case .refused(let error) where error.code != .malformed: throw error
-        default:
-            throw AdminCommands.Refused(
-                description: "a node doesn't know jobs yet; see `cairn admin upgrade status`")
+        case .refused(let error): throw error
+        default: throw DriveError(code: .malformed)
         }
     }
 }

@@ -159,12 +159,7 @@ extension Transfers {
     private func send(_ bytes: [UInt8], with request: some APIOperation, _ client: APIClient) throws
     {
         let (body, headers) = encoded(bytes)
-        do {
-            try client.call(request, body: .bytes(body), headers: headers)
-        } catch let refusal as APIClient.Refused where refusal.status == 415 && !headers.isEmpty {
-            throw TransferError(
-                "the server doesn't accept compressed uploads; upgrade it, or omit --compress")
-        }
+        try client.call(request, body: .bytes(body), headers: headers)
         // The progress display counts the file's bytes.
         pool.progress.sent.wrappingAdd(bytes.count - body.count, ordering: .relaxed)
     }
