@@ -11,8 +11,7 @@ internal import Schema
 //    `account.session-max-age`.
 extension Transaction {
     func changeLogins(_ change: ChangeLogins) throws(Failure) -> ControlAnswer {
-        guard cluster.formatVersion >= FormatVersion.teams else { throw refusal(.malformed) }
-        return switch change.step {
+        switch change.step {
         case .setProvider(let step): try setProvider(step)
         case .providerLogin(let step): try providerLogin(step)
         case .providerLogout(let step): try providerLogout(step)
