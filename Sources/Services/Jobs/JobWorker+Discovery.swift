@@ -11,7 +11,7 @@ internal import World
 // when it starts, when the enabled kinds change, and after it may have missed changes.
 extension JobWorker {
     struct Discovery {
-        /// Whether all nodes know jobs, and the settings have been read.
+        /// Whether the settings have been read.
         var isStarted = false
         var isControlStale = true
         var settings: SettingsAnswer?

@@ -11,7 +11,7 @@ package import World
 ///    So it doesn't wake idle groups, apart from a check every `rescanInterval`.
 /// 2. It prefers the kinds in their order, but every tenth job is the one that has waited longest.
 /// 3. One kind never takes all slots, so a slow kind can't block the others.
-/// 4. It enables its kinds in all drives, once every node knows jobs (`+Discovery`).
+/// 4. It enables its kinds in all drives (`+Discovery`).
 /// 5. Workers don't coordinate. The leases of the drives decide between them.
 /// 6. After a slow job, other drives come first for as long as it has taken. Otherwise each of their
 ///    jobs would wait for another slow one.

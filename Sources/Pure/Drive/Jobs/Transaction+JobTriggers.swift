@@ -3,8 +3,7 @@ internal import Schema
 
 // The jobs of files.
 //
-// 1. Only drives in which a kind is enabled get such jobs. So a drive behaves as before until every
-//    node knows them.
+// 1. Only drives in which a kind is enabled get such jobs.
 // 2. A file that needs a job gets it from the command that writes its entry, or from the backfill.
 //    The backfill walks the drive's items, a few with each lease that finds no job due.
 // 3. Jobs never make a save fail. If the queue is full or the transaction is large, the backfill

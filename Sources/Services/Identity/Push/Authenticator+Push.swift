@@ -90,11 +90,8 @@ extension Authenticator {
         _ = try await command(.setPushSubscription(set), from: .cluster)
     }
 
-    /// The setting is missing until every node knows subscriptions.
     private func isPushEnabled() async throws -> Bool {
-        try await settings().settings.contains {
-            $0.name == Setting.pushEnabled.name && $0.value.flag == true
-        }
+        try await settings()[.pushEnabled].flag == true
     }
 
     private func setPushSubscription(
