@@ -11,21 +11,31 @@ import PackagePlugin
         option (pb_c_file).gen_pack_helpers = false; option optimize_for = CODE_SIZE;
         """
 
-    /// Both scripts take the folder of the `.proto` files, the output folder and the generator.
-    private static let cScript = """
-        cd "$2" && rm -rf include && mkdir include && cd include && cp "$1"/*.proto .
+    private static let cCommands = """
+        mkdir include && cp "$1"/*.proto .
         sed -i 's|^package cairn;|& \(options)|' *.proto
-        protoc-c --c_out=. *.proto
-        printf '#include "%s"\\n' *.pb-c.h > messages.h
-        cat *.pb-c.c > ../messages.c
-        rm *.proto *.pb-c.c
+        protoc-c --c_out=include *.proto
+        (cd include && printf '#include "%s"\\n' *.pb-c.h > messages.h)
+        cat include/*.pb-c.c > messages.c
+        rm *.proto include/*.pb-c.c
         """
 
-    private static let swiftScript = """
-        protoc-c --proto_path="$1" --include_source_info --descriptor_set_out="$2/descriptors" \
-            "$1"/*.proto
-        "$3" "$2/descriptors" "$2"
+    private static let swiftCommands = """
+        protoc-c --proto_path="$1" --include_source_info --descriptor_set_out=descriptors "$1"/*.proto
+        "$3" descriptors .
         """
+
+    /// The script takes the folder of the `.proto` files, the output folder and the generator. It
+    /// runs again whenever the package gains a file, so it leaves unchanged outputs untouched.
+    /// Otherwise `Schema` would be compiled again each time.
+    private static func script(_ commands: String) -> String {
+        """
+        rm -rf "$2/new" && mkdir "$2/new" && cd "$2/new"
+        \(commands)
+        for file in $(find . -type f); do cmp -s $file ../$file || cp --parents $file ..; done
+        rm -r "$2/new"
+        """
+    }
 
     func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
         let folder = context.package.directoryURL.appending(path: "Sources/Base/Schema/Proto")
@@ -35,8 +45,8 @@ import PackagePlugin
         let generator = try context.tool(named: "schema-generator").url
         let (script, outputs) =
             target.name == "CSchema"
-            ? (Self.cScript, ["messages.c", "include/messages.h"])
-            : (Self.swiftScript, names.map { $0 + ".swift" })
+            ? (Self.script(Self.cCommands), ["messages.c", "include/messages.h"])
+            : (Self.script(Self.swiftCommands), names.map { $0 + ".swift" })
         return [
             .buildCommand(
                 displayName: "Generating \(target.name)", executable: URL(filePath: "/bin/sh"),
