@@ -4,13 +4,12 @@ import re
 import time
 from pathlib import Path
 
-from .part import FAILED, KNOWN, PASSED, RELEASE, tail
+from .part import FAILED, KNOWN, PASSED, RELEASE, SKIPPED, tail
 
 SIMULATOR = RELEASE / "cairn-sim"
 VARIANTS = ["shards --locks", "shards --holds", "shards --parts"]
 # The number of fixed seeds, where it isn't ten.
 SEED_COUNTS = {"raft": 100, "stores": 100, "devices": 100}
-KNOWN_FAILURES = Path("Simulation/KnownFailures")
 
 
 def all_hunts(part):
@@ -35,10 +34,7 @@ def run_seeds(part, hunt, first, count):
 def run_fixed_seeds(part):
     def run(hunt, count):
         output, failures = run_seeds(part, hunt, 1, count)
-        for failure in failures:
-            part.add(FAILED, *failure)
-        if not failures:
-            part.add(PASSED, hunt)
+        record(part, hunt, failures, known={})
         return output
 
     for hunt in all_hunts(part):
@@ -51,15 +47,31 @@ def run_fixed_seeds(part):
              "\n".join(sorted(second - first)))
 
 
-def known_failure(hunt, reason):
-    """Returns the file that describes this failure, if there is one."""
-    for path in sorted(KNOWN_FAILURES.glob("*.txt")):
-        header = dict(re.findall(r"^# (Hunts|Matches): (.*)", path.read_text(), re.M))
-        if hunt in header["Hunts"].split(", ") and re.search(header["Matches"], reason):
-            return path
+def known_failures():
+    """Maps each file to the fields of its header."""
+    return {
+        path: dict(re.findall(r"^# (\w+): (.*)", path.read_text(), re.M))
+        for path in sorted(Path("Simulation/KnownFailures").glob("*.txt"))}
+
+
+def record(part, hunt, failures, known):
+    for command, reason in failures:
+        paths = [
+            str(path) for path, header in known.items()
+            if hunt in header["Hunts"].split(", ") and re.search(header["Matches"], reason)]
+        part.add(KNOWN if paths else FAILED, command, "\n".join([reason, *paths]))
+    if not failures:
+        part.add(PASSED, hunt)
 
 
 def run_new_seeds(part, seconds):
+    known = known_failures()
+    for path, header in known.items():
+        hunt = header["Hunts"].split(", ")[0]
+        if failures := run_seeds(part, hunt, int(header["Seed"]), 1)[1]:
+            record(part, hunt, failures, {path: header})
+        else:
+            part.add(SKIPPED, str(path), "its seed doesn't reach the failure in this build")
     for hunt in all_hunts(part):
         # A seed takes longer than a microsecond, so no two runs share one.
         first, done, start, failures = time.time_ns() // 1000, 0, part.cpu_seconds, []
@@ -67,10 +79,5 @@ def run_new_seeds(part, seconds):
             count = max(2, min(4 * done, int(done * (seconds - used) / max(used, 0.01))))
             failures += run_seeds(part, hunt, first + done, count)[1]
             done += count
-        for command, reason in failures:
-            if path := known_failure(hunt, reason):
-                part.add(KNOWN, command, f"{reason}\nSee {path}.")
-            else:
-                part.add(FAILED, command, reason)
-        if not failures:
-            part.add(PASSED, hunt)
+        # The known failures are rare. A frequent one with the same message is another bug.
+        record(part, hunt, failures, known if len(failures) <= 2 + done // 200 else {})
