@@ -11,8 +11,8 @@ BUILD_PACKAGES = g++ libedit2 libncurses6 libxml2 tzdata \
 # A server renders thumbnails and reads PDFs with these.
 RUN_PACKAGES = bubblewrap ca-certificates ffmpeg libvips-tools poppler-utils
 # The tests start a clamd of their own, so you can disable the services that Debian starts with it.
-TEST_PACKAGES = $(RUN_PACKAGES) chromium clamav-daemon curl fuse3 iproute2 jq litmus nextcloud-desktop-cmd \
-	nftables patch procps python3-venv rclone tesseract-ocr
+TEST_PACKAGES = $(RUN_PACKAGES) chromium-headless-shell clamav-daemon curl fuse3 iproute2 jq litmus nextcloud-desktop-cmd \
+	nftables openssl patch procps python3-venv rclone tesseract-ocr
 ALL_TEST_PACKAGES = $(TEST_PACKAGES) cadaver davfs2 debootstrap fio forensics-samples-files glewlwyd \
 	libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui owncloud-client-cmd restic \
 	rsync s3cmd sqlite3 systemd-container vim
