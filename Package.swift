@@ -47,6 +47,13 @@ func settings(of name: String, _ optimization: Optimization, flags: [String] = [
 /// on a program that has this setting.
 let staticRuntime = LinkerSetting.unsafeFlags(["-static-stdlib"])
 
+/// Modules are compiled for the shared Foundation, so they don't name the parts of the static one.
+let staticFoundation = LinkerSetting.unsafeFlags([
+    "-lFoundation", "-lCoreFoundation", "-lFoundationInternationalization",
+    "-lFoundationEssentials", "-l_FoundationICU", "-l_FoundationCollections",
+    "-l_FoundationCShims", "-lswiftSynchronization",
+])
+
 /// A C library of the system: a module map and a shim header, nothing else.
 func library(_ name: String) -> Target {
     .systemLibrary(name: name, path: "Sources/CLibraries/\(name)")
@@ -383,7 +390,7 @@ let package = Package(
                 "Scenarios",
                 "Scripts",
                 "StorageMachines", "SyncDevices", "Timeline",
-            ], linking: [staticRuntime]),
+            ], linking: [staticRuntime, staticFoundation]),
         support(
             "Cases", at: "Simulation/Cases", optimize: .none,
             uses: ["Histories", "Raft", "RaftCluster", "Scripts"]),
@@ -454,7 +461,7 @@ let package = Package(
                 "Drive", "HTTP", "Journal", "KeyValue", "NativeClient", "Node", "Placement",
                 "Platform", "Raft", "RealNodes", "Replication", "RocksDB", "Schema", "Storage",
                 "TestCertificates", "TestSupport", "World",
-            ], excluding: ["Files", "Sync"], linking: [staticRuntime]),
+            ], excluding: ["Files", "Sync"], linking: [staticRuntime, staticFoundation]),
         program(
             "cairn-with-trap", at: "Tests/Support/cairn-with-trap",
             uses: ["Application", "KeyValue", "Replication"]),

@@ -3,7 +3,7 @@ internal import CommandLine
 internal import Platform
 package import Node
 internal import OfficeText
-package import Replication
+internal import Replication
 
 /// Runs the command in the arguments of this process, and exits.
 @MainActor package func runCommandLine(wrap: @escaping StateMachineWrapper = { $0 }) async {

@@ -10,11 +10,6 @@ import Testing
             provider: IdentityProviderRow(
                 issuer: "idp", client: "cairn", secret: [], groupsClaim: "groups")))
 
-    private func cluster() throws -> ControlGroup {
-        var group = try ControlGroup()
-        return group
-    }
-
     private func command(_ step: ChangeLoginsStep) -> ControlCommandBody {
         .changeLogins(ChangeLogins(step: step))
     }
@@ -34,7 +29,7 @@ import Testing
     }
 
     @Test func `no account can claim a login, and users change only their own`() throws {
-        var group = try cluster()
+        var group = try ControlGroup()
         try group.done(command(Self.provider))
         group.actor = try group.account("anna")
         for step in [
@@ -50,7 +45,7 @@ import Testing
     @Test func `logins keep the indexes consistent, and a forgotten challenge stays refused`()
         throws
     {
-        var group = try cluster()
+        var group = try ControlGroup()
         try group.done(command(Self.provider))
         #expect(try group.refused(login(1, until: .max, issuer: "former")) == .challengeUsed)
         let first = login(1, until: group.time + 60 * ControlGroup.second)

@@ -45,7 +45,8 @@ import Testing
             found += try await log.entries(AuditLog.Filter(), before: cursor, countMax: 7).map(
                 \.position)
         }
-        #expect(found.count == 9 + 20 * 2 * 5)
+        let count: Int = 9 + 20 * 2 * 5
+        #expect(found.count == count)
         #expect(found == Set(found).sorted(by: >))
     }
 
@@ -53,7 +54,8 @@ import Testing
         var filter = AuditLog.Filter()
         (filter.user, filter.since, filter.until) = (2, 2, 2)
         let found = try await log.entries(filter, countMax: 1_000)
-        #expect(found.count == 1 + 20 * 2)
+        let count: Int = 1 + 20 * 2
+        #expect(found.count == count)
         #expect(found.allSatisfy { $0.user == "user:2" && $0.position.time == 2 })
     }
 
