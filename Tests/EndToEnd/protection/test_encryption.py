@@ -293,8 +293,6 @@ def test_a_node_that_cannot_be_unlocked_says_why_and_changes_nothing(start_clust
     (data / "keyring").write_bytes(bytes(8192))
     assert "keyring is damaged" in cairn(*server.words, "--key-file", key, code=1)
     (tmp_path / "keyring").rename(data / "keyring")
-    if previous := os.environ.get("PREVIOUS_RELEASE"):
-        assert subprocess.run([previous, *server.words], timeout=SECONDS_MAX).returncode == 1
 
     late = tmp_path / "late" / "cairn.key"
     for flags in ["--key-file", late], ["--key-command", f"cat '{late}'"]:

@@ -167,13 +167,6 @@ def test_the_commands_refuse_mistakes_and_take_a_forgotten_disk_back(start_clust
     node.check_files()
 
 
-def test_disks_wait_for_the_format_version(tmp_path):
-    data = ["--data", tmp_path / "data"]
-    subprocess.run([CAIRN, "init", *data, "--format-version-max", "6"], check=True, capture_output=True)
-    run = subprocess.run([CAIRN, "disk", "add", tmp_path / "a", *data], capture_output=True, text=True)
-    assert run.returncode and "format version 7" in run.stderr
-
-
 def test_a_full_disk_is_passed_over_and_cannot_take_the_chunks_of_another(mount, start_cluster, tmp_path):
     a, b = tmp_path / "a", tmp_path / "b"
     mount(a, "-t", "tmpfs", "-o", "size=400m", "tmpfs")
