@@ -1,40 +1,114 @@
-"""Clusters for tests that start their own nodes."""
+"""The fixtures of all end-to-end tests. Workers run whole modules, and no cluster outlives its module."""
+
+import contextlib
+import itertools
+import os
+import re
+import shutil
+import signal
+from pathlib import Path
 
 import pytest
 
-from local_cluster import PORT, User, cluster
+pytest.register_assert_rewrite("harness.accounts", "harness.computers", "search.searcher", "teams.members")
+
+from harness.cluster import Cluster, cluster
+from harness.machine import FOLDER, ROOT, TRUSTED_CERTIFICATES, mounts_below, require, temporary_folder
+from harness.waiting import until_done
+
+# These modules start first, so that no worker is left alone with one at the end.
+LONG_MODULES = """
+    protection/test_archive.py tiers/test_cold.py tiers/test_regions.py clients/test_failover.py
+    """.split()
 
 
-class Cluster:
-    """A cluster of `cluster/local` in a folder of its own. Its ports follow PORT + `offset`."""
+def pytest_configure():
+    # Fixtures end their processes after an interrupt.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
 
-    def __init__(self, folder, offset, **variables):
-        self.folder = folder
-        self.variables = {"LOCAL_FOLDER": str(folder), "LOCAL_PORT": str(PORT + offset), **variables}
 
-    def run(self, *words):
-        return cluster(*map(str, words), **self.variables)
+def pytest_collection_modifyitems(items):
+    ranks = {module: rank for rank, module in enumerate(LONG_MODULES)}
+    items.sort(key=lambda item: ranks.get(item.nodeid.split("::")[0], len(ranks)))
 
-    def admin(self, *words):
-        return self.run("cairn", "admin", *words)
 
-    def user(self, name):
-        return User(name, **self.variables)
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item):
+    report = yield
+    if report.failed:
+        output = ROOT / ".build/test-output" / re.sub(r"[^\w.]+", "-", f"{item.nodeid[:200]} {report.when}")
+        keep_output(item, report, output)
+        report.sections.append(("Kept output", str(output)))
+    return report
 
-    def data(self, node):
-        return self.folder / str(node) / "data"
+
+def keep_output(item, report, output):
+    """Saves the failure with the clients' output, the log of each server, and a screenshot of each page."""
+    shutil.rmtree(output, ignore_errors=True)
+    output.mkdir(parents=True)
+    (output / "test.log").write_text("\n".join([report.longreprtext, report.capstdout, report.capstderr]), errors="replace")
+    mounts = mounts_below(FOLDER)
+    for parent, folders, files in os.walk(FOLDER):
+        # A drive whose client hangs would block the walk.
+        folders[:] = [name for name in folders if name != "data" and "fuse" not in mounts.get(f"{parent}/{name}", "")]
+        for log in (Path(parent, name) for name in files if name.split(".")[-1] == "log"):
+            with contextlib.suppress(OSError):
+                shutil.copy(log, output / "-".join(log.relative_to(FOLDER).parts))
+    if browser := item.funcargs.get("browser"):
+        for number, page in enumerate(page for context in browser.contexts for page in context.pages):
+            with contextlib.suppress(Exception):
+                page.screenshot(path=output / f"page-{number}.png")
+
+
+@pytest.fixture(scope="session", autouse=True)
+def worker_folder():
+    """Keeps the files of all programs out of the user's home folder."""
+    FOLDER.mkdir()
+    FOLDER.chmod(0o755)
+    shutil.copyfile("/etc/ssl/certs/ca-certificates.crt", TRUSTED_CERTIFICATES)
+    os.environ |= {f"XDG_{kind}_HOME": str(FOLDER / kind.lower()) for kind in ("CONFIG", "STATE", "CACHE", "DATA")}
+    os.environ["TMPDIR"] = str(FOLDER)
+    yield
+    shutil.rmtree(FOLDER)
+
+
+@pytest.fixture(autouse=True)
+def requirements(request):
+    for marker in request.node.iter_markers("needs"):
+        require(*marker.args)
+
+
+@pytest.fixture
+def tmp_path():
+    with temporary_folder() as folder:
+        yield folder
+
+
+@pytest.fixture(scope="module", autouse=True)
+def shared_cluster(request):
+    """Runs the three nodes of `harness.cluster.cluster`, except for the tests that start their own."""
+    if request.path.parent.name not in ("docs", "protection", "tiers") and not request.node.get_closest_marker("no_shared_cluster"):
+        request.addfinalizer(lambda: cluster.run("destroy"))
+        cluster.run("up", 3)
+        until_done(lambda: cluster.admin("status"))
+
+
+@pytest.fixture(scope="module")
+def single_node():
+    """A cluster of one node for all tests of a module."""
+    with Cluster(FOLDER / "single-node") as single:
+        single.run("up", 1)
+        yield single
 
 
 @pytest.fixture
 def start_cluster(tmp_path):
-    """Starts a cluster, which is destroyed after the test. A test can start a second if the first has up to four nodes."""
-    clusters = []
-
+    """Starts a cluster, which is destroyed after the test."""
     def start(node_count=1, **variables):
-        clusters.append(Cluster(tmp_path / f"cluster-{len(clusters)}", 50 * len(clusters), **variables))
-        clusters[-1].run("up", node_count)
-        return clusters[-1]
+        started = cleanup.enter_context(Cluster(tmp_path / f"cluster-{next(numbers)}", **variables))
+        started.run("up", node_count)
+        return started
 
-    yield start
-    for started in clusters:
-        started.run("destroy")
+    numbers = itertools.count()
+    with contextlib.ExitStack() as cleanup:
+        yield start

@@ -5,7 +5,7 @@ import contextlib
 import itertools
 import threading
 
-from local_cluster import PORT, TLS
+from harness.cluster import PORT, TLS
 
 
 class Balancer:

@@ -4,11 +4,9 @@ import contextlib
 
 import pytest
 
-pytest.register_assert_rewrite("accounts")
-
-from accounts import Account
-from balancer import Balancer
-from local_cluster import cluster, restart
+from clients.balancer import Balancer
+from harness.accounts import Account
+from harness.cluster import cluster
 
 
 @pytest.fixture
@@ -45,12 +43,12 @@ def kill():
     dead = []
 
     def kill(node):
-        cluster("kill", str(node))
+        cluster.run("kill", str(node))
         dead.append(node)
 
     def revive():
         while dead:
-            restart(str(dead.pop()))
+            cluster.run("restart", str(dead.pop()))
 
     kill.revive, kill.dead = revive, dead
     yield kill

@@ -5,10 +5,10 @@ from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
 import pytest
 
-from local_cluster import PORT
-from signer import Signer, outcome, refusal
-from test_locks import lock, token_of
-from test_user_tree import share_plans
+from clients.test_locks import lock, token_of
+from clients.test_user_tree import share_plans
+from harness.cluster import PORT
+from harness.signer import Signer, outcome, refusal
 
 # Swift sorts a run of marks in quadratic time whenever it compares the text.
 MARKS = "\u0301" * 100 + "\u0316" * 100

@@ -2,7 +2,8 @@
 
 import pytest
 
-from accounts import MIB, hashes, make_tree, needs
+from harness.accounts import MIB, hashes, make_tree
+from harness.machine import needs
 
 smoke = pytest.mark.smoke
 # Clients send other forms of body over plain HTTP than over TLS.

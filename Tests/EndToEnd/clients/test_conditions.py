@@ -1,13 +1,13 @@
 """Each request that changes a file obeys each of its conditions, whichever way the server carries it out."""
 
-import time
 
 import pytest
 
-from accounts import MIB
-from signer import Signer, outcome
-from test_user_tree import SHARE, share_plans
-from test_webdav import DECLARATIONS, MARCH_2021, place, properties
+from clients.test_user_tree import SHARE, share_plans
+from clients.test_webdav import DECLARATIONS, MARCH_2021, place, properties
+from harness.accounts import MIB
+from harness.signer import Signer, outcome
+from harness.waiting import eventually
 
 PATCH = f"<d:propertyupdate {DECLARATIONS}><d:set><d:prop><x:a>1</x:a></d:prop></d:set></d:propertyupdate>"
 
@@ -37,8 +37,7 @@ def test_a_move_or_copy_obeys_the_conditions_on_both_of_its_ends(anna, ben, meth
     share_plans(ben, anna)
     assert ben.dav("PUT", "note", "note").status == 201
     ben.cairn("share", "/note", "--with", anna.name, "--permission", "editor")
-    while len(anna.api("GET", "shared-with-me")["items"]) < 2:
-        time.sleep(0.1)
+    eventually(lambda: len(anna.api("GET", "shared-with-me")["items"]) >= 2)
     (stale, current), (stale_target, current_target) = put_twice(anna, "source"), put_twice(anna, target)
     on_target = f"</dav/{target.replace(' ', '%20')}> ([{{}}])".format
     before = anna.stored(), ben.stored()

@@ -1,13 +1,14 @@
 """Clients go on while a node dies, and nothing that happens to the cluster changes an ETag."""
 
 import json
-import time
 
 import pytest
 
-from accounts import MIB, hashes, make_tree, needs
-from local_cluster import cluster, kill_and_restart
-from test_sync_apps import backdate, outwait_backoff
+from clients.test_sync_apps import backdate, outwait_backoff
+from harness.accounts import MIB, hashes, make_tree
+from harness.cluster import cluster
+from harness.machine import needs
+from harness.waiting import eventually
 
 CLIENTS = [pytest.param(name, marks=[] if name == "aws" else needs(name.split("-")[0])) for name in (
     "rclone-other", "rclone-nextcloud", "rclone-s3", "aws", "s3cmd", "nextcloudcmd", "owncloudcmd")]
@@ -145,7 +146,7 @@ def test_restarts_and_moved_slots_change_no_etag(anna, gateway):
     sync = anna.syncer("nextcloudcmd", gateway.url, anna.home / "laptop")
     sync()
     for node in 1, 2, 3:
-        kill_and_restart(str(node))
+        cluster.kill_and_restart(str(node))
         assert all_tags(anna, node) == tags
     move_slot_of(anna)
     assert all_tags(anna, 2) == tags
@@ -160,12 +161,10 @@ def test_restarts_and_moved_slots_change_no_etag(anna, gateway):
 def move_slot_of(account):
     """Moves the account's drive to a new shard. A drive's slot is the upper 12 bits of its id."""
     def admin(*words):
-        return json.loads(cluster("cairn", "admin", "shard", *words, "--json"))
+        return json.loads(cluster.admin("shard", *words, "--json"))
 
     slot = int(account.items("root")[0]["id"].split("-")[0], 16) >> 52
     shard = admin("add")["shard"]
-    while f'"shard":{shard},"state":"serving"' not in cluster("cairn", "admin", "shard", "list", "--json"):
-        time.sleep(0.2)
+    eventually(lambda: f'"shard":{shard},"state":"serving"' in cluster.admin("shard", "list", "--json"))
     admin("move", str(slot), "--to", str(shard))
-    while not any(row["shard"] == shard and row["slots"] for row in admin("list")):
-        time.sleep(0.2)
+    eventually(lambda: any(row["shard"] == shard and row["slots"] for row in admin("list")))

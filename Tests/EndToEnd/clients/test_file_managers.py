@@ -1,13 +1,13 @@
 """General WebDAV clients."""
 
-import os
 import re
 import shutil
-import time
 
 import pytest
 
-from accounts import MIB, SECONDS_MAX, hashes, make_tree, needs
+from harness.accounts import MIB, hashes, make_tree
+from harness.machine import needs
+from harness.waiting import eventually
 
 
 @needs("litmus")
@@ -49,8 +49,7 @@ def test_curl_uploads_from_a_pipe_and_resumes_a_download(anna, gateway):
     assert anna.stored() == {"large.bin": hashes(source)["large.bin"]}
 
 
-@needs("mount.davfs")
-@pytest.mark.skipif(os.geteuid() != 0 or not os.path.exists("/dev/fuse"), reason="davfs2 needs FUSE and root")
+@needs("mount.davfs", "FUSE", "root")
 @pytest.mark.parametrize("loses_node", [False, True])
 def test_davfs2_mounts_the_drive(anna, new_balancer, kill, loses_node):
     source, mount = make_tree(anna.home / "source", large=5 * MIB), anna.home / "mount"
@@ -73,11 +72,6 @@ def test_davfs2_mounts_the_drive(anna, new_balancer, kill, loses_node):
     finally:
         anna.run("umount", "-i", mount)
     # The daemon finishes its uploads after the unmount.
-    deadline = time.monotonic() + SECONDS_MAX
-    while loses_node and not kill.dead and time.monotonic() < deadline:
-        time.sleep(0.5)
-    assert bool(kill.dead) == loses_node
+    eventually(lambda: bool(kill.dead) == loses_node)
     kill.revive()
-    while anna.stored("tree") != hashes(source) and time.monotonic() < deadline:
-        time.sleep(0.5)
-    assert anna.stored("tree") == hashes(source)
+    eventually(lambda: anna.stored("tree") == hashes(source))

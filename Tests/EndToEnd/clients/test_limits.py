@@ -7,9 +7,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from accounts import MIB, SECONDS_MAX, metric
-from local_cluster import TLS
-from signer import Signer
+from harness.accounts import MIB, metric
+from harness.cluster import TLS
+from harness.signer import Signer
+from harness.waiting import SECONDS_MAX
 
 KEY_COUNT = int(os.environ.get("KEY_COUNT", 30_000))
 

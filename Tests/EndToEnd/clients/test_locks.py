@@ -1,11 +1,10 @@
 """WebDAV locks and the `If` header, across nodes, users and protocols. litmus has the basic cases."""
 
 import concurrent.futures
-import time
 
 import pytest
 
-from accounts import SECONDS_MAX
+from harness.waiting import eventually
 
 D = "{DAV:}"
 DISCOVERY = '<propfind xmlns="DAV:"><prop><lockdiscovery/><supportedlock/></prop></propfind>'
@@ -69,10 +68,7 @@ def test_a_lock_expires_and_never_lasts_over_an_hour(anna):
     assert reply.xml.findtext(f".//{D}timeout") == "Second-3600"
     refresh = {"If": f"({token_of(reply)})", "Timeout": "Second-1"}
     assert anna.dav("LOCK", "file", headers=refresh).xml.findtext(f".//{D}timeout") == "Second-1"
-    end = time.monotonic() + SECONDS_MAX
-    while anna.dav("PUT", "file", "other").status == 423:
-        assert time.monotonic() < end
-        time.sleep(0.2)
+    eventually(lambda: anna.dav("PUT", "file", "other").status != 423)
     assert anna.dav("LOCK", "file", headers=refresh).status == 412
 
 
@@ -115,10 +111,7 @@ def test_a_token_is_useless_to_another_user(anna, ben):
     anna.api("POST", "shares", {
         "resource_id": anna.api("GET", "files?path=/team")["id"], "share_with": [ben.name], "permission": "write"})
     shared = "Shared with me/team/file"
-    end = time.monotonic() + SECONDS_MAX
-    while ben.dav("HEAD", "Shared with me/team/").status != 200:
-        assert time.monotonic() < end
-        time.sleep(0.1)
+    eventually(lambda: ben.dav("HEAD", "Shared with me/team/").status == 200)
     token = token_of(lock(ben, shared))
     assert href(active_locks(anna, "team/file")["/dav/team/file"][0], "locktoken") is None
     assert anna.dav("PUT", "team/file", "x", {"If": f"({token}) (Not <DAV:no-lock>)"}).status == 423

@@ -4,14 +4,15 @@ import hashlib
 import json
 import random
 import struct
-import time
 import urllib.parse
 import zlib
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from accounts import MIB, needs
+from harness.accounts import MIB
+from harness.machine import needs
+from harness.waiting import eventually
 
 NAMESPACES = {"d": "DAV:", "oc": "http://owncloud.org/ns", "nc": "http://nextcloud.org/ns"}
 DECLARATIONS = " ".join(f'xmlns:{prefix}="{name}"' for prefix, name in NAMESPACES.items())
@@ -55,8 +56,7 @@ def put(user, path, content=b"text", **headers):
 
 def share(owner, path, user, permissions):
     created = ocs(owner, "POST", SHARES, path=path, shareType=0, shareWith=user.name, permissions=permissions)
-    while not user.api("GET", "shared-with-me")["items"]:
-        time.sleep(0.1)
+    eventually(lambda: user.api("GET", "shared-with-me")["items"])
     return created
 
 

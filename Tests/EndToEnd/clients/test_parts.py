@@ -4,7 +4,7 @@ import hashlib
 import random
 from concurrent.futures import ThreadPoolExecutor
 
-from accounts import MIB
+from harness.accounts import MIB
 
 
 def assemble(anna, folder, name, content, node=1):

@@ -3,15 +3,15 @@ when it is sent twice."""
 
 import copy
 import re
-import shutil
-import time
 from pathlib import Path
 
 import pytest
 
-from local_cluster import ROOT, User, cluster
-from signer import Signer
-from test_nextcloud import DECLARATIONS, PNG, SHARES, members, ocs, put, term, upload_pieces, url
+from clients.test_nextcloud import DECLARATIONS, PNG, SHARES, members, ocs, put, term, upload_pieces, url
+from harness.cluster import User, cluster
+from harness.machine import ROOT, has
+from harness.signer import Signer
+from harness.waiting import eventually
 
 ROLES = ["owner", "editor", "viewer", "stranger", "read-only", "disabled"]
 # The last two roles are the owner with a read-only token and key, and the owner after the account was disabled.
@@ -95,7 +95,7 @@ s3_delete_bucket              DELETE empty                                    20
 s3_create_bucket              PUT new                                         200 200 200 200 403 403 409
 """
 ROWS = [(words[0], words[1:-7], list(map(int, words[-7:]))) for words in map(str.split, TABLE.splitlines()[2:])]
-if not (shutil.which("vipsthumbnail") and shutil.which("bwrap")):
+if not (has("vipsthumbnail") and has("bwrap")):
     ROWS = [row for row in ROWS if row[0] != "dav_preview"]
 ANONYMOUS = {"dav_status", "dav_login", "dav_login_poll", "ocs_capabilities"}
 BODIES = {
@@ -136,8 +136,7 @@ class Scene:
             # The stranger has access to another folder of the same drive.
             folder, permission = ("/Other", "editor") if role == "stranger" else ("/Plans", role)
             owner.cairn("share", folder, "--with", user.name, "--permission", permission)
-            while not user.api("GET", "shared-with-me")["items"]:
-                time.sleep(0.1)
+            eventually(lambda: user.api("GET", "shared-with-me")["items"])
         wish = {"name": "Table", "is_read_only": role == "read-only"}
         user.app_password = user.api("POST", "me/tokens", wish)["token"]
         key = user.api("POST", "me/access-keys", wish | {"name": "Key"})
@@ -201,7 +200,7 @@ def test_each_role_may_do_what_the_table_says(anna, ben, role):
         for node in 1, 2, 3:
             assert scene.send("dav_get", "GET", "{plans}/secret", node=node).status == 200
             assert scene.send("s3_get_object", "GET", "Plans/secret", node=node).status == 200
-        cluster("cairn", "admin", "user", "disable", anna.name)
+        cluster.admin("user", "disable", anna.name)
     wrong = []
     for number, (operation, request, statuses) in enumerate(ROWS):
         reply = scene.send(operation, *request, node=1 + number % 3)
@@ -211,7 +210,7 @@ def test_each_role_may_do_what_the_table_says(anna, ben, role):
             assert b"secret" not in reply.body and b"Plans" not in reply.body, request
     assert not wrong, "\n".join(wrong)
     if role == "disabled":
-        cluster("cairn", "admin", "user", "enable", anna.name)
+        cluster.admin("user", "enable", anna.name)
         User.__init__(anna, anna.name)
         anna.app_password = anna.api("POST", "me/tokens", {"name": "Again"})["token"]
     if role not in ("owner", "editor"):

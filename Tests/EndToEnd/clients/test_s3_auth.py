@@ -7,9 +7,10 @@ from base64 import b64encode
 
 import pytest
 
-from accounts import MIB, needs
-from local_cluster import PORT
-from signer import SIGNED_CHUNKS, Signer, outcome, sha256
+from harness.accounts import MIB
+from harness.cluster import PORT
+from harness.machine import needs
+from harness.signer import SIGNED_CHUNKS, Signer, outcome, sha256
 
 smoke = pytest.mark.smoke
 URL = f"https://127.0.0.1:{PORT + 10}"

@@ -5,9 +5,9 @@ import random
 
 import pytest
 
-from accounts import MIB
-from local_cluster import PORT
-from signer import Signer, outcome, refusal, sha256
+from harness.accounts import MIB
+from harness.cluster import PORT
+from harness.signer import Signer, outcome, refusal, sha256
 
 FIRST, LAST = random.Random(1).randbytes(5 * MIB), b"the last part"
 

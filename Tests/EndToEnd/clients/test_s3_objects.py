@@ -8,8 +8,8 @@ import urllib.request
 import pytest
 from botocore.exceptions import ClientError
 
-from accounts import AWKWARD_NAMES
-from local_cluster import TLS
+from harness.accounts import AWKWARD_NAMES
+from harness.cluster import TLS
 
 
 @pytest.fixture

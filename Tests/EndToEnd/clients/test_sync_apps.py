@@ -6,7 +6,9 @@ import time
 
 import pytest
 
-from accounts import MIB, hashes, make_tree, needs
+from harness.accounts import MIB, hashes, make_tree
+from harness.machine import needs
+from harness.waiting import eventually
 
 NEXTCLOUD = pytest.param("nextcloudcmd", marks=needs("nextcloudcmd"))
 OWNCLOUD = pytest.param("owncloudcmd", marks=needs("owncloudcmd"))
@@ -84,8 +86,7 @@ def test_a_shared_folder_is_synced_with_its_rights(anna, ben, gateway, program):
     ben.put(readable, "rule.txt", b"rule")
     ben.cairn("share", "/Plans", "--with", anna.name, "--permission", "editor")
     ben.cairn("share", "/Rules", "--with", anna.name, "--permission", "viewer")
-    while len(anna.api("GET", "shared-with-me")["items"]) < 2:
-        time.sleep(0.1)
+    eventually(lambda: len(anna.api("GET", "shared-with-me")["items"]) >= 2)
     laptop = anna.home / "laptop"
     shared, sync = laptop / "Shared with me", anna.syncer(program, gateway.url, laptop)
     sync()

@@ -1,9 +1,11 @@
 """Team drives over WebDAV and S3."""
 
 import pytest
-from accounts import MIB, Account, hashes, make_tree, needs
 from botocore.exceptions import ClientError
-from local_cluster import create_team
+
+from harness.accounts import MIB, Account, hashes, make_tree
+from harness.cluster import create_team
+from harness.machine import needs
 
 
 @needs("rclone")

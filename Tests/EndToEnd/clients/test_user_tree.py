@@ -1,11 +1,11 @@
 """The user's tree through WebDAV: folder ETags, shares, and saving by way of a temporary file."""
 
-import time
 
 import pytest
 
-from accounts import MIB
-from test_webdav import place, properties
+from clients.test_webdav import place, properties
+from harness.accounts import MIB
+from harness.waiting import eventually
 
 SHARE = "Shared with me/Plans"
 
@@ -13,8 +13,7 @@ SHARE = "Shared with me/Plans"
 def share_plans(owner, user):
     assert owner.dav("MKCOL", "Plans").status == 201
     owner.cairn("share", "/Plans", "--with", user.name, "--permission", "editor")
-    while not user.api("GET", "shared-with-me")["items"]:
-        time.sleep(0.1)
+    eventually(lambda: user.api("GET", "shared-with-me")["items"])
 
 
 def test_folder_etags_follow_a_change_in_a_share_and_survive_a_restart(anna, ben, kill):

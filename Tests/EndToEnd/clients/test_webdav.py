@@ -3,13 +3,13 @@
 import hashlib
 import http.client
 import random
-import time
 import urllib.parse
 
 import pytest
 
-from accounts import AWKWARD_NAMES, MIB
-from local_cluster import PORT, cluster
+from harness.accounts import AWKWARD_NAMES, MIB
+from harness.cluster import PORT, cluster
+from harness.waiting import eventually
 
 PREFIXES = {"d": "DAV:", "oc": "http://owncloud.org/ns", "nc": "http://nextcloud.org/ns", "x": "urn:x"}
 DECLARATIONS = " ".join(f'xmlns:{prefix}="{uri}"' for prefix, uri in PREFIXES.items())
@@ -105,9 +105,8 @@ def test_a_session_is_told_to_use_an_app_password(anna):
 
 
 def test_a_full_drive_names_the_trash_that_fills_it(anna):
-    cluster("cairn", "admin", "user", "set", anna.name, "--quota", "1MB")
-    while anna.api("GET", "me")["quota"]["total"] != 1_000_000:
-        time.sleep(0.1)
+    cluster.admin("user", "set", anna.name, "--quota", "1MB")
+    eventually(lambda: anna.api("GET", "me")["quota"]["total"] == 1_000_000)
     assert anna.dav("PUT", "old", bytes(600_000)).status == 201 and anna.dav("DELETE", "old").status == 204
     reply = anna.dav("PUT", "new", bytes(600_000))
     assert reply.status == 507 and b"empty the trash" in reply.body
@@ -125,8 +124,7 @@ def test_a_read_only_token_changes_nothing(anna):
 def test_a_share_allows_what_its_role_allows(anna, ben, role, letters):
     ben.put(ben.create_folder("Plans"), "a", b"a")
     ben.cairn("share", "/Plans", "--with", anna.name, "--permission", role)
-    while not anna.api("GET", "shared-with-me")["items"]:
-        time.sleep(0.1)
+    eventually(lambda: anna.api("GET", "shared-with-me")["items"])
     share = "Shared with me/Plans"
     assert properties(anna, f"{share}/a", "oc:permissions", "oc:owner-id") == {"permissions": letters}
     assert properties(anna, share, "d:quota-used-bytes") == {}

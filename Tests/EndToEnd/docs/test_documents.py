@@ -1,24 +1,26 @@
-#!/usr/bin/env python3
-"""Checks the documents. CAIRN is the program to test.
+"""Checks the documents.
 
 1. Relative links, their anchors, and source paths in backticks must exist.
 2. The `$ ` lines of each console block after `<!-- tested -->` must succeed. The commands of one
    document share a shell, and all documents share a new single-node cluster. An HTTP error fails a
    command, unless the document shows curl's message for that status as its output.
+3. So must those of each block after `<!-- tested in the checkout -->`. Such a block runs by itself in
+   the repository's root, where `cluster/local` gets a new folder and free ports.
 """
 
 import os
 import re
 import shlex
-import signal
-import socket
+import shutil
 import subprocess
-import sys
 import tempfile
-import time
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+import pytest
+
+from harness.cluster import Cluster
+from harness.machine import CAIRN, ROOT, free_port, needs
+from harness.waiting import eventually
+
 DOCUMENTS = [
     path
     for pattern in ["*.md", "docs/*.md", "cluster/README.md", "Simulation/README.md"]
@@ -26,7 +28,8 @@ DOCUMENTS = [
 ]
 TESTED = ["README.md", "docs/user-guide.md", "docs/api.md"]
 PASSWORD = "a password for the documents"
-TIMEOUT_SECONDS = 120
+
+pytestmark = [pytest.mark.smoke, needs("curl", "jq")]
 
 
 def anchors(path):
@@ -46,93 +49,75 @@ def broken_references(document):
             yield path
 
 
-def commands(document):
-    """Yields each tested command with the output that the document shows for it."""
-    blocks = re.findall(r"<!-- tested -->\n```console\n(.*?)^```", document.read_text(), re.S | re.M)
+def blocks(name, label):
+    return re.findall(rf"<!-- {label} -->\n```console\n(.*?)^```", (ROOT / name).read_text(), re.S | re.M)
+
+
+def commands(blocks):
+    """Yields each command with the output that the document shows for it."""
     for block in blocks:
         for step in re.split(r"^\$ ", block, flags=re.M)[1:]:
             yield re.fullmatch(r"((?:[^\n]*\\\n)*[^\n]*)\n(.*)", step, re.S).groups()
 
 
-def run_commands(name, home, environment):
-    """Returns whether all commands of the document succeed."""
-    steps = list(commands(ROOT / name))
-    if not steps:
-        sys.exit(f"{name} has no tested commands")
+def run_commands(blocks, folder, environment):
+    steps = list(commands(blocks))
+    assert steps
     script = ["set -o pipefail"]
     for command, shown in steps:
         error = re.search(r"curl: \(22\).*", shown)
         check = f"grep -qF {shlex.quote(error[0])} ~/output" if error else "[ $? = 0 ]"
-        report = shlex.quote(f"{name}: this command did not do what the document says:\n$ {command}")
+        report = shlex.quote(f"This command did not do what the document says:\n$ {command}")
         script += [f"{{ {command}\n}} > ~/output 2>&1"]
         script += [f"{check} || {{ printf '%s\\n' {report}; cat ~/output; exit 1; }}"]
-    folder = Path(tempfile.mkdtemp(dir=home))
-    (folder / "README.md").write_text((ROOT / "README.md").read_text())
-    result = subprocess.run(
-        ["bash", "-c", "\n".join(script)],
-        cwd=folder, env=environment, stdin=subprocess.DEVNULL, timeout=TIMEOUT_SECONDS,
-    )
-    if result.returncode == 0:
-        print(f"{name}: {len(steps)} commands passed", flush=True)
-    return result.returncode == 0
+    result = subprocess.run(["bash", "-c", "\n".join(script)], cwd=folder, env=environment, stdin=subprocess.DEVNULL)
+    assert result.returncode == 0
 
 
-def listen_flags():
-    """Returns the flags for a node's four addresses, each with a free loopback port."""
-    sockets = {kind: socket.create_server(("127.0.0.1", 0))
-               for kind in ["client", "node", "admin", "storage"]}
-    flags = [f"--{kind}-listen=127.0.0.1:{s.getsockname()[1]}" for kind, s in sockets.items()]
-    for s in sockets.values():
-        s.close()
-    return flags
+@pytest.fixture
+def environment(tmp_path):
+    (tmp_path / "bin").mkdir()
+    (tmp_path / "bin/cairn").symlink_to(CAIRN)
+    (tmp_path / ".curlrc").write_text("fail-with-body\n")
+    return {"HOME": str(tmp_path), "PATH": f"{tmp_path}/bin:{ROOT}/.build/release:{os.environ['PATH']}", "LANG": "C.UTF-8"}
 
 
-def wait_for_setup(server, log):
-    """Returns the setup link, the server's URL and the fingerprint that the server prints."""
-    deadline = time.monotonic() + TIMEOUT_SECONDS
-    while server.poll() is None and time.monotonic() < deadline:
-        found = re.search(r"((https://\S+)/welcome#\S+).*--fingerprint (\S+)\n", log.read_text(), re.S)
-        if found:
-            return found.groups()
-        time.sleep(0.1)
-    sys.exit(f"The server printed no setup link:\n{log.read_text()}")
+@pytest.fixture
+def server(tmp_path, environment):
+    """Yields the setup link, the URL and the fingerprint that a new server prints."""
+    def setup():
+        assert process.poll() is None
+        return re.search(r"((https://\S+)/welcome#\S+).*--fingerprint (\S+)\n", log.read_text(), re.S)
+
+    flags = [f"--{kind}-listen=127.0.0.1:{free_port()}" for kind in ("client", "node", "admin", "storage")]
+    words, log = [CAIRN, "server", "--data", tmp_path / "cairn-data", *flags], tmp_path / "server.log"
+    with log.open("w") as output, subprocess.Popen(words, env=environment, stdout=output, stderr=output) as process:
+        try:
+            yield eventually(setup).groups()
+        finally:
+            process.kill()
 
 
-def run_documents(program, home):
-    (home / "bin").mkdir()
-    (home / "bin/cairn").symlink_to(program)
-    (home / ".curlrc").write_text("fail-with-body\n")
-    environment = {"HOME": str(home), "PATH": f"{home}/bin:{os.environ['PATH']}", "LANG": "C.UTF-8"}
-    log = home / "server.log"
-    with log.open("w") as output:
-        server = subprocess.Popen(
-            [program, "server", "--data", home / "cairn-data", *listen_flags()],
-            env=environment, stdout=output, stderr=output,
-        )
-    try:
-        link, url, fingerprint = wait_for_setup(server, log)
-        subprocess.run(
-            [program, "login", link, "--fingerprint", fingerprint, "--new-password", PASSWORD],
-            env=environment, stdin=subprocess.DEVNULL, timeout=TIMEOUT_SECONDS, check=True,
-        )
-        environment |= {"URL": url, "PASSWORD": PASSWORD}
-        return all([run_commands(name, home, environment) for name in TESTED])
-    finally:
-        server.kill()
-        server.wait()
+def test_links_and_paths_exist():
+    broken = [f"{path.relative_to(ROOT)}: {name}" for path in DOCUMENTS for name in broken_references(path)]
+    assert not broken, "\n".join(broken)
 
 
-def main():
-    # An exception unwinds the stack, which stops the server and deletes its folder.
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
-    broken = [(path, name) for path in DOCUMENTS for name in broken_references(path)]
-    for path, name in broken:
-        print(f"{path.relative_to(ROOT)}: {name} does not exist", flush=True)
-    program = Path(os.environ.get("CAIRN", ROOT / ".build/release/cairn")).resolve()
-    with tempfile.TemporaryDirectory(prefix="cairn-docs-") as home:
-        passed = run_documents(program, Path(home))
-    sys.exit(0 if passed and not broken else 1)
+def test_the_examples_work_with_a_new_server(server, environment, tmp_path):
+    link, url, fingerprint = server
+    subprocess.run(
+        [CAIRN, "login", link, "--fingerprint", fingerprint, "--new-password", PASSWORD],
+        env=environment, stdin=subprocess.DEVNULL, check=True)
+    for name in TESTED:
+        print(name)
+        folder = tempfile.mkdtemp(dir=tmp_path)
+        shutil.copy(ROOT / "README.md", folder)
+        run_commands(blocks(name, "tested"), folder, environment | {"URL": url, "PASSWORD": PASSWORD})
 
 
-if __name__ == "__main__":
-    main()
+@pytest.mark.parametrize("block", [
+    pytest.param(block, id=f"{name}-{number}")
+    for name in TESTED for number, block in enumerate(blocks(name, "tested in the checkout"), 1)])
+def test_an_example_works_in_the_checkout(block, environment, tmp_path):
+    with Cluster(tmp_path / "cluster", CAIRN=CAIRN) as cluster:
+        run_commands([block], ROOT, environment | cluster.variables)

@@ -7,7 +7,6 @@ import hashlib
 import http.client
 import os
 import random
-import shutil
 import subprocess
 import sys
 import urllib.parse
@@ -19,17 +18,12 @@ from xml.etree import ElementTree
 
 import pytest
 
-from local_cluster import PORT, TLS, User
+from harness.cluster import TLS, User, cluster
+from harness.machine import CAIRN
+from harness.waiting import SECONDS_MAX
 
-CAIRN = os.environ["CAIRN"]
 MIB = 1 << 20
-# No test depends on this limit. It ends a test that hangs, also on a busy machine.
-SECONDS_MAX = 300
 AWKWARD_NAMES = ["with space.txt", "ünï çödé 日本.txt", "a+b=c&d.txt", "100%25 (x)#1.txt", "it's;a,b.txt", "UPPER.txt"]
-
-
-def needs(program):
-    return pytest.mark.skipif(not shutil.which(program), reason=f"{program} is not installed")
 
 
 def make_tree(folder, large=0, count=12, seed=1):
@@ -54,11 +48,8 @@ def hashes(folder):
 
 def metric(name):
     """The sum of a metric over the three nodes."""
-    total = 0
-    for node in 1, 2, 3:
-        with urllib.request.urlopen(f"http://127.0.0.1:{PORT + 10 * node + 4}/metrics") as response:
-            total += sum(float(line.split()[1]) for line in response if line.startswith(f"{name} ".encode()))
-    return total
+    lines = "".join(map(cluster.metrics, (1, 2, 3))).splitlines()
+    return sum(float(line.split()[1]) for line in lines if line.startswith(f"{name} "))
 
 
 class Reply(collections.namedtuple("Reply", "status headers body")):

@@ -1,5 +1,6 @@
-"""The cluster that `Tests/run-pytest` has started, and its users."""
+"""Clusters of real nodes, and their users."""
 
+import contextlib
 import hashlib
 import http.client
 import json
@@ -10,42 +11,82 @@ import shutil
 import ssl
 import subprocess
 import threading
-import time
 import urllib.parse
+import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 
-ROOT = os.path.join(os.path.dirname(__file__), "..")
-PORT = int(os.environ["LOCAL_PORT"])
+from harness.machine import CLAMD_SOCKET, FOLDER, ROOT, TRUSTED_CERTIFICATES, reserve_ports
+from harness.waiting import SECONDS_MAX, eventually
+
 TLS = ssl._create_unverified_context()
 
 
-def cluster(*words, **variables):
-    """Runs `cluster/local` and returns its output."""
-    run = subprocess.run([f"{ROOT}/cluster/local", *words], capture_output=True, text=True, env=os.environ | variables)
-    assert run.returncode == 0, run.stderr
-    return run.stdout
+class Cluster(contextlib.AbstractContextManager):
+    """A cluster of `cluster/local`, with a folder and ports of its own. Its nodes and commands get the variables."""
+
+    def __init__(self, folder, **variables):
+        self.folder, self.reservation = folder, reserve_ports()
+        self.port = self.reservation.getsockname()[1]
+        self.variables = {"LOCAL_FOLDER": str(folder), "LOCAL_PORT": str(self.port), **variables}
+
+    def __exit__(self, *error):
+        with self.reservation:
+            self.run("destroy")
+
+    def execute(self, *words, **variables):
+        return subprocess.run(
+            [ROOT / "cluster/local", *map(str, words)], capture_output=True, text=True,
+            env=os.environ | self.variables | variables)
+
+    def run(self, *words, **variables):
+        """Runs `cluster/local` and returns its output."""
+        run = self.execute(*words, **variables)
+        assert run.returncode == 0, run.stderr or run.stdout
+        return run.stdout
+
+    def admin(self, *words, **variables):
+        return self.run("cairn", "admin", *words, **variables)
+
+    def attempt(self, *words):
+        """Runs a command of `cairn admin` that may fail."""
+        return self.execute("cairn", "admin", *words)
+
+    def user(self, name):
+        return User(name, **self.variables)
+
+    def data(self, node):
+        return self.folder / str(node) / "data"
+
+    def metrics(self, node=1):
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.port + 10 * node + 4}/metrics") as response:
+            return response.read().decode()
+
+    def kill_and_restart(self, node):
+        self.run("kill", node)
+        self.run("restart", node)
+
+    def back_up(self, archive):
+        self.admin("backup", "create", "--backups", archive, "--new")
+
+    def restore(self, archive):
+        """Takes a cluster of one node back to a backup. Its users must log in again."""
+        self.run("down")
+        shutil.rmtree(self.data(1))
+        output = self.admin("backup", "restore", "--backups", archive, "--data", self.data(1), "--json")
+        (self.folder / "token").write_text(json.loads(output)["token"])
+        self.run("up", 1)
 
 
-def kill_and_restart(node):
-    cluster("kill", node)
-    return restart(node)
-
-
-def restart(node):
-    for attempt in range(30):
-        try:
-            return cluster("restart", node)
-        except AssertionError as error:  # a killed process keeps its ports until the kernel has freed its memory
-            if "listens at port" not in str(error) or attempt == 29:
-                raise
-            time.sleep(0.5)
+# The tests of a module share this cluster. The fixture `shared_cluster` creates it anew for each module.
+cluster = Cluster(FOLDER / "cluster", SSL_CERT_FILE=str(TRUSTED_CERTIFICATES), CAIRN_CLAMD=CLAMD_SOCKET)
+PORT = cluster.port
 
 
 class User:
     """An account that calls the API directly. The variables select another cluster."""
 
     def __init__(self, name, **variables):
-        lines = [line for line in cluster("user", name, **variables).splitlines() if line.startswith("export ")]
+        lines = [line for line in cluster.run("user", name, **variables).splitlines() if line.startswith("export ")]
         words = dict(shlex.split(line)[1].split("=", 1) for line in lines)
         self.connections, self.port = {}, int(variables.get("LOCAL_PORT", PORT))
         self.login = {name: words[name] for name in ("CAIRN_URL", "CAIRN_CA", "CAIRN_TOKEN")}
@@ -58,7 +99,7 @@ class User:
         for is_last in (False, True):
             place = node, threading.get_ident()
             connection = self.connections.setdefault(place, http.client.HTTPSConnection(
-                "127.0.0.1", self.port + 10 * node, context=TLS, timeout=30))
+                "127.0.0.1", self.port + 10 * node, context=TLS, timeout=SECONDS_MAX))
             try:
                 connection.request(method, f"/api/v1/{path}", body, headers)
                 response = connection.getresponse()
@@ -120,44 +161,12 @@ class User:
 
 def create_team(administrator, manager, **members):
     """Promotes a user to administrator, and creates a team drive. `members` maps permissions to users."""
-    cluster("cairn", "admin", "user", "set", administrator.name, "--administrator")
+    cluster.admin("user", "set", administrator.name, "--administrator")
     team = administrator.api("POST", "teams", {"name": f"t{secrets.token_hex(4)}", "manager": manager.name})
     for permission, user in members.items():
         share = {"resource_id": team["root_folder_id"], "share_with": [user.name], "permission": permission}
         manager.api("POST", "shares", share)
     # A member's list of teams follows a moment later.
-    end = time.monotonic() + 60
     for user in (manager, *members.values()):
-        while team["name"] not in [found["name"] for found in user.api("GET", "teams")["items"]]:
-            assert time.monotonic() < end
-            time.sleep(0.05)
+        eventually(lambda: team["name"] in [found["name"] for found in user.api("GET", "teams")["items"]])
     return team["name"], team["root_folder_id"]
-
-
-class SmallCluster:
-    """A cluster of one node, on the ports of a fourth node, that can go back to a backup."""
-
-    def __init__(self, folder, make_user=User):
-        self.make_user = make_user
-        self.folder, self.backups = folder / "cluster", str(folder / "backups")
-        self.variables = {"LOCAL_FOLDER": str(self.folder), "LOCAL_PORT": str(PORT + 30)}
-
-    def run(self, *words):
-        return cluster(*words, **self.variables)
-
-    def start(self):
-        self.run("up", "1")
-        self.user = self.make_user("anna", **self.variables)
-
-    def back_up(self):
-        self.run("cairn", "admin", "backup", "create", "--backups", self.backups, "--new")
-
-    def restore(self, *computers):
-        self.run("down")
-        data = self.folder / "1/data"
-        shutil.rmtree(data)
-        output = self.run("cairn", "admin", "backup", "restore", "--backups", self.backups, "--data", data, "--json")
-        (self.folder / "token").write_text(json.loads(output)["token"])
-        self.start()
-        for computer in computers:
-            computer.log_in(self.user)

@@ -4,34 +4,15 @@ import hashlib
 import json
 import os
 import re
-import shutil
 import signal
 import subprocess
-import time
 from pathlib import Path
 
-import pytest
+from harness.machine import CAIRN
+from harness.waiting import SECONDS_MAX, eventually
 
-CAIRN = os.environ["CAIRN"]
-# No test depends on this limit. It ends a test that hangs, also on a busy machine.
-SECONDS_MAX = 120
 MIB = 1 << 20
 NOBODY = 65534
-
-needs_fuse = pytest.mark.skipif(
-    not os.access("/dev/fuse", os.R_OK | os.W_OK) or not shutil.which("fusermount3"),
-    reason="FUSE is not available")
-
-
-def needs(program):
-    return pytest.mark.skipif(not shutil.which(program), reason=f"{program} is not installed")
-
-
-def wait_until(condition):
-    deadline = time.monotonic() + SECONDS_MAX
-    while not condition():
-        assert time.monotonic() < deadline, "the condition never held"
-        time.sleep(0.03)
 
 
 def summary(content):
@@ -124,7 +105,7 @@ class Computer:
 
     def watch(self, *flags):
         self.start(*flags)
-        wait_until(lambda: self.process.poll() is not None or self.status().get("running"))
+        eventually(lambda: self.process.poll() is not None or self.status().get("running"))
         self.settle()
 
     def status(self, *flags, path="Cairn"):
@@ -152,7 +133,7 @@ class Computer:
     def mount(self, *flags):
         self.synced_path = "m"
         self.process = self.spawn(["cairn", "mount", "m", "--quiet", "--remote", self.environment["REMOTE"], *flags])
-        wait_until(lambda: self.process.poll() is not None or "fuse" in self.run("stat -f -c %T m", check=False))
+        eventually(lambda: self.process.poll() is not None or "fuse" in self.run("stat -f -c %T m", check=False))
         assert self.process.poll() is None
 
     def cached_byte_count(self):

@@ -2,19 +2,11 @@
 
 import io
 import re
-import shutil
 import subprocess
 import zipfile
 import zlib
 
-import pytest
-
-from searcher import eventually
-
-
-def needs(*programs):
-    missing = [program for program in ("bwrap", *programs) if not shutil.which(program)]
-    return pytest.mark.skipif(bool(missing), reason=f"{missing} not installed")
+from harness.waiting import eventually
 
 
 def put(user, name, content):

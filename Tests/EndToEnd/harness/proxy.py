@@ -1,41 +1,61 @@
-"""A proxy in front of the first node, which counts, holds back and falsifies what passes."""
+"""A proxy in front of a node or an S3 store, which records requests, and makes answers slow, missing or wrong."""
 
 import http.client
 import threading
+import urllib.parse
+from dataclasses import dataclass
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from local_cluster import PORT, TLS
+from harness.cluster import TLS
+
+
+@dataclass
+class Response:
+    status: int
+    body: bytes = b""
+    # The announced length, if it isn't that of the body.
+    length: int | None = None
+    headers: tuple = ()
+
+
+def connect(url):
+    scheme, host = url.split("://")
+    return http.client.HTTPSConnection(host, context=TLS) if scheme == "https" else http.client.HTTPConnection(host)
 
 
 class Proxy(ThreadingHTTPServer):
-    """`alter(path, status, body)` returns the status and the body that the client gets.
+    """Takes requests over plain HTTP at `endpoint`, and passes them on to the URL `upstream`.
 
-    Once `byte_count` has reached `byte_count_max`, further requests wait until `release` drops them.
+    `fault(method, target, forward)` replaces that. It returns a `Response`, or None to drop the connection.
     """
 
-    def __init__(self):
+    request_queue_size = 128
+
+    def __init__(self, upstream):
         super().__init__(("127.0.0.1", 0), Forwarder)
-        self.url = f"http://127.0.0.1:{self.server_port}"
+        self.upstream, self.endpoint = upstream, f"http://127.0.0.1:{self.server_port}"
+        self.fault, self.requests, self.received = None, [], []
         self.byte_count, self.lock = 0, threading.Lock()
-        self.released, self.is_holding = threading.Event(), False
-        self.behave()
 
     def __enter__(self):
         threading.Thread(target=self.serve_forever, args=[0.02], daemon=True).start()
         return self
 
     def __exit__(self, *error):
-        self.release()
         self.shutdown()
         self.server_close()
 
-    def behave(self):
-        self.alter = lambda path, status, body: (status, body)
-        self.byte_count_max = float("inf")
+    def alter(self, change):
+        """`change(path, status, body)` returns the status and the body that a client of the API gets."""
+        def fault(method, target, forward):
+            response = forward()
+            response.status, response.body = change(target.removeprefix("/api/v1/"), response.status, response.body)
+            return response
 
-    def release(self):
-        self.behave()
-        self.released.set()
+        self.fault = fault
+
+    def has_seen(self, text):
+        return any(text.encode() in request for request in self.received)
 
     def handle_error(self, request, address):
         """Clients are killed in the middle of their requests, which isn't worth a report."""
@@ -44,33 +64,36 @@ class Proxy(ThreadingHTTPServer):
 class Forwarder(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
-
-    def setup(self):
-        super().setup()
-        self.node = http.client.HTTPSConnection("127.0.0.1", PORT + 10, context=TLS)
-
-    def finish(self):
-        self.node.close()
-        super().finish()
+    upstream = None
 
     def forward(self):
-        proxy, path = self.server, self.path.removeprefix("/api/v1/")
-        request = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        if proxy.byte_count >= proxy.byte_count_max:
-            proxy.is_holding = self.close_connection = True
-            return proxy.released.wait()
+        if self.path == "/api/v1/gateways":  # The client would bypass the proxy after a failure.
+            return Response(404)
+        self.upstream = self.upstream or connect(self.server.upstream)
         headers = {name: value for name, value in self.headers.items() if name not in ("Accept-Encoding", "Expect")}
-        self.node.request(self.command, self.path, request, headers)
-        response = self.node.getresponse()
-        status, body = proxy.alter(path, response.status, response.read())
-        if path == "gateways":  # The client would bypass the proxy after a failure.
-            status, body = 404, b""
-        with proxy.lock:
-            proxy.byte_count += len(request) + len(body)
-        self.send_response_only(status)
-        self.send_header("Content-Type", response.getheader("Content-Type", "text/plain"))
-        self.send_header("Content-Length", len(body))
-        self.end_headers()
-        self.wfile.write(body)
+        self.upstream.request(self.command, self.path, self.body or None, headers)
+        answer = self.upstream.getresponse()
+        length = answer.getheader("Content-Length", 0) if self.command == "HEAD" else None
+        return Response(answer.status, answer.read(), length, answer.getheaders())
 
-    do_GET = do_POST = do_PUT = do_PATCH = do_DELETE = forward
+    def serve(self):
+        proxy = self.server
+        self.body, fault = self.rfile.read(int(self.headers.get("Content-Length", 0))), proxy.fault
+        proxy.requests.append((self.command, self.path))
+        proxy.received.append(f"{urllib.parse.unquote(self.path)}\n{self.headers}".encode() + self.body)
+        response = fault(self.command, self.path, self.forward) if fault else self.forward()
+        self.close_connection = not response or self.command != "HEAD" and response.length is not None
+        if not response:
+            return
+        with proxy.lock:
+            proxy.byte_count += len(self.body) + len(response.body)
+        self.send_response_only(response.status)
+        for name, value in response.headers:
+            if name.lower() not in ("content-length", "transfer-encoding"):
+                self.send_header(name, value)
+        self.send_header("Content-Length", len(response.body) if response.length is None else response.length)
+        self.end_headers()
+        if self.command != "HEAD":
+            self.wfile.write(response.body)
+
+    do_GET = do_HEAD = do_POST = do_PUT = do_PATCH = do_DELETE = serve

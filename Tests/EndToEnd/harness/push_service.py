@@ -17,6 +17,8 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, utils
 
+from harness.machine import TRUSTED_CERTIFICATES
+
 
 def encode(data):
     return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
@@ -36,7 +38,7 @@ class PushService(http.server.ThreadingHTTPServer):
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         self.tls.load_cert_chain(folder / "push.pem")
         if is_trusted:
-            with open(os.environ["TRUSTED_CERTIFICATES"], "ab") as file:
+            with open(TRUSTED_CERTIFICATES, "ab") as file:
                 file.write(certificate)
         threading.Thread(target=self.serve_forever, args=[0.05], daemon=True).start()
 

@@ -1,30 +1,19 @@
-"""Real S3 stores for backups, and a proxy that makes one slow, down or wrong."""
+"""Real S3 stores for backups and the cold tier."""
 
 import contextlib
 import hashlib
 import hmac
-import http.client
-import http.server
 import os
 import re
-import shutil
-import socket
 import subprocess
-import threading
 import time
 import urllib.parse
-from dataclasses import dataclass
 
-import pytest
-
-from local_cluster import TLS
+from harness.machine import free_port, require
+from harness.proxy import Response, connect
+from harness.waiting import until_done
 
 KEY, SECRET = "GK" + "0123456789ab" * 2, "0123456789abcdef" * 4
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return listener.getsockname()[1]
 
 
 class Bucket:
@@ -52,9 +41,7 @@ class Bucket:
         signature = f"AWS4{self.secret}".encode()
         for part in *scope.split("/"), f"AWS4-HMAC-SHA256\n{date}\n{scope}\n{hashlib.sha256(canonical.encode()).hexdigest()}":
             signature = hmac.digest(signature, part.encode(), "sha256")
-        is_tls = self.endpoint.startswith("https")
-        connection = http.client.HTTPSConnection(host, context=TLS) if is_tls else http.client.HTTPConnection(host)
-        with contextlib.closing(connection):
+        with contextlib.closing(connect(self.endpoint)) as connection:
             connection.request(method, f"{path}?{query}&X-Amz-Signature={signature.hex()}", body)
             response = connection.getresponse()
             content = response.read()
@@ -75,21 +62,9 @@ class Bucket:
         return {key: self.request("GET", key) for key in self.keys(prefix)}
 
 
-def until_done(action):
-    deadline = time.monotonic() + 120
-    while True:
-        try:
-            return action()
-        except (AssertionError, OSError, subprocess.CalledProcessError):
-            if time.monotonic() > deadline:
-                raise
-            time.sleep(0.2)
-
-
 @contextlib.contextmanager
 def running(folder, *words, **variables):
-    if not shutil.which(words[0]):
-        pytest.skip(f"{words[0]} is not on the path; conda-forge has it")
+    require(words[0])
     with open(folder / "log", "w") as log:
         process = subprocess.Popen(
             words, stdin=subprocess.DEVNULL, stdout=log, stderr=log, cwd=folder,
@@ -150,67 +125,5 @@ def cairn_bucket(cluster):
     return bucket
 
 
-@dataclass
-class Response:
-    status: int
-    body: bytes = b""
-    # The announced length, if it isn't that of the body.
-    length: int | None = None
-
-
 def error(status, code):
     return Response(status, f"<Error><Code>{code}</Code></Error>".encode())
-
-
-class Proxy(contextlib.AbstractContextManager):
-    """Passes requests on to a store over plain HTTP.
-
-    `fault(method, target, forward)` replaces that. It returns a `Response`, or None to drop the connection.
-    """
-
-    def __init__(self, bucket):
-        self.fault, self.requests = None, []
-        proxy = self
-
-        class Handler(http.server.BaseHTTPRequestHandler):
-            protocol_version = "HTTP/1.1"
-            disable_nagle_algorithm = True
-
-            def forward(self):
-                with contextlib.closing(http.client.HTTPConnection(bucket.endpoint.split("//")[1])) as connection:
-                    headers = {name: value for name, value in self.headers.items() if name != "Expect"}
-                    connection.request(self.command, self.path, self.body or None, headers)
-                    answer = connection.getresponse()
-                    length = answer.getheader("Content-Length", 0) if self.command == "HEAD" else None
-                    return Response(answer.status, answer.read(), length)
-
-            def serve(self):
-                self.body, fault = self.rfile.read(int(self.headers.get("Content-Length", 0))), proxy.fault
-                proxy.requests.append((self.command, self.path))
-                response = fault(self.command, self.path, self.forward) if fault else self.forward()
-                self.close_connection = not response or self.command != "HEAD" and response.length is not None
-                if response:
-                    self.send_response(response.status)
-                    self.send_header("Content-Length", len(response.body) if response.length is None else response.length)
-                    self.end_headers()
-                    if self.command != "HEAD":
-                        self.wfile.write(response.body)
-
-            do_GET = do_PUT = do_HEAD = do_DELETE = serve
-
-            def log_message(self, *words):
-                pass
-
-        class Server(http.server.ThreadingHTTPServer):
-            request_queue_size = 128
-
-            def handle_error(self, *words):
-                """A client that has given up is expected."""
-
-        self.server = Server(("127.0.0.1", 0), Handler)
-        self.endpoint = f"http://127.0.0.1:{self.server.server_port}"
-        threading.Thread(target=self.server.serve_forever, daemon=True).start()
-
-    def __exit__(self, *error):
-        self.server.shutdown()
-        self.server.server_close()

@@ -14,16 +14,18 @@ import uuid
 
 import pytest
 
-import stores
-from clusters import Cluster
-from stores import Proxy, Response, error
+from harness import stores
+from harness.cluster import Cluster
+from harness.machine import CAIRN, temporary_folder
+from harness.proxy import Proxy, Response
+from harness.stores import error
 
 MARKER = "aubergine-ledger"
 
 
 def cairn(*words, variables={}, code=0):
     done = subprocess.run(
-        [os.environ["CAIRN"], *map(str, words)], capture_output=True, text=True, env=os.environ | variables, timeout=900)
+        [CAIRN, *map(str, words)], capture_output=True, text=True, env=os.environ | variables, timeout=900)
     assert done.returncode == code, done.stdout + done.stderr
     return done
 
@@ -74,32 +76,27 @@ class Archive:
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory):
-    cluster = Cluster(tmp_path_factory.mktemp("site") / "cluster", 100)
-    try:
-        cluster.run("up", 1)
-        site = Site(cluster)
-        site.save(100, 40_000, 5_000_000)
-        yield site
-    finally:
-        cluster.run("destroy")
+def site(single_node):
+    site = Site(single_node)
+    site.save(100, 40_000, 5_000_000)
+    return site
 
 
 @pytest.fixture(scope="module")
-def minio(tmp_path_factory):
-    with stores.minio(tmp_path_factory.mktemp("minio")) as bucket:
+def minio():
+    with temporary_folder() as folder, stores.minio(folder) as bucket:
         yield bucket
 
 
 @pytest.fixture(scope="module")
-def garage(tmp_path_factory):
-    with stores.garage(tmp_path_factory.mktemp("garage")) as bucket:
+def garage():
+    with temporary_folder() as folder, stores.garage(folder) as bucket:
         yield bucket
 
 
 @pytest.fixture
 def proxy(minio):
-    with Proxy(minio) as proxy:
+    with Proxy(minio.endpoint) as proxy:
         yield proxy
 
 
@@ -176,14 +173,11 @@ def test_every_command_works(site, store, is_encrypted, request, tmp_path):
     assert archive.json("verify")["intact"]
     assert not [name for name in objects() if "/locks/" in name]
 
-    restored = Cluster(tmp_path / "restored", 0)
-    (restored.folder / "1").mkdir(parents=True)
-    (restored.folder / "token").write_text(archive.json("restore", "--data", restored.data(1))["token"])
-    try:
+    with Cluster(tmp_path / "restored") as restored:
+        (restored.folder / "1").mkdir(parents=True)
+        (restored.folder / "token").write_text(archive.json("restore", "--data", restored.data(1))["token"])
         restored.run("up", 1)
         assert restored.user("anna").hashes("root") == site.hashes
-    finally:
-        restored.run("destroy")
 
 
 def test_a_wrong_or_missing_key_is_named_and_changes_nothing(site, tmp_path):
@@ -322,7 +316,7 @@ def test_a_store_cannot_fill_the_memory(flood, tmp_path):
             + "</ListBucketResult>").encode())
 
     bucket = stores.Bucket(tmp_path, None)
-    with Proxy(bucket) as proxy:
+    with Proxy(bucket.endpoint) as proxy:
         proxy.fault = answer
         assert "too large" in cairn("admin", "backup", "list", *bucket.options("a", proxy.endpoint), code=1).stderr
 
@@ -360,7 +354,7 @@ def test_chunks_that_only_a_stale_listing_has_are_stored_again(remote, proxy, mi
 
 def start(archive, *words):
     return subprocess.Popen(
-        [os.environ["CAIRN"], "admin", "backup", *map(str, [*words, *archive.options])], env=os.environ | archive.variables,
+        [CAIRN, "admin", "backup", *map(str, [*words, *archive.options])], env=os.environ | archive.variables,
         stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 
 

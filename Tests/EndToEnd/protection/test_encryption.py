@@ -10,44 +10,30 @@ import re
 import shutil
 import signal
 import subprocess
-import sys
 import threading
-import time
-import urllib.request
 from pathlib import Path
 
 import pytest
 import websocket
 
-from local_cluster import ROOT, TLS, cluster as local
+from harness.accounts import Account
+from harness.cluster import TLS
+from harness.documents import docx, outcome, pdf
+from harness.machine import CAIRN, has
+from harness.signer import Signer
+from harness.waiting import SECONDS_MAX, eventually
 
-sys.path += [f"{ROOT}/Tests/Clients", f"{ROOT}/Tests/Search"]
-from accounts import Account
-from documents import docx, outcome, pdf
-from signer import Signer
-
-CAIRN = os.environ["CAIRN"]
-# No test depends on this limit. It ends a test that hangs, also on a busy machine.
-SECONDS_MAX = 300
 HEADER = b"CAIRNENC"
 # The files of an encrypted node that have no header. None holds a secret, or anything about users.
 PLAIN = {"node.json", "node.json.new", "keyring", "admin-address", "tls/authority.crt", "tls/node.crt"}
 # The scan ignores letter case, and a marker's ending, which the search index stems.
 MARKER = re.compile(rb"zebrafinch([a-z]+?)marker")
 SECRETS = b"private key", b"cairn-admin-", b"cairn-key-1-"
-HAS_RENDERERS = all(map(shutil.which, ["bwrap", "pdftotext", "vipsthumbnail"]))
+HAS_RENDERERS = all(map(has, ["bwrap", "pdftotext", "vipsthumbnail"]))
 
 
 def marker(feature):
     return f"Zebrafinch{feature}Markers"
-
-
-def eventually(look, pause=0.1):
-    end = time.monotonic() + SECONDS_MAX
-    while not (result := look()):
-        assert time.monotonic() < end, "the expected state was not reached"
-        time.sleep(pause)
-    return result
 
 
 def cairn(*words, code=0, **variables):
@@ -69,9 +55,7 @@ def keys_of(data, key):
 
 
 def status(cluster):
-    run = subprocess.run(
-        [f"{ROOT}/cluster/local", "cairn", "admin", "status", "--json"], env=os.environ | cluster.variables,
-        capture_output=True, timeout=SECONDS_MAX)
+    run = cluster.attempt("status", "--json")
     return json.loads(run.stdout) if run.stdout else {"healthy": False, "nodes": []}
 
 
@@ -80,9 +64,7 @@ def states(cluster):
 
 
 def metric(cluster, node, name):
-    port = int(cluster.variables["LOCAL_PORT"]) + 10 * node + 4
-    with urllib.request.urlopen(f"http://127.0.0.1:{port}/metrics") as response:
-        return next(float(line.split()[1]) for line in response if line.startswith(f"{name} ".encode()))
+    return next(float(line.split()[1]) for line in cluster.metrics(node).splitlines() if line.startswith(f"{name} "))
 
 
 def files(folder):
@@ -150,7 +132,7 @@ class Server:
 
     def kill_when(self, is_due, *flags):
         with self.running(*flags):
-            eventually(lambda: self.has_logged("") and is_due(), pause=0.002)
+            eventually(lambda: self.has_logged("") and is_due(), pause_max=0.002)
 
 
 # The marker scan
@@ -166,7 +148,7 @@ def type_and_delete(user, text):
             timeout=SECONDS_MAX)) as socket:
         for counter, step in enumerate([text, -len(text)], 1):
             socket.send(json.dumps({"type": "edit", "revision": revision, "counter": counter, "steps": [step]}))
-            revision = eventually(lambda: json.loads(socket.recv())["edits"], pause=0)[0]["revision"]
+            revision = eventually(lambda: json.loads(socket.recv())["edits"], pause_max=0)[0]["revision"]
 
 
 def store_markers(cluster, home, is_short=False):
@@ -498,7 +480,7 @@ def convert(cluster, node, key, user, written):
         server = Server(cluster, node)
         for folder in "tls", "replicas/state", "replicas/journal", "chunks/volumes":
             server.kill_when(lambda: has_converted(folder), "--key-file", key)
-        local("restart", str(node), **cluster.variables | {"LOCAL_KEY_FILE": key})
+        cluster.run("restart", node, LOCAL_KEY_FILE=key)
         eventually(lambda: states(cluster)[node - 1:node] == ["encrypted"])
     eventually(lambda: status(cluster)["healthy"])
 

@@ -6,27 +6,13 @@ import os
 import ssl
 import subprocess
 import threading
-import time
-import urllib.request
 
 import pytest
 
-import stores
-from local_cluster import ROOT
-
-
-def wait_for(condition):
-    deadline = time.monotonic() + 180
-    while not (result := condition()):
-        assert time.monotonic() < deadline, "the condition never came true"
-        time.sleep(0.3)
-    return result
-
-
-def attempt(cluster, *words):
-    """Runs a command of `cairn admin` that may fail."""
-    return subprocess.run([f"{ROOT}/cluster/local", "cairn", "admin", *map(str, words)], capture_output=True, text=True,
-                          env=os.environ | cluster.variables)
+from harness import stores
+from harness.machine import CAIRN
+from harness.proxy import Proxy
+from harness.waiting import eventually, until_done
 
 
 def configure(cluster, **settings):
@@ -39,14 +25,14 @@ def schedule(cluster, *words):
 
 
 def wait_for_state(cluster, *states):
-    return wait_for(lambda: (shown := schedule(cluster))["state"] in states and shown)
+    return eventually(lambda: (shown := schedule(cluster))["state"] in states and shown)
 
 
 def wait_for_backup(cluster):
     """Waits for a backup that has everything up to now. Of two more backups, the second begins after now."""
     for _ in range(2):
         before = schedule(cluster)["last_backup"]
-        wait_for(lambda: schedule(cluster)["last_backup"] != before)
+        eventually(lambda: schedule(cluster)["last_backup"] != before)
 
 
 def upload(user, name):
@@ -58,18 +44,13 @@ def restored_hashes(cluster, user, *options):
     cluster.run("destroy")
     cluster.data(1).parent.mkdir(parents=True)
     made = json.loads(subprocess.check_output(
-        [os.environ["CAIRN"], "admin", "backup", "restore", *map(str, options), "--data", cluster.data(1), "--json"]))
+        [CAIRN, "admin", "backup", "restore", *map(str, options), "--data", cluster.data(1), "--json"]))
     (cluster.folder / "token").write_text(made["token"])
     authority = ssl.PEM_cert_to_DER_cert((cluster.data(1) / "tls" / "authority.crt").read_text())
     assert made["fingerprint"] == hashlib.sha256(authority).hexdigest()
     cluster.run("up", 1)
-    subprocess.run([os.environ["CAIRN"], "admin", "user", "list", "--data", cluster.data(1)], check=True)
+    subprocess.run([CAIRN, "admin", "user", "list", "--data", cluster.data(1)], check=True)
     return cluster.user(user.name).hashes("root")
-
-
-def metrics(cluster):
-    with urllib.request.urlopen(f"http://127.0.0.1:{int(cluster.variables['LOCAL_PORT']) + 14}/metrics") as response:
-        return response.read().decode()
 
 
 @pytest.fixture
@@ -82,40 +63,40 @@ def bucket(tmp_path):
 @pytest.mark.smoke
 def test_a_scheduled_backup_restores_every_file_and_the_new_cluster_leaves_the_archive_alone(start_cluster, tmp_path):
     cluster, archive = start_cluster(), tmp_path / "archive"
-    assert "Backups: not scheduled" in wait_for(lambda: (run := attempt(cluster, "status")).returncode == 0 and run.stdout)
+    assert "Backups: not scheduled" in eventually(lambda: (run := cluster.attempt("status")).returncode == 0 and run.stdout)
     anna = cluster.user("anna")
     upload(anna, "before")
     archive.mkdir()
-    assert "--new" in attempt(cluster, "backup", "schedule", "set", "--backups", archive).stderr
+    assert "--new" in cluster.attempt("backup", "schedule", "set", "--backups", archive).stderr
     assert not os.listdir(archive)
     configure(cluster, interval="1s")
     schedule(cluster, "set", "--backups", archive, "--new")
-    wait_for(lambda: schedule(cluster)["last_verification"])
+    eventually(lambda: schedule(cluster)["last_verification"])
     upload(anna, "after")
     wait_for_backup(cluster)
     assert "last good backup 2" in cluster.admin("status")
     hashes = anna.hashes("root")
     assert len(hashes) == 2 and restored_hashes(cluster, anna, "--backups", archive) == hashes
     assert schedule(cluster)["state"] == "off"
-    assert "backups of cluster" in attempt(cluster, "backup", "schedule", "set", "--backups", archive, "--new").stderr
+    assert "backups of cluster" in cluster.attempt("backup", "schedule", "set", "--backups", archive, "--new").stderr
 
 
 def test_mistakes_with_an_archive_get_advice_that_fits(start_cluster, tmp_path):
     cluster, archive = start_cluster(), tmp_path / "archive"
     for name in "right", "wrong":
-        subprocess.run([os.environ["CAIRN"], "key", "new", tmp_path / name], check=True)
+        subprocess.run([CAIRN, "key", "new", tmp_path / name], check=True)
     options = "--backups", archive, "--key-file", tmp_path / "right"
-    assert "same device" in attempt(cluster, "backup", "schedule", "set", *options, "--new", "--data", cluster.data(1)).stderr
-    wrong = attempt(cluster, "backup", "schedule", "set", "--backups", archive, "--key-file", tmp_path / "wrong").stderr
+    assert "same device" in cluster.attempt("backup", "schedule", "set", *options, "--new", "--data", cluster.data(1)).stderr
+    wrong = cluster.attempt("backup", "schedule", "set", "--backups", archive, "--key-file", tmp_path / "wrong").stderr
     assert "wrong key" in wrong and "ReadWritePaths" not in wrong
-    assert "ReadWritePaths" in attempt(cluster, "backup", "schedule", "set", "--backups", "/proc/archive", "--new").stderr
+    assert "ReadWritePaths" in cluster.attempt("backup", "schedule", "set", "--backups", "/proc/archive", "--new").stderr
 
     configure(cluster, interval="1s")
     wait_for_backup(cluster)
     wait_for_backup(cluster)
     restore = "backup", "restore", *options, "--data", tmp_path / "restored", "--at"
-    assert "no backup goes back to" in attempt(cluster, *restore, "2001-01-01T00:00:00Z").stderr
-    late = attempt(cluster, *restore, "2100-01-01T00:00:00Z").stderr
+    assert "no backup goes back to" in cluster.attempt(*restore, "2001-01-01T00:00:00Z").stderr
+    late = cluster.attempt(*restore, "2100-01-01T00:00:00Z").stderr
     assert "no backup covers" in late and late.count("Z to ") == 1, late
 
 
@@ -124,27 +105,27 @@ def test_an_unmounted_disk_is_not_written_to_and_administrators_are_told(start_c
     anna, ben = cluster.user("anna"), cluster.user("ben")
     configure(cluster, interval="1s")
     schedule(cluster, "set", "--backups", archive, "--new")
-    wait_for(lambda: schedule(cluster)["last_verification"])
+    eventually(lambda: schedule(cluster)["last_verification"])
     cluster.run("down")
     archive.rename(tmp_path / "disk")
     archive.mkdir()
     cluster.run("up", 1)
-    wait_for(lambda: "marker" in str(schedule(cluster)["last_error"]))
+    eventually(lambda: "marker" in str(schedule(cluster)["last_error"]))
     assert schedule(cluster)["state"] == "failing" and "the last backup failed" in cluster.admin("status")
 
     configure(cluster, grace_period="1s")
     wait_for_state(cluster, "overdue")
-    status = attempt(cluster, "status")
+    status = cluster.attempt("status")
     assert status.returncode == 1 and status.stdout.startswith("Degraded: backups are overdue")
-    assert json.loads(attempt(cluster, "status", "--json").stdout)["backups"]["state"] == "overdue"
+    assert json.loads(cluster.attempt("status", "--json").stdout)["backups"]["state"] == "overdue"
     assert not anna.api("GET", "admin/status")["healthy"]
-    wait_for(lambda: 'cairn_backup_state{state="overdue"} 1' in metrics(cluster))
+    eventually(lambda: 'cairn_backup_state{state="overdue"} 1' in cluster.metrics())
 
     def alerts(user):
         return [item for item in user.api("GET", "notifications")["items"] if "Backups" in item["text"]]
 
-    wait_for(lambda: alerts(anna))
-    assert attempt(cluster, "backup", "schedule", "run").returncode == 1
+    eventually(lambda: alerts(anna))
+    assert cluster.attempt("backup", "schedule", "run").returncode == 1
     assert not os.listdir(archive)
 
     configure(cluster, grace_period="15m")
@@ -159,8 +140,8 @@ def test_a_scheduled_backup_that_finds_a_promotion_makes_the_cluster_read_only(s
     schedule(cluster, "set", "--backups", archive, "--new")
     wait_for_backup(cluster)
     (archive / f"promoted-{(archive / 'cluster').read_text()}").write_text("2026-11-21T20:15:03Z\n")
-    wait_for(lambda: "fenced" in str(schedule(cluster)["last_error"]))
-    assert attempt(cluster, "status").stdout.startswith("Read-only: its standby was promoted")
+    eventually(lambda: "fenced" in str(schedule(cluster)["last_error"]))
+    assert cluster.attempt("status").stdout.startswith("Read-only: its standby was promoted")
 
 
 @pytest.mark.smoke
@@ -175,7 +156,7 @@ def test_damage_is_found_stops_pruning_and_is_repaired(start_cluster, tmp_path):
         return sorted(os.listdir(archive / "backups"))
 
     # The last verified backup is kept too.
-    wait_for(lambda: schedule(cluster)["last_verification"])
+    eventually(lambda: schedule(cluster)["last_verification"])
     first = names()
     made = [schedule(cluster, "run")["last_backup"]["backup"] for _ in range(3)]
     assert names() == first + made[1:]
@@ -183,8 +164,8 @@ def test_damage_is_found_stops_pruning_and_is_repaired(start_cluster, tmp_path):
     chunk = max((path for path in archive.glob("blobs/*/*")), key=lambda path: path.stat().st_size)
     content = chunk.read_bytes()
     chunk.write_bytes(content[::-1])
-    assert "is damaged" in attempt(cluster, "backup", "schedule", "run", "--verify").stderr
-    assert schedule(cluster)["state"] == "unverified" and attempt(cluster, "status").returncode == 1
+    assert "is damaged" in cluster.attempt("backup", "schedule", "run", "--verify").stderr
+    assert schedule(cluster)["state"] == "unverified" and cluster.attempt("status").returncode == 1
     before = names()
     schedule(cluster, "run")
     assert chunk.read_bytes() == content and names()[:-1] == before
@@ -193,30 +174,30 @@ def test_damage_is_found_stops_pruning_and_is_repaired(start_cluster, tmp_path):
     assert len(names()) == 2
 
     assert schedule(cluster, "off")["state"] == "off"
-    assert "no backups are scheduled" in attempt(cluster, "backup", "schedule", "run").stderr
+    assert "no backups are scheduled" in cluster.attempt("backup", "schedule", "run").stderr
 
 
 def test_backups_to_a_bucket_survive_the_death_and_the_pause_of_their_node(start_cluster, bucket, tmp_path):
     cluster, key = start_cluster(3), tmp_path / "key"
     anna = cluster.user("anna")
-    assert "--node" in attempt(cluster, "backup", "schedule", "set", "--backups", tmp_path / "archive", "--new").stderr
-    subprocess.run([os.environ["CAIRN"], "key", "new", key], check=True, capture_output=True)
+    assert "--node" in cluster.attempt("backup", "schedule", "set", "--backups", tmp_path / "archive", "--new").stderr
+    subprocess.run([CAIRN, "key", "new", key], check=True, capture_output=True)
     options = [*bucket.options("cairn"), "--key-file", key]
     configure(cluster, interval="1s", full_interval="10s", lease_time="10s", keep_last=2, keep_hourly=0, keep_daily=0)
-    wait_for(lambda: attempt(cluster, "status").returncode == 0)
+    eventually(lambda: cluster.attempt("status").returncode == 0)
     schedule(cluster, "set", *options, "--new")
     for stop, start in ("kill", "restart"), ("pause", "resume"):
         upload(anna, stop)
         wait_for_backup(cluster)
-        node = wait_for(lambda: schedule(cluster)["node"])
+        node = eventually(lambda: schedule(cluster)["node"])
         cluster.run(stop, node)
-        wait_for(lambda: (run := attempt(cluster, "backup", "schedule", "show", "--json")).returncode == 0
+        eventually(lambda: (run := cluster.attempt("backup", "schedule", "show", "--json")).returncode == 0
                  and json.loads(run.stdout)["node"] not in (None, node))
         wait_for_backup(cluster)
-        stores.until_done(lambda: cluster.run(start, node))
-        wait_for(lambda: attempt(cluster, "status").returncode == 0)
+        until_done(lambda: cluster.run(start, node))
+        eventually(lambda: cluster.attempt("status").returncode == 0)
     upload(anna, "last")
-    assert stores.until_done(lambda: schedule(cluster, "run", "--verify"))["encrypted"]
+    assert until_done(lambda: schedule(cluster, "run", "--verify"))["encrypted"]
 
     shown = "".join(cluster.admin(*words) for words in (
         ["backup", "schedule", "show"], ["backup", "schedule", "show", "--json"], ["audit"], ["doctor", "--json"]))
@@ -234,11 +215,11 @@ def test_a_store_that_hangs_delays_neither_users_nor_a_shutdown_and_backups_resu
         has_hung.set()
         is_back.wait()
 
-    with stores.Proxy(bucket) as proxy:
+    with Proxy(bucket.endpoint) as proxy:
         options = bucket.options("cairn", proxy.endpoint)
         configure(cluster, interval="1s", lease_time="10s")
         schedule(cluster, "set", *options, "--new")
-        wait_for(lambda: schedule(cluster)["last_verification"])
+        eventually(lambda: schedule(cluster)["last_verification"])
         proxy.fault = hang
         assert has_hung.wait(180)
         upload(anna, "meanwhile")
@@ -248,7 +229,7 @@ def test_a_store_that_hangs_delays_neither_users_nor_a_shutdown_and_backups_resu
         proxy.fault = lambda *_: stores.error(503, "ServiceUnavailable")
         is_back.set()
         last = wait_for_state(cluster, "failing")["last_backup"]
-        assert attempt(cluster, "backup", "schedule", "run").returncode == 1
+        assert cluster.attempt("backup", "schedule", "run").returncode == 1
         assert schedule(cluster)["last_backup"] == last
         proxy.fault = None
         wait_for_backup(cluster)

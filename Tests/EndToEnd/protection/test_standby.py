@@ -11,21 +11,21 @@ import re
 import shlex
 import shutil
 import subprocess
-import sys
 import threading
 import time
 from datetime import datetime
 from pathlib import Path
 
 import pytest
-import stores
-from clusters import Cluster
-from local_cluster import ROOT, User
 
-sys.path += [f"{ROOT}/Tests/Sync", f"{ROOT}/Tests/Clients"]
-from accounts import Account
-from computers import CAIRN, MIB, SECONDS_MAX, Computer, needs_fuse, wait_until
-from signer import Signer
+from harness import stores
+from harness.accounts import Account
+from harness.cluster import Cluster, User
+from harness.computers import MIB, Computer
+from harness.machine import CAIRN, ROOT, needs
+from harness.proxy import Proxy
+from harness.signer import Signer
+from harness.waiting import SECONDS_MAX, eventually
 
 
 def sha256(content):
@@ -43,7 +43,7 @@ class Standby(Cluster):
     """A standby's folder, which is laid out as the first node of a `cluster/local`."""
 
     def __init__(self, folder, primary, archive):
-        super().__init__(folder, 50)
+        super().__init__(folder)
         self.primary, self.archive, self.process, self.options = primary, archive, None, []
         self.data(1).parent.mkdir(parents=True)
 
@@ -71,7 +71,7 @@ class Standby(Cluster):
     def catch_up(self):
         """Waits until the running follower has the newest backup."""
         newest = max(os.listdir(self.archive / "backups"))
-        wait_until(lambda: (self.status().get("backup") or "") >= newest.removesuffix("-fallback"))
+        eventually(lambda: (self.status().get("backup") or "") >= newest.removesuffix("-fallback"))
 
     def serve(self):
         """Starts the promoted node. Its users keep their passwords."""
@@ -99,7 +99,7 @@ def new_standby(tmp_path):
     with contextlib.ExitStack() as cleanup:
         def new_standby(primary):
             standby = Standby(tmp_path / f"standby-{next(numbers)}", primary, tmp_path / "archive")
-            cleanup.callback(standby.run, "destroy")
+            cleanup.enter_context(standby)
             cleanup.callback(standby.kill)
             return standby
 
@@ -172,7 +172,7 @@ def test_a_standby_tests_its_copy_encrypted_never_goes_back_and_fences_guests_to
         return starts - {b""}
 
     standby.follow("--test-interval", "1s")
-    wait_until(has_seen_a_store)
+    eventually(has_seen_a_store)
     standby.kill()
     assert starts - {b""} == {b"CAIRNENC"}
 
@@ -228,9 +228,9 @@ def test_a_cluster_that_is_destroyed_under_load_fails_over_by_the_runbook(start_
         for node in 1, 2, 3:
             threading.Thread(target=write, args=[node], daemon=True).start()
         for count in 20, 40, 60:
-            wait_until(lambda: len(acknowledged) >= count)
+            eventually(lambda: len(acknowledged) >= count)
             moment = time.time()
-            wait_until(lambda: (at := standby.status().get("at")) and datetime.fromisoformat(at).timestamp() > moment)
+            eventually(lambda: (at := standby.status().get("at")) and datetime.fromisoformat(at).timestamp() > moment)
             standby.kill()
             standby.follow()
         # While the archive is locked, no backup gets the laptop's changes, which the cluster acknowledges.
@@ -262,7 +262,7 @@ def test_a_cluster_that_is_destroyed_under_load_fails_over_by_the_runbook(start_
     assert all(stored[f"synced/{path.name}"] == sha256(path.read_bytes()) for path in computer.paths())
 
 
-@needs_fuse
+@needs("FUSE")
 def test_a_mount_sends_its_newer_and_unsent_writes_to_the_promoted_standby(primary, standby, anna, laptop):
     computer = laptop(anna)
     computer.mount()
@@ -278,7 +278,7 @@ def test_a_mount_sends_its_newer_and_unsent_writes_to_the_promoted_standby(prima
     anna = standby.serve()
     computer.log_in(anna)
     expected = {"synced/": None} | {f"synced/{name}": sha256(b"new\n") for name in ("edited", "created", "unsent")}
-    wait_until(lambda: anna.hashes("root") == expected)
+    eventually(lambda: anna.hashes("root") == expected)
 
 
 @pytest.mark.parametrize("is_scheduled", [False, True])
@@ -299,7 +299,7 @@ def test_the_old_cluster_refuses_writes_after_a_promotion(primary, standby, tmp_
     if is_scheduled:
         primary.admin("settings", "set", "backup.interval", "1s")
         primary.admin("backup", "schedule", "set", "--backups", standby.archive, "--node", 1)
-        wait_until(lambda: "promoted" in primary.admin("settings", "get", "cluster.read-only-reason"))
+        eventually(lambda: "promoted" in primary.admin("settings", "get", "cluster.read-only-reason"))
     else:
         with pytest.raises(AssertionError, match="this cluster is fenced"):
             standby.back_up("--log-only")
@@ -327,7 +327,7 @@ def test_the_old_cluster_refuses_writes_after_a_promotion(primary, standby, tmp_
     computer.sync()
     assert "synced/mine" in user.stored()
     if is_scheduled:
-        wait_until(lambda: len(os.listdir(standby.archive / "backups")) > 1)
+        eventually(lambda: len(os.listdir(standby.archive / "backups")) > 1)
     else:
         standby.back_up("--log-only")
 
@@ -376,18 +376,18 @@ def test_a_follower_outlasts_an_outage_and_drops_what_no_backup_names(primary, s
     standby.back_up()
     standby.follow("--test-interval", "1s")
     standby.catch_up()
-    wait_until(lambda: standby.status()["healthy"])
+    eventually(lambda: standby.status()["healthy"])
     tested, size = standby.status()["tested"], standby.chunk_bytes()
-    wait_until(lambda: standby.status()["tested"] != tested)
+    eventually(lambda: standby.status()["tested"] != tested)
     assert standby.status()["test_error"] is None
     assert "behind" in standby.call("status", "--max-lag", "1s", code=1)
     assert "stop it" in standby.call("promote", "--yes", code=1)
 
     away = standby.archive.rename(standby.archive.with_name("away"))
-    wait_until(lambda: standby.status()["error"])
+    eventually(lambda: standby.status()["error"])
     standby.call("status", code=1)
     away.rename(standby.archive)
-    wait_until(lambda: standby.status()["healthy"])
+    eventually(lambda: standby.status()["healthy"])
 
     anna.api("DELETE", f"files/{doomed}?permanent=true")
     primary.admin("settings", "set", "rewind.time", "1s")
@@ -397,7 +397,7 @@ def test_a_follower_outlasts_an_outage_and_drops_what_no_backup_names(primary, s
         standby.catch_up()
         return standby.chunk_bytes() < size - 30 * MIB
 
-    wait_until(is_dropped)
+    eventually(is_dropped)
     standby.kill()
     standby.call("promote", "--yes")
     assert standby.serve().hashes("root") == files
@@ -474,8 +474,7 @@ def test_an_interrupted_promotion_can_be_repeated(standby, anna, step):
     standby.back_up()
     standby.call("follow", "--once")
     standby.process = subprocess.Popen(standby.command("promote", "--yes"))
-    while standby.process.poll() is None and not (standby.data(1) / step).exists():
-        time.sleep(0.001)
+    eventually(lambda: standby.process.poll() is not None or (standby.data(1) / step).exists(), pause_max=0.001)
     standby.kill()
     standby.call("promote", "--yes")
     assert standby.serve().hashes("root") == files
@@ -509,7 +508,7 @@ def test_an_encrypted_standby_follows_a_sealed_archive(primary, standby, anna, t
 
 def test_a_standby_follows_a_bucket_that_fails_for_a_while(primary, standby, anna, tmp_path):
     (tmp_path / "minio").mkdir()
-    with stores.minio(tmp_path / "minio") as bucket, stores.Proxy(bucket) as proxy:
+    with stores.minio(tmp_path / "minio") as bucket, Proxy(bucket.endpoint) as proxy:
         _, standby.archive, *standby.options = *bucket.options("site", proxy.endpoint), "--store-timeout", "5s"
         files = {}
         for number in range(30):

@@ -1,68 +1,24 @@
 """Vaults keep names and contents from the server, and other programs for Cryptomator's format open them."""
 
 import base64
-import http.client
-import http.server
 import io
 import json
 import os
 import subprocess
-import sys
-import threading
 import time
 import unicodedata
 import urllib.parse
 
 import pytest
-from clusters import Cluster
-from local_cluster import ROOT, TLS
 from pycryptomator.cryptomator import Vault, aes_siv_encrypt, init_vault
 
-sys.path.append(f"{ROOT}/Tests/Sync")
-from computers import needs_fuse
+from harness.machine import CAIRN, needs
+from harness.proxy import Proxy, Response
 
 MARKER = "zebrafinch"
 PASSPHRASE = f"five random {MARKER} words here"
 LONG = f"{MARKER}-" + "x" * 200
 CHUNK, SEALED, HEADER = 32768, 32768 + 28, 68
-
-
-class Proxy(http.server.ThreadingHTTPServer):
-    """Records all that a client sends. `refuses(method, path)` may return a status to answer with."""
-
-    def __init__(self, port):
-        super().__init__(("127.0.0.1", 0), Forwarder)
-        self.port, self.requests, self.refuses = port, [], lambda method, path: None
-        threading.Thread(target=self.serve_forever, args=[0.05], daemon=True).start()
-
-    def has_seen(self, text):
-        return any(text.encode() in request for request in self.requests)
-
-
-class Forwarder(http.server.BaseHTTPRequestHandler):
-    protocol_version = "HTTP/1.1"
-    disable_nagle_algorithm = True
-    upstream = None
-
-    def forward(self):
-        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        self.server.requests.append(f"{self.command} {urllib.parse.unquote(self.path)}\n{self.headers}".encode() + body)
-        status, headers, content = self.server.refuses(self.command, self.path), [], b""
-        if not status:
-            self.upstream = self.upstream or http.client.HTTPSConnection("127.0.0.1", self.server.port, context=TLS)
-            sent = {name: value for name, value in self.headers.items() if name not in ("Host", "Expect")}
-            self.upstream.request(self.command, self.path, body or None, sent)
-            response = self.upstream.getresponse()
-            status, headers, content = response.status, response.getheaders(), response.read()
-        self.send_response_only(status)
-        for name, value in headers:
-            if name.lower() not in ("content-length", "transfer-encoding"):
-                self.send_header(name, value)
-        self.send_header("Content-Length", str(len(content)))
-        self.end_headers()
-        self.wfile.write(content)
-
-    do_GET = do_PUT = do_POST = do_PATCH = do_DELETE = forward
 
 
 class Computer:
@@ -73,11 +29,11 @@ class Computer:
         (home / "run").mkdir(parents=True)
         self.variables = {
             "PATH": os.environ["PATH"], "HOME": str(home), "XDG_RUNTIME_DIR": str(home / "run"),
-            "CAIRN_URL": f"http://127.0.0.1:{proxy.server_port}", "CAIRN_TOKEN": user.token,
+            "CAIRN_URL": proxy.endpoint, "CAIRN_TOKEN": user.token,
         }
 
     def attempt(self, *words, input=b""):
-        command = [os.environ["CAIRN"], *map(str, words)]
+        command = [CAIRN, *map(str, words)]
         return subprocess.run(command, input=input, capture_output=True, env=self.variables, cwd=self.home, timeout=300)
 
     def run(self, *words, **options):
@@ -113,23 +69,14 @@ class Computer:
         self.user.put(self.stored(f"/v/{folder}")["id"], name, content)
 
 
-@pytest.fixture(scope="module")
-def node(tmp_path_factory):
-    cluster = Cluster(tmp_path_factory.mktemp("vault") / "cluster", 0)
-    cluster.run("up", 1)
-    yield cluster
-    cluster.run("destroy")
-
-
 @pytest.fixture
-def anna(node, tmp_path):
+def anna(single_node, tmp_path):
     """A new user with the empty, unlocked vault /v."""
-    user = node.user(f"anna{time.monotonic_ns()}")
-    with Proxy(user.port + 10) as proxy:
+    user = single_node.user(f"anna{time.monotonic_ns()}")
+    with Proxy(user.login["CAIRN_URL"]) as proxy:
         computer = Computer(user, proxy, tmp_path / "home")
         computer.vault("create", "/v")
         yield computer
-        proxy.shutdown()
 
 
 def make_tree(root, files):
@@ -167,7 +114,7 @@ SAMPLE = {
 
 
 @pytest.mark.smoke
-def test_pycryptomator_opens_our_vault_and_the_server_sees_no_plaintext(anna, node, tmp_path):
+def test_pycryptomator_opens_our_vault_and_the_server_sees_no_plaintext(anna, single_node, tmp_path):
     anna.run("put", f"{make_tree(tmp_path / 'tree', SAMPLE)}/.", "/v")
     assert files_of(anna.open_elsewhere("/v")) == SAMPLE
     anna.run("get", "/v", tmp_path / "back")
@@ -175,7 +122,7 @@ def test_pycryptomator_opens_our_vault_and_the_server_sees_no_plaintext(anna, no
     assert anna.run("cat", f"/v/{MARKER}/{LONG}/deep") == SAMPLE[f"{MARKER}/{LONG}/deep"]
     assert anna.proxy.has_seen("vault.cryptomator") and not anna.proxy.has_seen(MARKER)
     # The node is running, so `grep` may miss a file that has just been deleted. Only its output counts.
-    found = [subprocess.run(["grep", "-rlF", text, node.data(1)], capture_output=True).stdout for text in ("dir.c9r", MARKER)]
+    found = [subprocess.run(["grep", "-rlF", text, single_node.data(1)], capture_output=True).stdout for text in ("dir.c9r", MARKER)]
     assert found[0] and not found[1]
 
 
@@ -254,9 +201,9 @@ def test_an_interruption_at_any_step_leaves_a_valid_vault(anna, command, outcome
         if not outcomes:
             anna.run("put", "-", f"/v/{LONG}/inner/file", input=b"kept")
         changes = iter(range(allowed))
-        anna.proxy.refuses = lambda method, path: method != "GET" and next(changes, None) is None and 401
+        anna.proxy.fault = lambda method, path, forward: Response(401) if method != "GET" and next(changes, None) is None else forward()
         is_done = anna.attempt(*command, input=b"new").returncode == 0
-        anna.proxy.refuses = lambda method, path: None
+        anna.proxy.fault = None
         names, found = anna.names("/v"), files_of(anna.open_elsewhere("/v"))
         assert [name.rstrip("/") for name in names] == sorted(found)
         assert not outcomes or names == outcomes[is_done]
@@ -303,7 +250,7 @@ def test_a_locked_vault_receives_nothing_on_any_machine(anna, tmp_path):
 @pytest.mark.parametrize("attack", ["gone", "plain", "swapped", pytest.param("withheld", marks=pytest.mark.smoke)])
 def test_a_server_cannot_replace_the_vault(anna, tmp_path, attack):
     if attack == "withheld":
-        anna.proxy.refuses = lambda method, path: "/download" in path and 404
+        anna.proxy.fault = lambda method, path, forward: Response(404) if "/download" in path else forward()
     else:
         anna.user.api("DELETE", f"files/{anna.stored('/v')['id']}")
     if attack == "plain":
@@ -327,7 +274,7 @@ def test_a_server_cannot_choose_where_a_moved_vault_is_remembered(anna):
     assert anna.run("vault", "list").decode().split()[-1] == "/w/v"
 
 
-@needs_fuse
+@needs("FUSE")
 def test_a_server_cannot_turn_a_vault_into_a_plain_mount_by_claiming_a_move(anna):
     anna.run("vault", "lock", "/v")
     anna.fails("is a locked vault", "mount", "m", "--remote", "/v")
@@ -411,11 +358,11 @@ def test_the_passphrase_differs_from_the_password_and_can_be_changed(anna, tmp_p
     assert anna.run("cat", "/v/file") == b"kept"
 
 
-def test_a_vault_stays_known_when_it_is_moved_and_opens_when_it_is_shared(anna, node, tmp_path):
+def test_a_vault_stays_known_when_it_is_moved_and_opens_when_it_is_shared(anna, single_node, tmp_path):
     anna.run("put", "-", "/v/file", input=b"kept")
     anna.run("mv", "/v", "/above/")
     assert anna.run("cat", "/above/v/file") == b"kept"
-    ben = Computer(node.user(f"ben{time.monotonic_ns()}"), anna.proxy, tmp_path / "ben")
+    ben = Computer(single_node.user(f"ben{time.monotonic_ns()}"), anna.proxy, tmp_path / "ben")
     anna.run("share", "/above/v", "--with", ben.user.name, "--permission", "write")
     shared = f"{anna.user.name}:v"
     ben.vault("unlock", shared)

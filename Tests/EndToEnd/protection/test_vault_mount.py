@@ -14,14 +14,13 @@ import uuid
 from pathlib import Path
 
 import pytest
-from clusters import Cluster
 from pycryptomator.cryptomator import Vault
 
-sys.path.append(str(Path(__file__).parents[1] / "Sync"))
+from harness.computers import Computer
+from harness.machine import mount_disk, needs
+from harness.waiting import SECONDS_MAX, eventually
 
-from computers import SECONDS_MAX, Computer, needs, needs_fuse, wait_until
-
-pytestmark = needs_fuse
+pytestmark = needs("FUSE")
 
 PASSPHRASE = "correct horse battery"
 OPERATIONS = f"{sys.executable} {Path(__file__).with_name('file_operations.py')}"
@@ -52,7 +51,7 @@ class VaultComputer(Computer):
 
     def wait_for(self, script, output):
         """The kernel learns of a remote change shortly after the engine."""
-        wait_until(lambda: self.run(script, check=False) == output)
+        eventually(lambda: self.run(script, check=False) == output)
 
     def ciphertext(self):
         """Syncs the vault as it is stored, and opens it with another program."""
@@ -61,14 +60,9 @@ class VaultComputer(Computer):
 
 
 @pytest.fixture(scope="module")
-def node(tmp_path_factory):
-    node = Cluster(tmp_path_factory.mktemp("vault-mount") / "cluster", 0)
-    try:
-        node.run("up", 1)
-        node.anna = node.user("anna")
-        yield node
-    finally:
-        node.run("destroy")
+def node(single_node):
+    single_node.anna = single_node.user("anna")
+    return single_node
 
 
 @pytest.fixture
@@ -319,21 +313,16 @@ def test_a_kill_keeps_what_was_synced_or_closed_even_offline(node, laptop):
 
 def test_a_full_disk_damages_no_file(new_computer):
     laptop = new_computer("laptop")
-    laptop.state.mkdir(parents=True)
-    if laptop.execute(["mount", "-t", "tmpfs", "-o", "size=12M", "tmpfs", laptop.state])[0] != 0:
-        pytest.skip("mounting a tmpfs needs root")
-    try:
-        laptop.run("cairn vault create $REMOTE --passphrase-file passphrase; seq 3000000 > content")
-        laptop.mount()
-        assert "No space" in laptop.run("! truncate -s 1T m/sparse")
-        assert "No space" in laptop.run(f"""
-            head -c 2000000 content > {laptop.state}/filler; head -c 1000 content > m/a
-            ! tail -c +1001 content >> m/a""")
-        laptop.run(f"rm {laptop.state}/filler; cp m/a copy; cmp -n $(stat -c %s copy) copy content")
-        assert (laptop.home / "copy").stat().st_size > 1000
-        laptop.wait_for("cairn get --overwrite $REMOTE/a fetched &> /dev/null; cmp copy fetched && echo equal", "equal")
-    finally:
-        laptop.run(f"umount --lazy {laptop.state}")
+    mount_disk(laptop.state, "12M")
+    laptop.run("cairn vault create $REMOTE --passphrase-file passphrase; seq 3000000 > content")
+    laptop.mount()
+    assert "No space" in laptop.run("! truncate -s 1T m/sparse")
+    assert "No space" in laptop.run(f"""
+        head -c 2000000 content > {laptop.state}/filler; head -c 1000 content > m/a
+        ! tail -c +1001 content >> m/a""")
+    laptop.run(f"rm {laptop.state}/filler; cp m/a copy; cmp -n $(stat -c %s copy) copy content")
+    assert (laptop.home / "copy").stat().st_size > 1000
+    laptop.wait_for("cairn get --overwrite $REMOTE/a fetched &> /dev/null; cmp copy fetched && echo equal", "equal")
 
 
 def test_keep_makes_a_tree_available_offline(node, laptop, desktop):

@@ -1,10 +1,9 @@
 """Thumbnails, pages and the search index on an encrypted node."""
 
-import shutil
-import time
 from pathlib import Path
 
-import pytest
+from harness.machine import needs
+from harness.waiting import eventually
 
 MARKER = b"zebrafinchmarker"
 PDF = b"""%%PDF-1.4
@@ -19,13 +18,6 @@ trailer <</Root 1 0 R>>
 """ % MARKER
 
 
-def eventually(look):
-    end = time.monotonic() + 120
-    while not look():
-        assert time.monotonic() < end, "the expected state was not reached"
-        time.sleep(0.2)
-
-
 def files_with(text, folder):
     def contains(path):
         try:
@@ -36,7 +28,7 @@ def files_with(text, folder):
     return [path for path in folder.rglob("*") if contains(path)]
 
 
-@pytest.mark.skipif(not all(map(shutil.which, ["bwrap", "pdftotext", "vipsthumbnail"])), reason="no renderers")
+@needs("bwrap", "pdftotext", "vipsthumbnail")
 def test_programs_get_their_files_in_memory_and_caches_are_encrypted(start_cluster, tmp_path):
     cluster = start_cluster(LOCAL_KEY_FILE=str(tmp_path / "key"))
     anna = cluster.user("anna")

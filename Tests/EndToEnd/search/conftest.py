@@ -2,9 +2,7 @@
 
 import pytest
 
-pytest.register_assert_rewrite("searcher")
-
-from searcher import Searcher
+from search.searcher import Searcher
 
 
 @pytest.fixture

@@ -3,31 +3,17 @@
 import json
 import os
 import subprocess
-import time
 import urllib.parse
 import uuid
 
-from local_cluster import ROOT, User
-
-CAIRN = os.environ["CAIRN"]
-# No test depends on this limit. It ends a test that hangs, also on a busy machine.
-SECONDS_MAX = 300
-
-
-def eventually(look, seconds=SECONDS_MAX):
-    """Returns the first true result of a function."""
-    end = time.monotonic() + seconds
-    while not (result := look()):
-        assert time.monotonic() < end, "the expected state was not reached"
-        time.sleep(0.2)
-    return result
+from harness.cluster import User, cluster
+from harness.machine import CAIRN
+from harness.waiting import eventually
 
 
 def admin(*words):
     """Runs `cairn admin` and returns its JSON, also if the command reports a problem."""
-    run = subprocess.run(
-        [f"{ROOT}/cluster/local", "cairn", "admin", *words, "--json"], capture_output=True, text=True,
-        timeout=SECONDS_MAX)
+    run = cluster.attempt(*words, "--json")
     assert run.stdout, run.stderr
     return json.loads(run.stdout)
 

@@ -5,7 +5,8 @@ import os
 
 import pytest
 
-from searcher import admin, eventually
+from harness.waiting import eventually
+from search.searcher import admin
 
 
 def used(user):

@@ -2,8 +2,9 @@
 
 import pytest
 
-from documents import needs, pdf, put
-from searcher import eventually
+from harness.documents import pdf, put
+from harness.machine import needs
+from harness.waiting import eventually
 
 # Normalising these marks sorts them, which takes quadratic time. A request would not end.
 MARKS = "a" + "\u0301" * 200_000 + "\u0316" * 200_000
@@ -14,7 +15,7 @@ def pdf_string(text):
 
 
 @pytest.mark.smoke
-@needs("pdftotext")
+@needs("bwrap", "pdftotext")
 def test_combining_marks_in_a_title_stop_no_renderer(anna):
     info = b"trailer<</Info<</Title" + pdf_string(MARKS) + b">>"
     file = put(anna, "a.pdf", pdf("text").replace(b"trailer<<", info))
@@ -22,7 +23,7 @@ def test_combining_marks_in_a_title_stop_no_renderer(anna):
 
 
 @pytest.mark.smoke
-@needs("pdftotext")
+@needs("bwrap", "pdftotext")
 def test_combining_marks_in_a_word_stop_no_thumbnails(anna):
     actual = b"/Span<</ActualText" + pdf_string(f"first\n{MARKS}\n") + b">>BDC"
     file = put(anna, "a.pdf", pdf(b"BT /F 16 Tf 60 720 Td " + actual + b" (x)Tj EMC ET"))
@@ -46,7 +47,7 @@ def test_a_hidden_file_displaces_no_hit(anna, ben):
     assert [eventually(lambda: count(word)) for word in ("takeover", "merger")] == [1000, 1000]
 
 
-@needs("pdftotext")
+@needs("bwrap", "pdftotext")
 def test_cached_pages_follow_the_rights_of_their_file(anna, ben):
     team = anna.create_folder("Team")
     for text in "secret", "public":

@@ -2,12 +2,12 @@
 
 import json
 import os
-from pathlib import Path
 
 import pytest
 
-from local_cluster import cluster, restart
-from searcher import admin, eventually, names
+from harness.cluster import cluster
+from harness.waiting import eventually
+from search.searcher import admin, names
 
 
 @pytest.mark.smoke
@@ -55,22 +55,22 @@ def test_the_other_copy_answers_when_a_node_is_down(anna):
     anna.put("root", "a.txt", b"walrus")
     anna.find("walrus")
     for dead in "2", "3":
-        cluster("kill", dead)
+        cluster.run("kill", dead)
         try:
             anna.put("root", f"{dead}.txt", b"walrus")
             anna.find("walrus", int(dead))
         finally:
-            restart(dead)
+            cluster.run("restart", dead)
 
 
 def test_a_damaged_index_is_rebuilt(anna):
     anna.put("root", "a.txt", b"walrus")
     anna.find("walrus")
     for node in "1", "2", "3":
-        cluster("kill", node)
-        for path in Path(os.environ["LOCAL_FOLDER"]).glob(f"{node}/data/search/*"):
+        cluster.run("kill", node)
+        for path in cluster.folder.glob(f"{node}/data/search/*"):
             path.write_bytes(os.urandom(path.stat().st_size))
-        restart(node)
+        cluster.run("restart", node)
     for node in 1, 2, 3:
         anna.find("walrus", node=node)
 
@@ -87,7 +87,7 @@ def test_an_administrator_rebuilds_indexes_and_turns_them_off(anna):
     admin("settings", "set", "search.enabled", "false")
     try:
         anna.find("walrus", 0)
-        eventually(lambda: not list(Path(os.environ["LOCAL_FOLDER"]).glob("*/data/search/*")))
+        eventually(lambda: not list(cluster.folder.glob("*/data/search/*")))
     finally:
         admin("settings", "reset", "search.enabled")
     anna.find("walrus")

@@ -11,9 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from documents import archive, docx, flat_office, needs, outcome, pdf, picture, put, scan, words
-from local_cluster import PORT, TLS
-from searcher import admin, names
+from harness.cluster import PORT, TLS
+from harness.documents import archive, docx, flat_office, outcome, pdf, picture, put, scan, words
+from harness.machine import needs
+from search.searcher import admin, names
 
 SAMPLES = Path("/usr/share/forensics-samples/original-files")
 RESOURCES = Path(os.environ.get("OCRMYPDF_RESOURCES", "/nonexistent"))
@@ -33,7 +34,7 @@ def as_guest(path, code):
 
 
 @pytest.mark.smoke
-@needs("pdftotext")
+@needs("bwrap", "pdftotext")
 def test_a_pdf_is_found_at_its_page_which_guests_can_see(anna, ben):
     file = put(anna, "a.pdf", pdf(COVER, "His lease is terminated\nat the end of March"))
     assert page_of(anna, "lease") == 2 and outcome(anna, file) == SEARCHABLE
@@ -53,7 +54,7 @@ def test_a_pdf_is_found_at_its_page_which_guests_can_see(anna, ben):
 
 
 @pytest.mark.smoke
-@needs()
+@needs("bwrap")
 def test_office_files_are_found_without_other_programs(anna):
     put(anna, "a.docx", docx(
         "<w:p><w:r><w:t>hipp</w:t></w:r><w:r><w:t>opotamus</w:t><w:tab/><w:t>one</w:t></w:r>"
@@ -69,7 +70,7 @@ def test_office_files_are_found_without_other_programs(anna):
 
 
 @pytest.mark.smoke
-@needs("pdftotext")
+@needs("bwrap", "pdftotext")
 def test_a_file_says_why_it_cannot_be_searched(anna):
     manifest = "<m:manifest><m:encryption-data/></m:manifest>"
     entity = '<!DOCTYPE d [<!ENTITY e SYSTEM "file:///etc/passwd">]><d><t>&e;</t></d>'
@@ -85,7 +86,7 @@ def test_a_file_says_why_it_cannot_be_searched(anna):
         anna.api("GET", f"files/{files['junk.pdf']}/pages")
 
 
-@needs("pdftotext")
+@needs("bwrap", "pdftotext")
 def test_text_is_invisible_in_the_feed_and_follows_copies_and_renames(anna):
     long = pdf(*["\n".join(f"line {line} of page{page} has these words" for line in range(30)) for page in range(40)])
     saved = anna.api("PUT", "folders/root/files/a.tmp", long)
@@ -101,14 +102,14 @@ def test_text_is_invisible_in_the_feed_and_follows_copies_and_renames(anna):
     assert anna.api("GET", f"files/{file}/pages?version=1") == {"count": 40}
 
 
-@needs("pdftotext")
+@needs("bwrap", "pdftotext")
 def test_the_words_of_a_rotated_page_are_where_its_picture_has_them(anna):
     file = put(anna, "a.pdf", pdf(b"BT /F 20 Tf 0 1 -1 0 300 200 Tm (Hello) Tj ET", entries="/Rotate 90"))
     page = anna.api("GET", f"files/{file}/pages/1/text")
     assert (page["width"], page["height"], page["words"][0]["x"]) == (800, 600, 2500)
 
 
-@needs("pdftotext", "tesseract", "vipsthumbnail")
+@needs("bwrap", "pdftotext", "tesseract", "vipsthumbnail")
 @pytest.mark.smoke
 def test_scans_and_photos_are_recognized(anna):
     file = put(anna, "a.pdf", pdf(COVER, scan("His lease is terminated"), COVER + " either"))
@@ -129,7 +130,7 @@ OFFICE = {
     "fodp": (flat_office("presentation", SLIDE.format("Welcome") + SLIDE.format("rhinoceros")), "pptx odp ppt")}
 
 
-@needs("pdftotext", "soffice")
+@needs("bwrap", "pdftotext", "soffice")
 @pytest.mark.parametrize("source, kind", [(source, kind) for source in OFFICE for kind in OFFICE[source][1].split()])
 def test_each_office_format_is_found_and_previewed(anna, tmp_path, source, kind):
     (tmp_path / f"a.{source}").write_text(OFFICE[source][0])
@@ -142,7 +143,7 @@ def test_each_office_format_is_found_and_previewed(anna, tmp_path, source, kind)
     assert "rhinoceros" in anna.api("GET", f"files/{file}/pages/{page}/text")["text"]
 
 
-@needs()
+@needs("bwrap")
 def test_zip_bombs_are_stopped(anna):
     def bomb(start, block):
         return archive({"word/document.xml": [start] + [block * ((1 << 20) // len(block))] * 1024})
@@ -153,7 +154,7 @@ def test_zip_bombs_are_stopped(anna):
     assert names(anna.find("boom")) == ["b.docx"]
 
 
-@needs("pdftotext")
+@needs("bwrap", "pdftotext")
 def test_an_endless_pdf_is_stopped_while_transfers_continue(anna):
     forms = [f"/X{number + 1} Do ".encode() * 10 for number in range(15)] + [b"0 0 m 1 1 l S"]
     file = put(anna, "a.pdf", pdf(b"/X0 Do", forms=forms))
@@ -162,7 +163,7 @@ def test_an_endless_pdf_is_stopped_while_transfers_continue(anna):
     assert not admin("jobs", "dead")
 
 
-@needs("pdftotext")
+@needs("bwrap", "pdftotext")
 @pytest.mark.skipif(not SAMPLES.exists(), reason="forensics-samples-files is not installed")
 def test_debians_samples(anna):
     files = {path.name: put(anna, path.name, path.read_bytes()) for path in (SAMPLES / "text1").iterdir()}
@@ -173,7 +174,7 @@ def test_debians_samples(anna):
         anna.api("GET", f"files/{files['a-text-pass-peanuts.pdf']}/pages/1")
 
 
-@needs("pdftotext", "tesseract", "vipsthumbnail")
+@needs("bwrap", "pdftotext", "tesseract", "vipsthumbnail")
 @pytest.mark.skipif(not RESOURCES.exists(), reason="OCRMYPDF_RESOURCES is not set")
 def test_real_scans(anna):
     files = {

@@ -3,10 +3,7 @@
 import email
 import email.policy
 import json
-import os
 import re
-import shutil
-import socket
 import subprocess
 import time
 import urllib.request
@@ -14,16 +11,13 @@ import uuid
 
 import pytest
 from aiosmtpd.controller import Controller
-from local_cluster import PORT, ROOT, cluster
-from searcher import Searcher, admin, eventually
+
+from harness.cluster import PORT, cluster
+from harness.machine import free_port, needs
+from harness.waiting import eventually
+from search.searcher import Searcher, admin
 
 PAGE = "https://drive.example.org"
-MAILPIT = os.environ.get("MAILPIT") or shutil.which("mailpit")
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return listener.getsockname()[1]
 
 
 class Mailbox:
@@ -56,7 +50,7 @@ class Mailbox:
 
 
 def refusal(*words):
-    run = subprocess.run([f"{ROOT}/cluster/local", "cairn", "admin", *words], capture_output=True, text=True)
+    run = cluster.attempt(*words)
     assert run.returncode != 0, run.stdout
     return run.stderr
 
@@ -202,7 +196,7 @@ def test_a_dead_server_pauses_mail_and_loses_none(mailbox, anna, ben):
     assert "connect" in refusal("mail", "test", "operator@example.org")
     share(anna, "waits", ben)
     eventually(lambda: "accepts no mail" in json.dumps(admin("status")))
-    cluster("restart", "2")
+    cluster.run("restart", "2")
     mailbox.start()
     wait_until_idle()
     assert len(mailbox.mails(ben)) == 1 and mail_jobs()["dead"] == 0
@@ -274,7 +268,7 @@ def mailpit(tmp_path):
     (tmp_path / "login").write_text("cairn:se:cret\n")
     smtp, web = free_port(), free_port()
     process = subprocess.Popen(
-        [MAILPIT, "--smtp", f"127.0.0.1:{smtp}", "--listen", f"127.0.0.1:{web}", "--database", "mail.db",
+        ["mailpit", "--smtp", f"127.0.0.1:{smtp}", "--listen", f"127.0.0.1:{web}", "--database", "mail.db",
          "--smtp-tls-cert", "cert.pem", "--smtp-tls-key", "key.pem", "--smtp-require-starttls", "--smtp-auth-file",
          "login", "--enable-chaos", "--smtp-disable-rdns", "--disable-version-check"], cwd=tmp_path)
 
@@ -294,7 +288,7 @@ def mailpit(tmp_path):
         process.wait()
 
 
-@pytest.mark.skipif(not MAILPIT, reason="mailpit is not installed")
+@needs("mailpit", "openssl")
 def test_mailpit_gets_mail_only_with_a_trusted_certificate_and_despite_its_chaos(settings, mailpit, anna, ben, tmp_path):
     port, api = mailpit
     use(f"smtp://mail.localhost:{port}", "--credentials", str(tmp_path / "login"))
@@ -302,7 +296,7 @@ def test_mailpit_gets_mail_only_with_a_trusted_certificate_and_despite_its_chaos
     assert "certificate" in refusal("mail", "test", "operator@example.org")
     try:
         for node in "123":
-            cluster("restart", node, SSL_CERT_FILE=str(tmp_path / "cert.pem"))
+            cluster.run("restart", node, SSL_CERT_FILE=str(tmp_path / "cert.pem"))
         assert admin("mail", "test", "operator@example.org")["reply"].startswith("250")
 
         for stage, code in (("Authentication", 535), ("Sender", 451), ("Recipient", 452)):
@@ -317,4 +311,4 @@ def test_mailpit_gets_mail_only_with_a_trusted_certificate_and_despite_its_chaos
         assert [mail["Subject"] for mail in mails] == [f'{anna.name} shared "survives" with you']
     finally:
         for node in "123":
-            cluster("restart", node)
+            cluster.run("restart", node)

@@ -4,18 +4,18 @@ import json
 import os
 import re
 import shutil
-import socket
 import subprocess
 import threading
 import zlib
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from pathlib import Path
 
 import pytest
 
-from local_cluster import cluster
-from searcher import admin, eventually, names
+from harness.cluster import cluster
+from harness.machine import free_port
+from harness.waiting import eventually
+from search.searcher import admin, names
 
 KEY = "a-secret-key"
 SYNONYMS = {"automobile": "car", "physician": "doctor"}
@@ -169,7 +169,7 @@ def test_a_text_that_the_server_always_fails_on_pauses_no_other_job(server, anna
     ben.put("root", "a.txt", b"red car")
     ben.find("automobile")
     # Only a failed attempt is logged. A paused job would stop its kind again and again.
-    logs = list(Path(os.environ["LOCAL_FOLDER"]).glob("*/log"))
+    logs = list(cluster.folder.glob("*/log"))
     eventually(lambda: any("job failed" in line and "API key" in line for log in logs for line in log.open()))
     server.fault = None
     anna.api("DELETE", f"files/{file}")
@@ -221,7 +221,7 @@ def test_a_wrong_server_leaves_the_words_and_shows_in_the_status(server, anna):
     server.fault = None
     anna.find("physician")
     eventually(lambda: not admin("embeddings", "show")["problems"])
-    assert KEY not in cluster("cairn", "admin", "audit")
+    assert KEY not in cluster.admin("audit")
 
 
 @pytest.fixture
@@ -229,14 +229,13 @@ def llama(patient):
     program, model = shutil.which("llama-server"), os.environ.get("EMBEDDINGS_MODEL")
     if not program or not model:
         pytest.skip("needs llama-server from llama.cpp, and EMBEDDINGS_MODEL, a file that minilm.py writes")
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
+    port = free_port()
     words = [program, "--embeddings", "--model", model, "--threads", "1", "--port", str(port)]
     with subprocess.Popen(words, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
         def is_set():
             assert process.poll() is None, "llama-server has exited"
             with suppress(AssertionError):
-                return cluster("cairn", "admin", "embeddings", "set", f"http://127.0.0.1:{port}", "--model", "minilm")
+                return cluster.admin("embeddings", "set", f"http://127.0.0.1:{port}", "--model", "minilm")
 
         try:
             eventually(is_set)

@@ -1,13 +1,13 @@
 """Web push, against a service that verifies each token and decrypts each message."""
 
-import os
 import uuid
-from pathlib import Path
 
 import pytest
-from local_cluster import cluster
-from push_service import PushService, Subscription, encode
-from searcher import Searcher, admin, eventually
+
+from harness.cluster import cluster
+from harness.push_service import PushService, Subscription, encode
+from harness.waiting import eventually
+from search.searcher import Searcher, admin
 
 
 @pytest.fixture
@@ -18,9 +18,9 @@ def service(tmp_path):
 
 @pytest.fixture
 def private_allowed():
-    cluster("cairn", "admin", "settings", "set", "push.allow-private", "true")
+    cluster.admin("settings", "set", "push.allow-private", "true")
     yield
-    cluster("cairn", "admin", "settings", "reset", "push.allow-private")
+    cluster.admin("settings", "reset", "push.allow-private")
 
 
 def log_in(user):
@@ -53,7 +53,7 @@ def notify(sender, user, name=None):
 def failures(user):
     """The nodes' log lines about the user's failed messages."""
     account = user.api("GET", "me")["user_id"]
-    logs = "".join(log.read_text() for log in Path(os.environ["LOCAL_FOLDER"]).glob("*/log"))
+    logs = "".join(log.read_text() for log in cluster.folder.glob("*/log"))
     return [line for line in logs.splitlines() if "push failed" in line and account in line]
 
 
@@ -109,13 +109,13 @@ def test_a_proxy_of_the_environment_does_not_bypass_the_check(anna, ben, service
     # A node that tried the proxy would fail to resolve its name, and log that instead.
     try:
         for node in "123":
-            cluster("restart", node, https_proxy="http://proxy.invalid:3128", no_proxy="", NO_PROXY="")
+            cluster.run("restart", node, https_proxy="http://proxy.invalid:3128", no_proxy="", NO_PROXY="")
         subscribe(anna, service)
         notify(ben, anna)
         assert "no public address" in eventually(lambda: failures(anna))[0]
     finally:
         for node in "123":
-            cluster("restart", node)
+            cluster.run("restart", node)
 
 
 def test_redirects_and_untrusted_certificates_get_no_message(anna, ben, service, private_allowed, tmp_path):
@@ -150,10 +150,10 @@ def test_bad_subscriptions_are_refused(anna, service):
 
 
 def test_an_administrator_can_turn_push_off(anna, service):
-    cluster("cairn", "admin", "settings", "set", "push.enabled", "false")
+    cluster.admin("settings", "set", "push.enabled", "false")
     try:
         assert anna.api("GET", "me/push") == {"public_key": None, "endpoint": None}
         with pytest.raises(AssertionError, match="403.*push_disabled"):
             subscribe(anna, service)
     finally:
-        cluster("cairn", "admin", "settings", "reset", "push.enabled")
+        cluster.admin("settings", "reset", "push.enabled")

@@ -5,14 +5,16 @@ import json
 import os
 import re
 import signal
-import urllib.request
 from pathlib import Path
 
 import pytest
 
-from documents import docx, needs, outcome, pdf, put
-from local_cluster import PORT, SmallCluster
-from searcher import SECONDS_MAX, Searcher, eventually, names
+from harness.documents import docx, outcome, pdf, put
+from harness.machine import needs
+from harness.waiting import SECONDS_MAX, eventually
+from search.searcher import Searcher, names
+
+pytestmark = pytest.mark.no_shared_cluster
 
 # The text is too long for a row, so it gets a chunk. The document is compressed, and doesn't have these bytes.
 MARK = b"walrus and narwhal"
@@ -23,27 +25,26 @@ CONCURRENCY = max(1, os.cpu_count() // 2)
 
 
 @pytest.fixture
-def small(tmp_path):
-    small = SmallCluster(tmp_path, Searcher)
-    try:
-        small.start()
-        yield small
-    finally:
-        small.run("destroy")
+def small(start_cluster):
+    return start_cluster()
+
+
+@pytest.fixture
+def anna(small):
+    return Searcher("anna", **small.variables)
 
 
 def files_with_text(folder):
     return [path for path in Path(folder).rglob("*") if path.is_file() and MARK in path.read_bytes()]
 
 
-def finished_job_count():
-    metrics = urllib.request.urlopen(f"http://127.0.0.1:{PORT + 44}/metrics").read().decode()
-    return sum(map(int, re.findall(r'^cairn_job_attempts_total{.*"text".*"done".*} (\d+)', metrics, re.M)))
+def finished_job_count(small):
+    return sum(map(int, re.findall(r'^cairn_job_attempts_total{.*"text".*"done".*} (\d+)', small.metrics(), re.M)))
 
 
 def text_jobs(small):
     """The numbers of running, waiting and dead jobs."""
-    kinds = json.loads(small.run("cairn", "admin", "jobs", "--json"))
+    kinds = json.loads(small.admin("jobs", "--json"))
     return next(([kind[state] for state in ("running", "waiting", "dead")] for kind in kinds if kind["kind"] == "text"), [0, 0, 0])
 
 
@@ -58,43 +59,44 @@ def programs_below(ancestor):
     return found
 
 
-@needs()
+@needs("bwrap")
 @pytest.mark.parametrize("is_text_lost", [False, True])
-def test_a_text_is_found_after_a_restore(small, is_text_lost):
-    put(small.user, "long.docx", LONG)
-    small.user.find("narwhal")
-    small.back_up()
-    put(small.user, "later.txt", b"narwhal")
-    small.user.find("narwhal", 2)
-    [chunk] = files_with_text(small.backups)
+def test_a_text_is_found_after_a_restore(small, anna, tmp_path, is_text_lost):
+    put(anna, "long.docx", LONG)
+    anna.find("narwhal")
+    small.back_up(tmp_path / "backups")
+    put(anna, "later.txt", b"narwhal")
+    anna.find("narwhal", 2)
+    [chunk] = files_with_text(tmp_path / "backups")
     if is_text_lost:
         chunk.unlink()
-    small.restore()
-    assert names(small.user.find("narwhal")) == ["long.docx"]
-    eventually(lambda: finished_job_count() == int(is_text_lost))
-    small.run("cairn", "admin", "backup", "create", "--backups", small.backups + "-next", "--new")
-    assert files_with_text(small.backups + "-next")
+    small.restore(tmp_path / "backups")
+    anna = Searcher("anna", **small.variables)
+    assert names(anna.find("narwhal")) == ["long.docx"]
+    eventually(lambda: finished_job_count(small) == int(is_text_lost))
+    small.back_up(tmp_path / "next")
+    assert files_with_text(tmp_path / "next")
 
 
-@needs()
-def test_a_damaged_text_is_extracted_again_and_delays_no_other(small):
-    file = put(small.user, "long.docx", LONG)
-    small.user.find("narwhal")
+@needs("bwrap")
+def test_a_damaged_text_is_extracted_again_and_delays_no_other(small, anna):
+    file = put(anna, "long.docx", LONG)
+    anna.find("narwhal")
     small.run("down")
     [volume] = files_with_text(small.folder / "1/data/chunks")
     with open(volume, "r+b") as opened:
         opened.seek(opened.read().index(MARK))
         opened.write(b"rot")
-    small.start()
-    put(small.user, "later.txt", b"narwhal")
-    small.run("cairn", "admin", "search", "rebuild")
-    eventually(lambda: finished_job_count() == 1)
-    assert sorted(names(small.user.find("narwhal", 2))) == ["later.txt", "long.docx"]
-    assert outcome(small.user, file) == {"state": "searchable"}
+    small.run("up", 1)
+    put(anna, "later.txt", b"narwhal")
+    small.admin("search", "rebuild")
+    eventually(lambda: finished_job_count(small) == 1)
+    assert sorted(names(anna.find("narwhal", 2))) == ["later.txt", "long.docx"]
+    assert outcome(anna, file) == {"state": "searchable"}
 
 
-@needs("pdftotext")
-def test_leased_and_waiting_jobs_run_after_a_restore(small):
+@needs("bwrap", "pdftotext")
+def test_leased_and_waiting_jobs_run_after_a_restore(small, anna, tmp_path):
     def freeze_extractions():
         programs = programs_below((small.folder / "1/pid").read_text().strip())
         processes = [int(number) for number, name in programs.items() if name == "pdftotext"]
@@ -106,14 +108,15 @@ def test_leased_and_waiting_jobs_run_after_a_restore(small):
     forms = [f"/X{number + 1} Do ".encode() * 10 for number in range(6)] + [b"0 0 m 1 1 l S"]
     slow = pdf(b"/X0 Do BT /F 12 Tf 9 9 Td (A narwhal swims in the cold sea) Tj ET", forms=forms)
     for number in range(CONCURRENCY):
-        put(small.user, f"leased-{number}.pdf", slow)
+        put(anna, f"leased-{number}.pdf", slow)
         eventually(lambda: freeze_extractions() > number)
-    put(small.user, "waiting.docx", LONG)
-    small.back_up()
+    put(anna, "waiting.docx", LONG)
+    small.back_up(tmp_path / "backups")
     assert text_jobs(small) == [CONCURRENCY, 1, 0]
-    small.restore()
-    eventually(lambda: "waiting.docx" in names(small.user.search("narwhal")))
+    small.restore(tmp_path / "backups")
+    anna = Searcher("anna", **small.variables)
+    eventually(lambda: "waiting.docx" in names(anna.search("narwhal")))
     # The lease of the old cluster has to lapse first.
-    eventually(lambda: finished_job_count() == CONCURRENCY + 1, LEASE_SECONDS + SECONDS_MAX)
-    small.user.find("narwhal", CONCURRENCY + 1)
+    eventually(lambda: finished_job_count(small) == CONCURRENCY + 1, LEASE_SECONDS + SECONDS_MAX)
+    anna.find("narwhal", CONCURRENCY + 1)
     assert text_jobs(small) == [0, 0, 0]

@@ -4,25 +4,21 @@ import io
 import json
 import os
 import random
-import shutil
 import socket
 import socketserver
 import subprocess
-import sys
 import threading
 import zipfile
 
 import pytest
 
-from local_cluster import ROOT
-from searcher import admin, eventually
+from harness.accounts import MIB, Account
+from harness.cluster import cluster
+from harness.machine import CLAMD_SOCKET, require, temporary_folder
+from harness.signer import Signer, outcome
+from harness.waiting import eventually
+from search.searcher import admin
 
-sys.path.append(f"{ROOT}/Tests/Clients")
-from accounts import MIB, Account
-from signer import Signer, outcome
-
-CLAMD = shutil.which("clamd", path=f"{os.environ['PATH']}:/usr/sbin")
-SOCKET = os.environ["CAIRN_CLAMD"]
 VIRUS = b"a harmless sample for the tests of the scan"
 
 
@@ -30,18 +26,18 @@ class Clamd:
     def __init__(self, folder):
         self.folder, self.process = folder, None
         (folder / "clamd.conf").write_text(
-            f"Foreground yes\nLocalSocket {SOCKET}\nDatabaseDirectory {folder}\nTemporaryDirectory {folder}\n"
+            f"Foreground yes\nLocalSocket {CLAMD_SOCKET}\nDatabaseDirectory {folder}\nTemporaryDirectory {folder}\n"
             "StreamMaxLength 12M\n")
 
     def start(self, pattern=VIRUS):
         self.stop()
         (self.folder / "test.ndb").write_text(f"Sample:0:*:{pattern.hex()}\n")
-        self.process = subprocess.Popen([CLAMD, "-c", self.folder / "clamd.conf"], stdout=subprocess.DEVNULL)
+        self.process = subprocess.Popen(["clamd", "-c", self.folder / "clamd.conf"], stdout=subprocess.DEVNULL)
 
         def answers():
             assert self.process.poll() is None
             with socket.socket(socket.AF_UNIX) as connection:
-                return connection.connect_ex(SOCKET) == 0 and connection.send(b"zPING\0") and connection.recv(9)
+                return connection.connect_ex(CLAMD_SOCKET) == 0 and connection.send(b"zPING\0") and connection.recv(9)
 
         eventually(answers)
 
@@ -52,13 +48,13 @@ class Clamd:
 
 
 @pytest.fixture(scope="module")
-def running_clamd(tmp_path_factory):
-    if not CLAMD:
-        pytest.skip("clamav-daemon is not installed")
-    daemon = Clamd(tmp_path_factory.mktemp("clamd"))
-    daemon.start()
-    yield daemon
-    daemon.stop()
+def running_clamd():
+    require("clamd")
+    with temporary_folder() as folder:
+        daemon = Clamd(folder)
+        daemon.start()
+        yield daemon
+        daemon.stop()
 
 
 @pytest.fixture
@@ -110,8 +106,7 @@ def quarantine(account):
 
 
 def advice():
-    output = subprocess.run([f"{ROOT}/cluster/local", "status"], capture_output=True, text=True).stdout
-    return " ".join(output.split())
+    return " ".join(cluster.attempt("status").stdout.split())
 
 
 def check_refused(owner, file, name, refusal):
@@ -157,7 +152,7 @@ def test_a_new_file_is_held_on_every_path_while_there_is_no_scanner(hold, anna, 
     assert anna.api("GET", f"files/{file}")["scan"] == "pending"
     assert ben.api("GET", f"files/{file}/download") == VIRUS * 1000
     check_refused(anna, file, "new.txt", (503, "scan_pending"))
-    eventually(lambda: f"clamd isn't available at {SOCKET}" in advice())
+    eventually(lambda: f"clamd isn't available at {CLAMD_SOCKET}" in advice())
 
     admin("settings", "set", "scan.mode", "hold")
     assert result(send(anna, "GET", f"files/{file}/download")) == (503, "scan_pending")
@@ -296,7 +291,7 @@ def test_a_file_that_the_scanner_has_not_read_to_its_end_is_never_clean(running_
             self.wfile.write(b"stream: OK\0")
 
     running_clamd.stop()
-    scanner = socketserver.ThreadingUnixStreamServer(SOCKET, HastyScanner)
+    scanner = socketserver.ThreadingUnixStreamServer(CLAMD_SOCKET, HastyScanner)
     threading.Thread(target=scanner.serve_forever, daemon=True).start()
     try:
         request.getfixturevalue("hold")
@@ -306,7 +301,7 @@ def test_a_file_that_the_scanner_has_not_read_to_its_end_is_never_clean(running_
     finally:
         scanner.shutdown()
         scanner.server_close()
-        os.remove(SOCKET)
+        os.remove(CLAMD_SOCKET)
         running_clamd.start()
 
 

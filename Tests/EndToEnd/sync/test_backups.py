@@ -1,8 +1,10 @@
 """A folder, a state or the whole cluster comes back from a backup. No newer file is lost."""
 
 import pytest
-from computers import converge, needs_fuse, wait_until
-from local_cluster import SmallCluster
+
+from harness.computers import converge
+from harness.machine import needs
+from harness.waiting import eventually
 
 BEFORE = "echo old | tee edited deleted kept; touch -d '1 hour ago' edited"
 AFTER = "echo new | tee edited created; rm deleted"
@@ -41,53 +43,52 @@ def test_a_folder_that_is_restored_under_a_watching_client_undoes_no_change(lapt
     laptop.work(AFTER)
     laptop.settle()
     laptop.run("mv Cairn broken; mv backup Cairn")
-    wait_until(lambda: laptop.has("created", "new"))
+    eventually(lambda: laptop.has("created", "new"))
     laptop.settle()
     desktop.sync()
     assert desktop.files() == laptop.files() == REJOINED
 
 
 @pytest.fixture
-def small_cluster(scratch):
-    small = SmallCluster(scratch)
-    try:
-        small.start()
-        yield small
-    finally:
-        small.run("destroy")
+def small_cluster(start_cluster):
+    return start_cluster()
 
 
-def test_devices_bring_a_restored_cluster_up_to_date(small_cluster, new_computer):
-    laptop, desktop = computers = [new_computer(name, small_cluster.user) for name in ("laptop", "desktop")]
+def test_devices_bring_a_restored_cluster_up_to_date(small_cluster, new_computer, tmp_path):
+    laptop, desktop = computers = [new_computer(name, small_cluster.user("anna")) for name in ("laptop", "desktop")]
     for computer in computers:
-        computer.log_in(small_cluster.user)
+        computer.log_in(small_cluster.user("anna"))
     laptop.work(BEFORE)
     converge(laptop, desktop)
-    small_cluster.back_up()
+    small_cluster.back_up(tmp_path / "backups")
     laptop.work(f"{AFTER}; mkdir d; head -c 1000000 /dev/urandom > d/big")
     big = converge(laptop, desktop)["d/big"]
     desktop.watch()
     laptop.work("echo unsynced > unsynced")
-    small_cluster.restore(laptop, desktop)
+    small_cluster.restore(tmp_path / "backups")
+    for computer in laptop, desktop:
+        computer.log_in(small_cluster.user("anna"))
     desktop.settle()
     assert desktop.stop() == 0
     expected = REJOINED | {"d/big": big, "unsynced": "unsynced"}
-    assert converge(laptop, desktop, new_computer("tablet", small_cluster.user)) == expected
+    assert converge(laptop, desktop, new_computer("tablet", small_cluster.user("anna"))) == expected
 
 
-@needs_fuse
-def test_a_mount_uploads_what_a_restored_cluster_lacks(small_cluster, new_computer):
-    laptop, desktop = [new_computer(name, small_cluster.user) for name in ("laptop", "desktop")]
-    laptop.log_in(small_cluster.user)
+@needs("FUSE")
+def test_a_mount_uploads_what_a_restored_cluster_lacks(small_cluster, new_computer, tmp_path):
+    laptop, desktop = [new_computer(name, small_cluster.user("anna")) for name in ("laptop", "desktop")]
+    laptop.log_in(small_cluster.user("anna"))
     desktop.work(BEFORE)
     desktop.sync()
-    small_cluster.back_up()
+    small_cluster.back_up(tmp_path / "backups")
     desktop.work("echo elsewhere > unread")
     desktop.sync()
     laptop.mount()
     laptop.run(f"cd m; {AFTER}")
     laptop.settle()
-    small_cluster.restore(laptop, desktop)
+    small_cluster.restore(tmp_path / "backups")
+    for computer in laptop, desktop:
+        computer.log_in(small_cluster.user("anna"))
     assert "not synced: unread" in laptop.run("! cairn sync status --wait m")
     assert "Input/output error" in laptop.run("! cat m/unread")
     desktop.sync()

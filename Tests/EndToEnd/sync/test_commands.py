@@ -1,6 +1,6 @@
 """What the commands around `cairn sync` remember and report."""
 
-from computers import converge
+from harness.computers import converge
 
 
 def test_a_folder_that_moved_on_both_sides_finds_its_remote_folder(laptop):

@@ -4,7 +4,8 @@ import json
 from typing import NamedTuple
 
 import pytest
-from computers import converge
+
+from harness.computers import converge
 
 
 class Row(NamedTuple):

@@ -5,8 +5,10 @@ import os
 import time
 
 import pytest
-from computers import assert_equal, converge, settle, wait_until
-from local_cluster import cluster
+
+from harness.cluster import cluster
+from harness.computers import assert_equal, converge, settle
+from harness.waiting import eventually
 
 
 @pytest.mark.smoke
@@ -32,11 +34,11 @@ def test_watching_devices_get_changes_without_being_asked(laptop, desktop):
     laptop.watch()
     desktop.watch()
     laptop.work("mkdir -p a/b/c; echo one > a/b/c/file")
-    wait_until(lambda: desktop.has("a/b/c/file", "one"))
+    eventually(lambda: desktop.has("a/b/c/file", "one"))
     desktop.work("mv a z; echo two > z/b/c/file")
-    wait_until(lambda: laptop.has("z/b/c/file", "two"))
+    eventually(lambda: laptop.has("z/b/c/file", "two"))
     laptop.work("rm -r z/b")
-    wait_until(lambda: not (desktop.folder / "z/b").exists())
+    eventually(lambda: not (desktop.folder / "z/b").exists())
     assert "already syncing" in laptop.sync(code=1)
     assert settle(laptop, desktop) == {"z/": ""}
     assert laptop.stop() == 0
@@ -95,9 +97,9 @@ def test_a_watching_client_updates_a_file_once_its_writer_has_closed_it(laptop, 
     with open(desktop.folder / "a", "a"):
         laptop.work("echo new > a")
         laptop.sync()
-        wait_until(lambda: "open for writing" in desktop.problems().get("a", ""))
+        eventually(lambda: "open for writing" in desktop.problems().get("a", ""))
         assert desktop.has("a", "base")
-    wait_until(lambda: desktop.has("a", "new"))
+    eventually(lambda: desktop.has("a", "new"))
 
 
 def test_ignoring_and_excluding_delete_nothing_elsewhere(laptop, desktop):
@@ -117,28 +119,28 @@ def test_watching_continues_when_the_gateway_is_killed(laptop, desktop):
     laptop.watch()
     desktop.watch()
     laptop.work("echo before > before")
-    wait_until(lambda: desktop.has("before", "before"))
-    cluster("kill", "1")
+    eventually(lambda: desktop.has("before", "before"))
+    cluster.run("kill", "1")
     try:
         laptop.work("echo one > one; head -c 1000000 /dev/urandom > big")
         desktop.work("echo two > two")
-        wait_until(lambda: desktop.has("one", "one") and laptop.has("two", "two"))
-        wait_until((desktop.folder / "big").exists)
+        eventually(lambda: desktop.has("one", "one") and laptop.has("two", "two"))
+        eventually((desktop.folder / "big").exists)
     finally:
-        cluster("restart", "1")
+        cluster.run("restart", "1")
     assert settle(laptop, desktop).keys() == {"before", "one", "two", "big"}
 
 
 def test_work_during_an_outage_syncs_when_the_server_is_back(laptop, desktop, proxy):
     desktop.watch("--long-poll-time", "1s")
-    proxy.alter = lambda path, status, body: (502, b"Bad Gateway")
+    proxy.alter(lambda path, status, body: (502, b"Bad Gateway"))
     desktop.work("echo a > a")
-    wait_until(lambda: desktop.status()["state"] == "offline")
+    eventually(lambda: desktop.status()["state"] == "offline")
     assert "waiting to upload a" in desktop.run("cairn sync status")
     laptop.work("echo b > b")
     laptop.sync()
-    proxy.behave()
-    wait_until(lambda: desktop.has("b", "b"))
+    proxy.fault = None
+    eventually(lambda: desktop.has("b", "b"))
     desktop.settle()
     laptop.sync()
     assert assert_equal(laptop, desktop) == {"a": "a", "b": "b"}

@@ -3,11 +3,14 @@
 import os
 
 import pytest
-from computers import converge, wait_until
-from local_cluster import cluster
+
+from harness.cluster import cluster
+from harness.computers import converge
+from harness.machine import mount_disk
+from harness.waiting import eventually
 
 
-def test_a_download_that_does_not_fit_the_disk_keeps_the_old_file(laptop, desktop, mount_disk):
+def test_a_download_that_does_not_fit_the_disk_keeps_the_old_file(laptop, desktop):
     mount_disk(desktop.folder, "2M")
     laptop.work("echo old > big")
     converge(laptop, desktop)
@@ -22,7 +25,7 @@ def test_a_download_that_does_not_fit_the_disk_keeps_the_old_file(laptop, deskto
     assert converge(desktop, laptop) == expected
 
 
-def test_a_disk_without_a_free_byte_still_uploads(laptop, desktop, mount_disk):
+def test_a_disk_without_a_free_byte_still_uploads(laptop, desktop):
     mount_disk(desktop.folder, "1M")
     laptop.work("echo old > a")
     converge(laptop, desktop)
@@ -37,7 +40,7 @@ def test_a_disk_without_a_free_byte_still_uploads(laptop, desktop, mount_disk):
     assert converge(desktop, laptop) == {"a": "new", "b": "b"}
 
 
-def test_a_full_disk_for_the_state_is_a_stop(laptop, desktop, mount_disk):
+def test_a_full_disk_for_the_state_is_a_stop(laptop, desktop):
     mount_disk(desktop.state, "2M")
     laptop.work("echo old > a; echo gone > gone")
     converge(laptop, desktop)
@@ -51,8 +54,8 @@ def test_a_full_disk_for_the_state_is_a_stop(laptop, desktop, mount_disk):
 
 
 def set_quota(user, byte_count):
-    cluster("cairn", "admin", "user", "set", user.name, "--quota", str(byte_count))
-    wait_until(lambda: user.api("GET", "me")["quota"]["total"] == byte_count)
+    cluster.admin("user", "set", user.name, "--quota", str(byte_count))
+    eventually(lambda: user.api("GET", "me")["quota"]["total"] == byte_count)
 
 
 def test_a_file_beyond_the_quota_stays_local(new_computer, new_user):
@@ -75,7 +78,7 @@ def guest(laptop, new_computer, new_user, remote):
     laptop.sync()
     laptop.run(f"cairn share $REMOTE --with {new_user.name} --permission write")
     guest = new_computer("guest", new_user, f"anna:{remote[1:]}")
-    wait_until(lambda: remote[1:] in guest.run("cairn shared"))  # A share reaches this list asynchronously.
+    eventually(lambda: remote[1:] in guest.run("cairn shared"))  # A share reaches this list asynchronously.
     guest.sync()
     return guest
 
@@ -97,7 +100,7 @@ def test_changes_without_write_access_stay_local(laptop, guest, new_user):
 def test_the_end_of_a_share_keeps_the_local_files(laptop, guest, new_user):
     guest.watch()
     laptop.run(f"cairn share $REMOTE --revoke {new_user.name}")
-    wait_until(lambda: guest.status()["stop"] == "remote_folder_gone")
+    eventually(lambda: guest.status()["stop"] == "remote_folder_gone")
     assert "no longer shared with you" in guest.run("cairn sync status")
     assert guest.files() == laptop.files()
     guest.work("echo new > new")

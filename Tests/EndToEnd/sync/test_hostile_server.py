@@ -4,7 +4,8 @@ import json
 import re
 
 import pytest
-from computers import converge
+
+from harness.computers import converge
 
 
 @pytest.fixture
@@ -22,7 +23,7 @@ def alter_items(proxy, change):
             body = json.dumps(answer).encode()
         return status, body
 
-    proxy.alter = alter
+    proxy.alter(alter)
 
 
 def assert_outside_is_untouched(desktop):
@@ -43,7 +44,7 @@ def test_a_hostile_name_is_reported_while_other_files_sync(laptop, desktop, prox
     assert "on the server" in desktop.sync(code=1)
     assert desktop.files() == {"kept": "kept", "victim": "old", "good": "good"}
     assert_outside_is_untouched(desktop)
-    proxy.behave()
+    proxy.fault = None
     laptop.work("mv file file2; mv folder folder2")
     expected = laptop.files()
     assert converge(laptop, desktop) == expected
@@ -67,10 +68,10 @@ def test_an_item_with_an_impossible_parent_is_not_created(laptop, desktop, proxy
 def test_wrong_bytes_never_reach_a_file(laptop, desktop, proxy, synced, size):
     laptop.work(f"{{ head -c {size} /dev/urandom; echo genuine; }} > victim; echo good > good")
     laptop.sync()
-    proxy.alter = lambda path, status, body: (status, body.replace(b"genuine", b"falsify"))
+    proxy.alter(lambda path, status, body: (status, body.replace(b"genuine", b"falsify")))
     assert "victim: the server sent content that doesn't match its checksum" in desktop.sync(code=1)
     assert desktop.files() == {"kept": "kept", "victim": "old", "good": "good"}
-    proxy.behave()
+    proxy.fault = None
     expected = laptop.files()
     assert converge(desktop, laptop) == expected
 
@@ -92,8 +93,8 @@ def test_wrong_answers_are_no_deletions(laptop, desktop, proxy, synced, answer, 
     laptop.work("echo new > victim")
     laptop.sync()
     desktop.work("echo mine > mine")
-    proxy.alter = lambda path, status, body: ANSWERS[answer](body) if re.match(requests, path) else (status, body)
+    proxy.alter(lambda path, status, body: ANSWERS[answer](body) if re.match(requests, path) else (status, body))
     assert re.search("Offline: .*changes are kept|not synced: .*Sync again", desktop.sync(code=1))
     assert desktop.files().keys() == {"kept", "victim", "mine"}
-    proxy.behave()
+    proxy.fault = None
     assert converge(desktop, laptop) == {"kept": "kept", "victim": "new", "mine": "mine"}

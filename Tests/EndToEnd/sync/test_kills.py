@@ -6,7 +6,8 @@ import subprocess
 import time
 
 import pytest
-from computers import converge, summary
+
+from harness.computers import converge, summary
 
 
 class Ledger:

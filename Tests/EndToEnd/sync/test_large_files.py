@@ -3,10 +3,13 @@
 import hashlib
 import json
 import signal
+import threading
 import time
 
 import pytest
-from computers import MIB, assert_equal, converge, wait_until
+
+from harness.computers import MIB, assert_equal, converge
+from harness.waiting import eventually
 
 # The engine trusts the attributes of files from 16 MiB, and has other queues for those from 32 MiB.
 CREATE_BIG = "head -c 34M /dev/urandom > big; touch -d '1 hour ago' big"
@@ -53,23 +56,31 @@ def test_an_edit_during_the_download_of_a_large_file_is_not_lost(laptop, desktop
     laptop.work(overwrite(0))
     laptop.sync()
     contents = [laptop.files()["big"]]
-    proxy.alter = edit_once
+    proxy.alter(edit_once)
     assert sorted(converge(desktop, laptop).values()) == sorted(contents)
     assert len(contents) == 2
 
 
 @pytest.mark.parametrize("direction", ["upload", "download"])
 def test_a_killed_transfer_resumes(laptop, desktop, proxy, direction):
+    def hold_after_30_mib(method, target, forward):
+        if proxy.byte_count < 30 * MIB:
+            return forward()
+        is_holding.set()
+        is_killed.wait()
+
+    is_holding, is_killed = threading.Event(), threading.Event()
     source = desktop if direction == "upload" else laptop
     source.work("head -c 80M /dev/urandom > big")
     files = source.files()
     laptop.sync()
-    proxy.byte_count_max = 30 * MIB
+    proxy.fault = hold_after_30_mib
     desktop.start("--once")
-    wait_until(lambda: proxy.is_holding)
+    eventually(is_holding.is_set)
     desktop.stop(signal.SIGKILL)
     assert (desktop.folder / "big").exists() == (direction == "upload")
-    proxy.release()
+    proxy.fault = None
+    is_killed.set()
     # The chunks that were on their way may be transferred again.
     assert 0 < desktop.totals()[f"{direction}ed_bytes"] <= 70 * MIB
     assert converge(laptop, desktop) == files

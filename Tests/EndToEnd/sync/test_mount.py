@@ -8,10 +8,12 @@ import signal
 import time
 
 import pytest
-from computers import needs, needs_fuse, wait_until
-from local_cluster import cluster
 
-pytestmark = needs_fuse
+from harness.cluster import cluster
+from harness.machine import needs
+from harness.waiting import eventually
+
+pytestmark = needs("FUSE")
 
 
 @pytest.fixture
@@ -24,11 +26,11 @@ def computer(laptop):
 def frozen_cluster():
     try:
         for node in "123":
-            cluster("pause", node)
+            cluster.run("pause", node)
         yield
     finally:
         for node in "123":
-            cluster("resume", node)
+            cluster.run("resume", node)
 
 
 @pytest.mark.smoke
@@ -99,9 +101,9 @@ def test_the_cache_stays_small_and_online_files_leave_it(computer):
     computer.run("head -c 40000000 /dev/urandom > big; cairn put big $REMOTE")
     computer.mount("--cache", "10MB")
     computer.run("cmp big m/big")
-    wait_until(lambda: computer.cached_byte_count() < 11_000_000)
+    eventually(lambda: computer.cached_byte_count() < 11_000_000)
     computer.run("cairn keep m online; cmp big m/big")
-    wait_until(lambda: computer.cached_byte_count() < 65536)
+    eventually(lambda: computer.cached_byte_count() < 65536)
 
 
 def test_an_unmount_uploads_the_last_changes(computer):
@@ -162,7 +164,7 @@ def test_fio_verifies_random_writes_after_they_were_evicted(computer, engine):
     computer.run(fio)
     computer.settle()
     computer.run("cairn keep m online")
-    wait_until(lambda: computer.cached_byte_count() < 65536)
+    eventually(lambda: computer.cached_byte_count() < 65536)
     computer.run(f"{fio} --verify_only")
 
 
@@ -178,7 +180,7 @@ def test_a_placeholder_that_stops_syncing_gets_its_content(computer):
         cairn rm $REMOTE/old.log""")
     computer.settle()
     assert computer.run("cairn ls $REMOTE").split() == [".cairnignore", "rotated"]
-    wait_until(lambda: '"unsynced":4' in computer.run("cairn keep m --json").replace(" ", ""))
+    eventually(lambda: '"unsynced":4' in computer.run("cairn keep m --json").replace(" ", ""))
     computer.run("cairn keep m online")
     assert computer.run("cairn keep m/rotated") == "online"
     with frozen_cluster():

@@ -3,7 +3,9 @@
 import json
 
 import pytest
-from computers import needs, settle
+
+from harness.computers import settle
+from harness.machine import needs
 
 
 @pytest.fixture(autouse=True)

@@ -5,8 +5,11 @@ import subprocess
 from typing import NamedTuple
 
 import pytest
-from computers import converge, wait_until
-from local_cluster import cluster
+
+from harness.cluster import cluster
+from harness.computers import converge
+from harness.machine import mount_disk
+from harness.waiting import eventually
 
 FILES = {f"d/{number}": str(number) for number in range(60)} | {"a": "a"}
 CREATE_FILES = "mkdir d; for n in $(seq 0 59); do echo $n > d/$n; done; echo a > a"
@@ -70,7 +73,7 @@ def test_a_watching_client_stops_and_continues(laptop, desktop, synced, name):
     desktop.process.send_signal(signal.SIGSTOP)
     desktop.run(stop.cause)
     desktop.process.send_signal(signal.SIGCONT)
-    wait_until(lambda: desktop.status()["stop"] == stop.kind)
+    eventually(lambda: desktop.status()["stop"] == stop.kind)
     desktop.run(stop.remedy)
     desktop.work("echo new > new")
     desktop.settle()
@@ -93,19 +96,19 @@ def test_deletions_in_several_runs_add_up_to_a_stop(desktop, synced):
     assert "50 of 61 files were deleted" in desktop.sync(code=1)
 
 
-def test_an_unmounted_disk_is_no_deletion(laptop, desktop, mount_disk):
+def test_an_unmounted_disk_is_no_deletion(laptop, desktop):
     mount_disk(desktop.home / "disk", "10M")
     desktop.run("mount --bind disk Cairn")
     desktop.work(CREATE_FILES)
     desktop.watch()
-    wait_until(lambda: subprocess.run(["umount", desktop.folder]).returncode == 0)
-    wait_until(lambda: desktop.status()["stop"] == "folder_missing")
+    eventually(lambda: subprocess.run(["umount", desktop.folder]).returncode == 0)
+    eventually(lambda: desktop.status()["stop"] == "folder_missing")
     laptop.work("echo new > new")
     laptop.sync()
     assert laptop.files() == FILES | {"new": "new"}
     assert desktop.run("ls -A Cairn") == ""
     desktop.run("mount --bind disk Cairn")
-    wait_until(lambda: desktop.has("new", "new"))
+    eventually(lambda: desktop.has("new", "new"))
     assert desktop.files() == laptop.files()
 
 
@@ -113,8 +116,8 @@ def test_a_revoked_login_stops_a_client_until_the_next_login(new_computer, new_u
     laptop = new_computer("laptop", new_user)
     laptop.log_in(new_user)
     laptop.watch()
-    cluster("cairn", "admin", "user", "revoke", new_user.name)
-    wait_until(lambda: "not logged in" in laptop.run("cairn sync status --wait Cairn", check=False))
+    cluster.admin("user", "revoke", new_user.name)
+    eventually(lambda: "not logged in" in laptop.run("cairn sync status --wait Cairn", check=False))
     laptop.work("echo a > a")
     assert "cairn login" in laptop.status()["remedy"]
     laptop.log_in(new_user)

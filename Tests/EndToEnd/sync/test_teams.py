@@ -1,8 +1,10 @@
 """Team drives in `cairn sync` and `cairn mount`."""
 
 import pytest
-from computers import converge, needs_fuse
-from local_cluster import create_team
+
+from harness.cluster import create_team
+from harness.computers import converge
+from harness.machine import needs
 
 
 @pytest.fixture
@@ -27,7 +29,7 @@ def test_members_sync_a_team_drive_and_keep_their_files_while_it_is_deleted(anna
     assert set(converge(members, managers)) == {*files, "new"}
 
 
-@needs_fuse
+@needs("FUSE")
 def test_a_member_mounts_a_team_drive(new_user, new_computer, team):
     computer = new_computer("laptop", new_user, f"team:{team}")
     computer.run("echo first > a; cairn put a $REMOTE")

@@ -2,9 +2,7 @@
 
 import pytest
 
-pytest.register_assert_rewrite("members")
-
-from members import Member, admin_command, unique
+from teams.members import Member, admin_command, unique
 
 
 @pytest.fixture
@@ -17,7 +15,7 @@ def ben():
     return Member()
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def admin():
     """An administrator's account."""
     return Member(is_administrator=True)

@@ -4,9 +4,9 @@ import json
 import os
 import secrets
 import subprocess
-import time
 
-from local_cluster import User, cluster
+from harness.cluster import User, cluster
+from harness.machine import CAIRN
 
 
 def unique(prefix):
@@ -15,16 +15,7 @@ def unique(prefix):
 
 def admin_command(*words):
     """Runs `cairn admin` with the cluster's admin token, and returns its output."""
-    return cluster("cairn", "admin", *map(str, words))
-
-
-def eventually(condition, seconds=30):
-    """Calls `condition` until its result is true, and returns that result."""
-    end = time.monotonic() + seconds
-    while not (result := condition()):
-        assert time.monotonic() < end, f"the condition isn't met after {seconds} s"
-        time.sleep(0.1)
-    return result
+    return cluster.admin(*words)
 
 
 class Member(User):
@@ -33,14 +24,14 @@ class Member(User):
     def __init__(self, name=None, is_administrator=False, **variables):
         super().__init__(name or unique("user"), **variables)
         if is_administrator:
-            cluster("cairn", "admin", "user", "set", self.name, "--administrator", **variables)
-        home = os.path.abspath(f"{os.environ['LOCAL_FOLDER']}/people/{self.name}")
+            cluster.admin("user", "set", self.name, "--administrator", **variables)
+        home = cluster.folder / "people" / self.name
         self.environment = os.environ | self.login | {
             f"XDG_{kind}_HOME": f"{home}/{kind.lower()}" for kind in ("CONFIG", "STATE", "CACHE", "DATA")}
 
     def cairn(self, *words, fails=False):
         """Runs `cairn` as this user, and returns its output. With `fails`, it returns the error."""
-        run = subprocess.run([os.environ["CAIRN"], *map(str, words)], capture_output=True, text=True,
+        run = subprocess.run([CAIRN, *map(str, words)], capture_output=True, text=True,
                              stdin=subprocess.DEVNULL, env=self.environment)
         assert (run.returncode != 0) == fails, run.stdout + run.stderr
         return run.stderr if fails else run.stdout

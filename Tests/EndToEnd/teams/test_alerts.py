@@ -4,8 +4,10 @@ import json
 import shlex
 
 import pytest
-from local_cluster import kill_and_restart
-from members import Member, admin_command, eventually, unique
+
+from harness.cluster import cluster
+from harness.waiting import eventually
+from teams.members import Member, admin_command, unique
 
 
 def notified(user, kind, about):
@@ -52,7 +54,7 @@ def test_a_lockout_and_spraying_through_all_gateways_raise_alerts(admin, anna, s
 def test_an_alert_arrives_once_although_nodes_are_killed(admin):
     user = Member(is_administrator=True)
     for node in "123":
-        kill_and_restart(node)
+        cluster.kill_and_restart(node)
     assert len(eventually(lambda: notified(user, "new_administrator", user.name))) == 1
     assert ("new_administrator", user.name) in listed()
 

@@ -7,8 +7,11 @@ import subprocess
 import time
 
 import pytest
-from local_cluster import ROOT, kill_and_restart
-from members import admin_command, eventually
+
+from harness.cluster import cluster
+from harness.machine import ROOT
+from harness.waiting import eventually
+from teams.members import admin_command
 
 
 def audit(*filters):
@@ -64,11 +67,11 @@ def test_follow_prints_each_entry_once_and_a_download_outlasts_a_crash(anna, set
     first, second = (anna.put("root", name, b"a") for name in ("first", "second"))
     output = tmp_path / "output"
     command = [f"{ROOT}/cluster/local", "cairn", "admin", "audit", "--drive", anna.name, "--follow", "--json"]
-    follower = subprocess.Popen(command, stdout=output.open("w"), start_new_session=True)
+    follower = subprocess.Popen(command, stdout=output.open("w"), env=os.environ | cluster.variables, start_new_session=True)
     try:
         anna.api("GET", f"files/{first}/download")
         time.sleep(5)  # a crash may lose the downloads of this time
-        kill_and_restart("1")
+        cluster.kill_and_restart("1")
         eventually(lambda: not anna.refusal("GET", f"files/{second}/download"))
         eventually(lambda: "second" in output.read_text())
         assert [json.loads(line)["name"] for line in output.read_text().splitlines()] == ["first", "second"]

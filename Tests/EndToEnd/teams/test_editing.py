@@ -11,8 +11,9 @@ from concurrent.futures import ThreadPoolExecutor
 import ottype
 import pytest
 import websocket
-from local_cluster import PORT
-from random_edits import random_edit, random_text, steps_of
+
+from harness.cluster import PORT
+from harness.random_edits import random_edit, random_text, steps_of
 
 SCALE = float(os.environ.get("SCALE", 1))
 

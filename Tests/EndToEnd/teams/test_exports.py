@@ -9,8 +9,10 @@ import sys
 import zipfile
 
 import pytest
-from local_cluster import PORT, TLS
-from members import Member, admin_command, unique
+
+from harness.cluster import PORT, TLS
+from harness.machine import CAIRN
+from teams.members import Member, admin_command, unique
 
 ODD_NAMES = ["100%0A", "line\nbreak", "line_break", "end ", "$HOME", "a\\b", "ü\u2028", "x" * 255, ".cairn-partial-1"]
 
@@ -61,7 +63,7 @@ def test_a_takeout_has_everything_both_as_a_folder_and_as_an_archive(anna, ben, 
 def test_an_interrupted_takeout_is_no_bag_and_resumes(anna, tmp_path):
     first = anna.put("root", "first", b"first")
     anna.put_many("root", {f"{number}": b"%d" % number for number in range(600)})
-    run = subprocess.Popen([os.environ["CAIRN"], "takeout", tmp_path], env=anna.environment)
+    run = subprocess.Popen([CAIRN, "takeout", tmp_path], env=anna.environment)
     while not (tmp_path / "data/files/1").exists():
         assert run.poll() is None
     run.kill()

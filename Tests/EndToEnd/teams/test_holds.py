@@ -7,8 +7,11 @@ import subprocess
 import time
 
 import pytest
-from local_cluster import SmallCluster, cluster
-from members import Member, admin_command, eventually, unique
+
+from harness.cluster import Cluster, cluster
+from harness.machine import mount_disk
+from harness.waiting import eventually
+from teams.members import Member, admin_command, unique
 
 
 class Auditor(Member):
@@ -17,7 +20,7 @@ class Auditor(Member):
     def __init__(self, **variables):
         super().__init__(**variables)
         self.case = unique("case")
-        cluster("cairn", "admin", "user", "set", self.name, "--auditor", **variables)
+        cluster.admin("user", "set", self.name, "--auditor", **variables)
 
     def hold(self, name):
         self.api("POST", "holds", {"case": self.case, "name": name})
@@ -94,10 +97,10 @@ def test_deleted_data_expires_unless_its_drive_is_on_hold(auditor, anna, ben, se
     assert auditor.retained(ben) == ["a.txt"]
     hold = auditor.hold(anna.name)
     setting("rewind.time", "1s")
-    eventually(lambda: time.sleep(1) or auditor.retained(ben) == [])
+    eventually(lambda: auditor.retained(ben) == [])
     assert len(auditor.records(hold, "versions")) == 1
     auditor.api("POST", f"{hold}/release", {})
-    eventually(lambda: time.sleep(1) or auditor.retained(anna) == [])
+    eventually(lambda: auditor.retained(anna) == [])
 
 
 def test_a_purge_drops_earlier_deletions_only(auditor, anna):
@@ -105,7 +108,7 @@ def test_a_purge_drops_earlier_deletions_only(auditor, anna):
     admin_command("user", "purge", anna.name, "--yes")
     time.sleep(0.5)  # The shard's clock may be a little behind.
     delete(anna, anna.put("root", "late.txt", b"text"))
-    eventually(lambda: time.sleep(1) or auditor.retained(anna) == ["late.txt"])
+    eventually(lambda: auditor.retained(anna) == ["late.txt"])
 
 
 def test_a_deleted_team_stays_until_its_hold_is_released(auditor, admin, anna, team, setting):
@@ -154,14 +157,12 @@ def test_an_erased_account_leaves_its_work_but_no_name_or_address(anna, ben):
 
 
 def test_held_data_survives_a_full_disk_and_a_restore(tmp_path, request):
-    small, disk = SmallCluster(tmp_path, Member), tmp_path / "cluster"
-    disk.mkdir()
-    if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4g", "tmpfs", disk]).returncode != 0:
-        pytest.skip("mounting a tmpfs needs root")
-    request.addfinalizer(lambda: subprocess.run(["umount", "--lazy", disk]))
-    request.addfinalizer(lambda: small.run("down"))
-    small.start()
-    anna, ben, auditor = small.user, Member(**small.variables), Auditor(**small.variables)
+    disk = tmp_path / "disk"
+    mount_disk(disk, "4g")
+    small = Cluster(disk / "cluster")
+    request.addfinalizer(lambda: small.run("destroy"))
+    small.run("up", 1)
+    anna, ben, auditor = Member("anna", **small.variables), Member(**small.variables), Auditor(**small.variables)
     auditor.hold(anna.name)
     content = os.urandom(1_000_000)
     file = anna.put("root", "held", content)
@@ -170,11 +171,11 @@ def test_held_data_survives_a_full_disk_and_a_restore(tmp_path, request):
 
     # The free space is then less than what the chunk store leaves to the metadata.
     subprocess.run(["mount", "-o", f"remount,size={shutil.disk_usage(disk).used + (200 << 20)}", disk], check=True)
-    eventually(lambda: "hidden_data_dropped" in str(ben.api("GET", "notifications")), seconds=90)
+    eventually(lambda: "hidden_data_dropped" in str(ben.api("GET", "notifications")))
     subprocess.run(["mount", "-o", "remount,size=4g", disk], check=True)
     assert auditor.retained(ben) == []
     assert "hidden_data_dropped" not in str(anna.api("GET", "notifications"))
 
-    small.back_up()
-    small.restore()
+    small.back_up(tmp_path / "backups")
+    small.restore(tmp_path / "backups")
     assert Member(auditor.name, **small.variables).api("GET", auditor.version(file)) == content

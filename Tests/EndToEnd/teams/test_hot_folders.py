@@ -8,8 +8,10 @@ import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from local_cluster import PORT, TLS
-from members import Member, admin_command, eventually
+
+from harness.cluster import PORT, TLS
+from harness.waiting import eventually
+from teams.members import Member, admin_command
 
 
 def share(owner, item, user, permission="read"):
@@ -99,4 +101,4 @@ def test_the_busiest_drive_is_listed(anna):
             anna.api("GET", "files/root")
         return anna.name in admin_command("shard", "hot")
 
-    eventually(is_listed, 60)
+    eventually(is_listed)

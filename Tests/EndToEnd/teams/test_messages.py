@@ -1,6 +1,6 @@
 """Commands say what has happened, and what to do next."""
 
-from members import admin_command
+from teams.members import admin_command
 
 
 def test_rewind_explains_why_it_does_nothing(anna):

@@ -4,8 +4,10 @@ import urllib.error
 import urllib.request
 
 import pytest
-from local_cluster import PORT, TLS
-from members import Member, eventually, unique
+
+from harness.cluster import PORT, TLS
+from harness.waiting import eventually
+from teams.members import Member, unique
 
 POLICY = (403, "policy")
 
@@ -55,6 +57,7 @@ def test_links_end_at_their_maximum_age(anna, setting):
     assert works(link)
 
 
+@pytest.mark.smoke
 def test_members_only_admits_the_members_of_groups_and_nobody_else(admin, anna, ben, team):
     root, carl = team["root_folder_id"], Member()
     folder = anna.create_folder("plans", root)
@@ -83,8 +86,8 @@ def test_the_retention_times_reach_idle_drives(anna, setting):
     anna.api("DELETE", f"files/{anna.put('root', 'old.txt', b'old')}")
     setting("trash.time", "1s")
     setting("versions.time", "1s")
-    eventually(lambda: not anna.api("GET", "trash")["items"], 90)
-    eventually(lambda: len(anna.api("GET", f"files/{file}/versions")["versions"]) == 1, 90)
+    eventually(lambda: not anna.api("GET", "trash")["items"])
+    eventually(lambda: len(anna.api("GET", f"files/{file}/versions")["versions"]) == 1)
     assert anna.api("GET", f"files/{file}/download") == b"two"
 
 

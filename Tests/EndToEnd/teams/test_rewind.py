@@ -7,8 +7,10 @@ import time
 from datetime import datetime, timezone
 
 import pytest
-from local_cluster import kill_and_restart
-from members import admin_command, eventually
+
+from harness.cluster import cluster
+from harness.waiting import eventually
+from teams.members import admin_command
 
 SCALE = float(os.environ.get("SCALE", "0.01"))
 
@@ -130,7 +132,7 @@ def test_overwritten_files_are_rewound(anna, kills):
     start = time.monotonic()
     rewind = anna.api("POST", f"folders/{folder}/rewind", {"to": past})
     for node in kills:
-        kill_and_restart(node)
+        cluster.kill_and_restart(node)
     assert finished(anna, folder, rewind)["done"] == len(names)
     seconds = time.monotonic() - start
     print(f"rewound {len(names)} files in {seconds:.1f} s")

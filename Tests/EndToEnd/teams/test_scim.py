@@ -2,16 +2,18 @@
 
 import http.client
 import json
-import os
 import re
-import subprocess
-import sys
 import urllib.parse
 from concurrent.futures import ThreadPoolExecutor
 
+import httpx2
 import pytest
-from local_cluster import PORT, TLS, cluster
-from members import admin_command, eventually, unique
+from scim2_client.engines.httpx2 import SyncSCIMClient
+from scim2_tester import Status, check_server
+
+from harness.cluster import PORT, TLS, cluster
+from harness.waiting import eventually
+from teams.members import admin_command, unique
 
 ENTERPRISE = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User"
 
@@ -56,13 +58,13 @@ def account(name):
 
 
 def test_the_compliance_tester_finds_no_failure(scim):
-    run = subprocess.run(
-        [f"{os.path.dirname(sys.executable)}/scim2", "--url", f"https://127.0.0.1:{PORT + 10}/scim/v2",
-         "--no-verify", "--header", f"Authorization: Bearer {scim.token}", "test"],
-        capture_output=True, text=True, stdin=subprocess.DEVNULL)
-    print(run.stdout)
-    assert run.returncode == 0 and "ERROR" not in run.stdout, run.stderr
-    assert run.stdout.count("SUCCESS") > 50
+    headers = {"Authorization": f"Bearer {scim.token}"}
+    with httpx2.Client(base_url=f"https://127.0.0.1:{PORT + 10}/scim/v2", headers=headers, verify=False, timeout=60) as web:
+        client = SyncSCIMClient(web)
+        client.discover()
+        results = check_server(client)
+    assert [result for result in results if result.status != Status.SUCCESS] == []
+    assert len(results) > 50
 
 
 @pytest.mark.smoke
@@ -121,7 +123,7 @@ def test_deleted_users_do_not_block_a_change_of_members(scim, method):
                    {"op": "remove", "path": "members", "value": members(leaving, removed)},
                    {"op": "add", "path": "members", "value": wanted})
     assert scim.members(group) == {joining}
-    eventually(lambda: any("skipped unknown members" in line and removed in line for line in cluster("logs", "1").splitlines()))
+    eventually(lambda: any("skipped unknown members" in line and removed in line for line in cluster.run("logs", "1").splitlines()))
 
 
 @pytest.mark.parametrize("deletes", [False, True])

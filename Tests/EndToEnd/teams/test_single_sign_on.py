@@ -1,4 +1,4 @@
-"""Attacks on single sign-on and on sessions. Tests/Web/test_single_sign_on.py has a real provider and a browser."""
+"""Attacks on single sign-on and on sessions. Tests/EndToEnd/web/test_single_sign_on.py has a real provider and a browser."""
 
 import copy
 import hashlib
@@ -7,10 +7,12 @@ import time
 import urllib.parse
 
 import pytest
-from forging_provider import ForgingProvider
-from local_cluster import PORT, cluster
-from members import Member, admin_command, eventually, unique
-from test_scim import SCIMClient, account
+
+from harness.cluster import PORT, cluster
+from harness.waiting import eventually
+from teams.forging_provider import ForgingProvider
+from teams.members import Member, admin_command, unique
+from teams.test_scim import SCIMClient, account
 
 ENDED = 401, "unauthorized"
 
@@ -103,7 +105,7 @@ def test_with_scim_a_login_creates_no_second_account(provider, anna):
     claims = {"sub": subject, "preferred_username": name, "email": address, "email_verified": True}
     assert anna.refusal(*begin(provider, anna, **claims), node=2) == (403, "not_provisioned")
     assert f"{name}-2" not in admin_command("user", "list")
-    eventually(lambda: subject in cluster("logs", "2"))
+    eventually(lambda: subject in cluster.run("logs", "2"))
     scim.patch(path, {"op": "replace", "path": "externalId", "value": subject})
     assert log_in(provider, anna, **claims).api("GET", "me")["name"] == name
 
@@ -174,7 +176,7 @@ def test_a_user_without_groups_logs_in_if_the_profile_is_refused_but_not_if_it_i
     provider.statuses["/userinfo_endpoint"] = 401
     log_in(provider, anna)
     assert not account(name)["groups"]
-    eventually(lambda: "userinfo_endpoint (status 503)" in cluster("logs", "1"))
+    eventually(lambda: "userinfo_endpoint (status 503)" in cluster.run("logs", "1"))
 
 
 def test_claimed_names_are_transliterated_and_existing_groups_stay(provider, anna):

@@ -1,10 +1,12 @@
-"""Team drives through the command line and the API. Tests/Sync, Tests/Clients and Tests/Web have the other clients."""
+"""Team drives through the command line and the API. Tests/EndToEnd/sync, Tests/EndToEnd/clients and Tests/EndToEnd/web have the other clients."""
 
 import json
 
 import pytest
-from local_cluster import create_team
-from members import Member, admin_command, eventually, unique
+
+from harness.cluster import create_team
+from harness.waiting import eventually
+from teams.members import Member, admin_command, unique
 
 
 def notifications(user):
@@ -48,7 +50,7 @@ def test_a_group_finds_the_files_that_it_may_read(admin, anna, ben, team):
     anna.put(root, "open.txt", b"the pelican flies")
     anna.put(anna.create_folder("pay", root), "secret.txt", b"the pelican earns")
     anna.cairn("share", f"{path}/pay", "--with", f"group:{group}", "--permission", "none")
-    eventually(lambda: f"{path}/pay/secret.txt" in anna.cairn("search", "pelican"), 90)
+    eventually(lambda: f"{path}/pay/secret.txt" in anna.cairn("search", "pelican"))
     eventually(lambda: f"{path}/open.txt" in ben.cairn("search", "pelican"))
     assert "secret" not in ben.cairn("search", "pelican")
     admin.api("DELETE", membership)

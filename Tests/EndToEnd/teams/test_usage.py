@@ -6,8 +6,10 @@ import os
 import urllib.request
 
 import pytest
-from local_cluster import PORT, TLS, cluster
-from members import admin_command, eventually, unique
+
+from harness.cluster import PORT, TLS, cluster
+from harness.waiting import eventually
+from teams.members import admin_command, unique
 
 
 def usage(name, by="user"):
@@ -69,5 +71,5 @@ def test_downloads_through_several_gateways_raise_one_alert(anna, setting):
 
 def test_a_gateway_stores_its_counts_when_it_stops(anna):
     anna.api("GET", f"files/{anna.put('root', 'file', b'12345')}/download", node=3)
-    cluster("restart", "3")
+    cluster.run("restart", "3")
     assert usage(anna.name)["bytes_downloaded"] == 5

@@ -5,16 +5,8 @@ import json
 import os
 import statistics
 import subprocess
-import time
 
 SCALE = int(os.environ.get("SCALE", 1))
-
-
-def wait_until(condition, seconds=120):
-    end = time.monotonic() + seconds
-    while not condition():
-        assert time.monotonic() < end
-        time.sleep(0.5)
 
 
 def check_budget(name, ratio, least):

@@ -4,11 +4,10 @@ import hashlib
 import json
 import os
 import shutil
-import subprocess
-import time
 
 import pytest
-from local_cluster import ROOT
+
+from harness.waiting import eventually
 
 SIZE = 400_000
 
@@ -33,25 +32,17 @@ class Coded:
 
     def storage(self, *words):
         """The output of a command that may report problems with its exit code."""
-        command = [f"{ROOT}/cluster/local", "cairn", "admin", "storage", *map(str, words), "--json"]
-        run = subprocess.run(command, capture_output=True, text=True, env=os.environ | self.cluster.variables)
-        return json.loads(run.stdout or "{}")
+        return json.loads(self.cluster.attempt("storage", *words, "--json").stdout or "{}")
 
     def total(self, field):
         return sum(node.get(field, 0) for node in self.storage("list"))
-
-    def wait(self, condition, seconds=120):
-        end = time.monotonic() + seconds
-        while not condition():
-            assert time.monotonic() < end, [self.storage(word) for word in ("tiers", "status", "list")]
-            time.sleep(1)
 
     def convert(self, code, piece_count):
         self.cluster.admin("storage", "coding", code, "--accept-less")
         self.wait_for_pieces(piece_count)
 
     def wait_for_pieces(self, count):
-        self.wait(lambda: self.storage("tiers", "--now").get("obstacles") == [] and self.total("chunks") == count)
+        eventually(lambda: self.storage("tiers", "--now").get("obstacles") == [] and self.total("chunks") == count)
 
     def erase_fragments(self, node):
         """Empties the chunk store of a stopped node."""
@@ -85,7 +76,7 @@ def test_conversions_that_are_killed_halfway_are_finished(start_cluster):
     for victim, code, piece_count in (2, "4+2", 6), (3, "off", 3):
         before = coded.total("chunks")
         coded.cluster.admin("storage", "coding", code, "--accept-less")
-        coded.wait(lambda: coded.total("chunks") != before)
+        eventually(lambda: coded.total("chunks") != before)
         coded.cluster.run("kill", victim)
         coded.check_files()
         coded.cluster.run("restart", victim)
@@ -116,7 +107,7 @@ def test_damaged_and_erased_fragments_are_rebuilt_and_losses_reported(start_clus
         coded.erase_fragments(node)
     cluster.run("up", 3)
     hashes = sorted(hashlib.sha256(content).hexdigest() for content in coded.files.values())
-    coded.wait(lambda: sorted(coded.storage("status").get("lost", [])) == hashes)
+    eventually(lambda: sorted(coded.storage("status").get("lost", [])) == hashes)
     assert coded.total("chunks") == 16
 
 
@@ -129,7 +120,7 @@ def test_fragments_move_to_a_new_node_and_leave_a_drained_one(start_cluster):
     coded.upload(os.urandom(SIZE))
     coded.cluster.run("add", 4)
     coded.cluster.admin("storage", "drain", 1)
-    coded.wait(lambda: [node.get("chunks") for node in coded.storage("list")] == [0, 25, 25, 25])
+    eventually(lambda: [node.get("chunks") for node in coded.storage("list")] == [0, 25, 25, 25])
     coded.cluster.admin("storage", "repair")
     coded.cluster.run("kill", 2)
     coded.check_files()

@@ -13,9 +13,12 @@ import time
 
 import pytest
 
-import stores
-from local_cluster import ROOT, TLS
-from stores import Response, error, until_done
+from harness import stores
+from harness.cluster import TLS
+from harness.machine import CAIRN
+from harness.proxy import Proxy, Response
+from harness.stores import error
+from harness.waiting import until_done
 
 TEXT = b"a line that the store must never see\n"
 
@@ -34,11 +37,11 @@ class Site:
         return self.user.put("root", name, self.contents[name], "application/octet-stream")
 
     def admin(self, *words, code=0):
-        done = subprocess.run([f"{ROOT}/cluster/local", "cairn", "admin", *map(str, words)], text=True,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, env=os.environ | self.cluster.variables)
-        assert code in (None, done.returncode), done.stdout
-        self.output += done.stdout
-        return done.stdout
+        done = self.cluster.attempt(*words)
+        output = done.stdout + done.stderr
+        assert code in (None, done.returncode), output
+        self.output += output
+        return output
 
     def add(self):
         print(self.admin("cold", "add", *self.options))
@@ -76,7 +79,7 @@ class Site:
         assert (user or self.user).hashes("root") == expected
 
     def warm(self, path):
-        return json.loads(subprocess.check_output([os.environ["CAIRN"], "warm", path, "--json"], env=os.environ | self.user.login))
+        return json.loads(subprocess.check_output([CAIRN, "warm", path, "--json"], env=os.environ | self.user.login))
 
     def remove(self):
         self.admin("cold", "remove")
@@ -93,7 +96,7 @@ def bucket(request, tmp_path):
 
 @pytest.fixture
 def proxy(bucket):
-    with stores.Proxy(bucket) as started:
+    with Proxy(bucket.endpoint) as started:
         yield started
 
 
@@ -330,6 +333,6 @@ def test_warming_names_the_store_that_is_down_or_slow(site, proxy):
         (1, "is unavailable", lambda *_: None),
         (0, "can take a while", lambda method, target, forward: time.sleep(3) or forward()),
     ):
-        done = subprocess.run([os.environ["CAIRN"], "warm", "random"], env=os.environ | site.user.login, capture_output=True, text=True)
+        done = subprocess.run([CAIRN, "warm", "random"], env=os.environ | site.user.login, capture_output=True, text=True)
         print(done.stderr)
         assert done.returncode == code and words in done.stderr and "cold store" in done.stderr.splitlines()[0]

@@ -7,8 +7,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from downloads import wait_until
-from test_cold import bucket, proxy, site  # noqa: F401
+from harness.waiting import eventually
+from tiers.test_cold import bucket, proxy, site  # noqa: F401
 
 
 def slow_down(proxy, seconds):
@@ -53,7 +53,7 @@ def test_copies_need_quota_first_and_take_turns(site, proxy):
 
     def set_quota(size):
         site.admin("user", "set", "ben", "--quota", size)
-        wait_until(has_space if size == "1GB" else lambda: not has_space())
+        eventually(has_space if size == "1GB" else lambda: not has_space())
 
     def has_space():
         """A drive learns of its new quota a moment later."""

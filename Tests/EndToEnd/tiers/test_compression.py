@@ -9,6 +9,8 @@ from pathlib import Path
 
 import pytest
 
+from harness.machine import CAIRN
+
 
 def text(byte_count):
     return os.urandom(byte_count // 2).hex().encode()
@@ -64,7 +66,7 @@ def test_chunk_routes_take_and_give_compressed_bodies(start_cluster, tmp_path):
     folder = user.create_folder("sent")
     for name, content in files.items():
         (tmp_path / name).write_bytes(content)
-    command = [os.environ["CAIRN"], "put", "--compress", *(tmp_path / name for name in files), "/sent"]
+    command = [CAIRN, "put", "--compress", *(tmp_path / name for name in files), "/sent"]
     subprocess.run(command, check=True, env=os.environ | user.login | {"XDG_CONFIG_HOME": str(tmp_path)})
     assert user.hashes(folder) == {name: hashlib.sha256(content).hexdigest() for name, content in files.items()}
 

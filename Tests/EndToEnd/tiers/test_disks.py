@@ -9,23 +9,15 @@ import random
 import signal
 import struct
 import subprocess
-import time
 import urllib.request
 
 import pytest
 
-from local_cluster import ROOT
+from harness.machine import CAIRN, mount_disk
+from harness.waiting import eventually
 
-CAIRN = os.environ.get("CAIRN", f"{ROOT}/.build/release/cairn")
 SECRET = b"ZebrafinchOnEachDisk"
 EXT4_IOC_SHUTDOWN, WITHOUT_FLUSH = 0x8004587D, 2
-
-
-def eventually(look, seconds=120):
-    end = time.monotonic() + seconds
-    while not look():
-        assert time.monotonic() < end, "the expected state was not reached"
-        time.sleep(0.3)
 
 
 class Node:
@@ -94,21 +86,6 @@ def plug(disk):
     disk.with_suffix(".away").rename(disk)
 
 
-@pytest.fixture
-def mount():
-    mounted = []
-
-    def mount(folder, *words):
-        folder.mkdir()
-        if subprocess.run(["mount", *words, folder], capture_output=True).returncode:
-            pytest.skip("this test must be able to mount file systems")
-        mounted.append(folder)
-
-    yield mount
-    for folder in mounted:
-        subprocess.run(["umount", "--lazy", folder], check=True)
-
-
 @pytest.mark.smoke
 def test_a_single_node_loses_nothing_while_a_disk_is_away(start_cluster, tmp_path):
     node, a, b = Node(start_cluster()), tmp_path / "a", tmp_path / "b"
@@ -167,9 +144,9 @@ def test_the_commands_refuse_mistakes_and_take_a_forgotten_disk_back(start_clust
     node.check_files()
 
 
-def test_a_full_disk_is_passed_over_and_cannot_take_the_chunks_of_another(mount, start_cluster, tmp_path):
+def test_a_full_disk_is_passed_over_and_cannot_take_the_chunks_of_another(start_cluster, tmp_path):
     a, b = tmp_path / "a", tmp_path / "b"
-    mount(a, "-t", "tmpfs", "-o", "size=400m", "tmpfs")
+    mount_disk(a, "400m")
     node = Node(start_cluster())
     node.use(a, b)
     node.upload(3)
@@ -186,10 +163,10 @@ def test_a_full_disk_is_passed_over_and_cannot_take_the_chunks_of_another(mount,
     node.check_files()
 
 
-def test_repair_replaces_a_failing_disk_which_later_returns(mount, start_cluster, tmp_path):
+def test_repair_replaces_a_failing_disk_which_later_returns(start_cluster, tmp_path):
     a, b, image = tmp_path / "a", tmp_path / "b", tmp_path / "image"
     subprocess.run(["/sbin/mkfs.ext4", "-q", image, "600M"], check=True, capture_output=True)
-    mount(a, "-o", "loop", image)
+    mount_disk(a, image=image)
     node = Node(start_cluster(3))
     node.use(a, b)
     node.upload(8)
@@ -221,10 +198,10 @@ def frozen(disk):
         subprocess.run(["/sbin/fsfreeze", "--unfreeze", disk], check=True)
 
 
-def test_a_disk_that_hangs_stalls_neither_the_node_nor_its_stop(mount, start_cluster, tmp_path):
+def test_a_disk_that_hangs_stalls_neither_the_node_nor_its_stop(start_cluster, tmp_path):
     a, b, image = tmp_path / "a", tmp_path / "b", tmp_path / "image"
     subprocess.run(["/sbin/mkfs.ext4", "-q", image, "600M"], check=True, capture_output=True)
-    mount(a, "-o", "loop", image)
+    mount_disk(a, image=image)
     node = Node(start_cluster(3))
     node.use(a, b)
     node.upload(3)

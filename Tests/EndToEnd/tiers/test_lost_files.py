@@ -6,8 +6,9 @@ import shutil
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from test_coding import Coded
-from test_tolerance import attempt
+
+from harness.waiting import eventually
+from tiers.test_coding import Coded
 
 
 def lose_all_chunks(cluster):
@@ -33,10 +34,10 @@ def test_the_list_has_versions_large_files_and_the_trash_of_all_drives(start_clu
     lose_all_chunks(cluster)
     put(anna, "replaced")
     for flags in [], ["--check-all"]:
-        run = attempt(cluster, "storage", "lost", *flags)
+        run = cluster.attempt("storage", "lost", *flags)
         assert (run.returncode, sorted(run.stdout.splitlines())) == (1, [
             "lost: anna: /a/b/film", "lost: anna: /replaced (earlier version 1)", "lost: ben: /trashed (in the trash)"])
-    assert "storage lost" in attempt(cluster, "status").stdout
+    assert "storage lost" in cluster.attempt("status").stdout
 
 
 def test_an_incomplete_list_says_so(start_cluster):
@@ -46,7 +47,7 @@ def test_an_incomplete_list_says_so(start_cluster):
         put(anna, str(number))
     lose_all_chunks(cluster)
     for flags, expected in {"": (100, False), "--check-all": (110, True), "--check-all --limit 5": (5, False)}.items():
-        found = json.loads(attempt(cluster, "storage", "lost", "--json", *flags.split()).stdout)
+        found = json.loads(cluster.attempt("storage", "lost", "--json", *flags.split()).stdout)
         assert (len(found["files"]), found["complete"]) == expected
 
 
@@ -61,7 +62,7 @@ def restart(cluster, nodes, erasing):
 
 def search(cluster, *flags):
     """The states of the listed files, and whether the list is complete."""
-    found = json.loads(attempt(cluster, "storage", "lost", "--json", *flags).stdout)
+    found = json.loads(cluster.attempt("storage", "lost", "--json", *flags).stdout)
     return [file["state"] for file in found["files"]], found["complete"]
 
 
@@ -71,7 +72,7 @@ def test_no_file_is_lost_while_an_unreachable_node_may_have_it(start_cluster, co
     coded = Coded(cluster, 2)
     if code:
         coded.convert(code, 2 * piece_count)
-    coded.wait(lambda: coded.total("chunks") == 2 * piece_count)
+    eventually(lambda: coded.total("chunks") == 2 * piece_count)
 
     restart(cluster, [1, 2], erasing=[])
     assert search(cluster, "--check-all") == ([], True)
@@ -80,9 +81,9 @@ def test_no_file_is_lost_while_an_unreachable_node_may_have_it(start_cluster, co
     assert search(cluster, "--check-all") == (["unavailable"] * 2, True)
 
     cluster.run("restart", 3)
-    coded.wait(lambda: search(cluster, "--check-all") == ([], True))
+    eventually(lambda: search(cluster, "--check-all") == ([], True))
     coded.check_files()
 
     restart(cluster, [1, 2, 3], erasing=[1, 2, 3])
     for flags in ["--check-all"], []:
-        coded.wait(lambda: search(cluster, *flags) == (["lost"] * 2, True))
+        eventually(lambda: search(cluster, *flags) == (["lost"] * 2, True))

@@ -3,28 +3,23 @@
 import contextlib
 import hashlib
 import json
-import os
 import random
 import re
 import shutil
-import subprocess
-import sys
-import time
 
 import pytest
 
-import stores
-from local_cluster import ROOT, User, cluster as local
-
-sys.path += [f"{ROOT}/Tests/Clients", f"{ROOT}/Tests/Search"]
-from accounts import Account, hashes, needs
-from documents import outcome, pdf
-from searcher import eventually
-from signer import Signer
+from harness import stores
+from harness.accounts import Account, hashes
+from harness.cluster import User
+from harness.documents import outcome, pdf
+from harness.machine import has, needs
+from harness.signer import Signer
+from harness.waiting import eventually
 
 # The scan ignores letter case, and a marker's ending, which the search index stems.
 MARKER = re.compile(rb"zebrafinch([a-z]+?)marker")
-HAS_RENDERERS = all(map(shutil.which, ["bwrap", "pdftotext", "vipsthumbnail"]))
+HAS_RENDERERS = all(map(has, ["bwrap", "pdftotext", "vipsthumbnail"]))
 BINARY = "application/octet-stream"
 
 
@@ -49,15 +44,9 @@ def found(folder):
     return words
 
 
-def attempt(cluster, *words):
-    return subprocess.run(
-        [f"{ROOT}/cluster/local", "cairn", "admin", *map(str, words)], env=os.environ | cluster.variables,
-        capture_output=True, text=True)
-
-
 def ask(cluster, *words):
     """The JSON output of an admin command, whatever its exit code."""
-    run = attempt(cluster, *words, "--json")
+    run = cluster.attempt(*words, "--json")
     assert run.stdout, run.stderr
     return json.loads(run.stdout)
 
@@ -81,8 +70,8 @@ def cluster(start_cluster):
     cluster.admin("region", "add", "eu", "--yes")
     with refused("can't hold drives yet"):
         cluster.admin("user", "add", "early", "--region", "eu")
-    local("up", "2", **in_eu(cluster))
-    eventually(lambda: ask(cluster, "region", "list")[1]["state"] == "ready" or time.sleep(0.5))
+    cluster.run("up", "2", **in_eu(cluster))
+    eventually(lambda: ask(cluster, "region", "list")[1]["state"] == "ready")
     return cluster
 
 
@@ -99,7 +88,7 @@ def test_no_feature_leaves_a_marker_on_a_foreign_disk(cluster, tmp_path):
     eva, ben = Account(tmp_path / "eva", **in_eu(cluster)), Account(tmp_path / "ben", **cluster.variables)
     # The first command of a restarted gateway must not go to the first shard.
     cluster.run("kill", 1)
-    local("restart", "1", CAIRN_CACHE_DISK=str(cluster.folder / "1/cache"), CAIRN_CACHE_SIZE="1GB", **cluster.variables)
+    cluster.run("restart", "1", CAIRN_CACHE_DISK=str(cluster.folder / "1/cache"), CAIRN_CACHE_SIZE="1GB")
     folder = eva.create_folder(marker("folder"))
     shared = eva.create_folder(marker("outwards"))
     for item, user in (folder, User("emil", **in_eu(cluster))), (shared, ben):
@@ -181,8 +170,8 @@ def test_a_region_grows_replaces_a_node_and_collects_only_its_garbage(cluster):
     kept, twin = eva.put("root", marker("name"), data, BINARY), anna.put("root", "twin", both, BINARY)
     eva.api("DELETE", f"files/{eva.put('root', 'twin', both, BINARY)}?permanent=true")
     cluster.admin("user", "purge", "eva", "--yes")
-    local("up", "5", **in_eu(cluster))
-    eventually(lambda: (shards := ask(cluster, "status")["shards"])["count"] == 3 and shards["settled"] or time.sleep(2))
+    cluster.run("up", "5", **in_eu(cluster))
+    eventually(lambda: (shards := ask(cluster, "status")["shards"])["count"] == 3 and shards["settled"])
     assert [shard["slots"] for shard in ask(cluster, "shard", "list")] == [3840, 128, 128]
     cluster.run("remove", 2)
 
@@ -190,7 +179,7 @@ def test_a_region_grows_replaces_a_node_and_collects_only_its_garbage(cluster):
         replicas = ask(cluster, "chunk", "locate", hashlib.sha256(chunk).hexdigest(), "--region", region)["replicas"]
         return any(replica["condemned_until"] for replica in replicas if replica["is_owner"])
 
-    eventually(lambda: is_condemned(both, "eu") or time.sleep(2))
+    eventually(lambda: is_condemned(both, "eu"))
     assert not is_condemned(both, "default") and not is_condemned(data, "eu")
     assert (download(eva, kept), download(anna, twin, node=3)) == (data, both)
     assert found(cluster.folder / "1") == {"both"}
@@ -198,14 +187,14 @@ def test_a_region_grows_replaces_a_node_and_collects_only_its_garbage(cluster):
 
 @needs("minio")
 def test_a_region_has_its_own_code_and_cold_store(cluster, tmp_path):
-    local("up", "4", **in_eu(cluster))
+    cluster.run("up", "4", **in_eu(cluster))
     eva, data = User("eva", **in_eu(cluster)), content("tiers", 600_000)
     file = eva.put("root", "file", data, BINARY)
     cluster.user("anna").put("root", "file", content("default", 600_000), BINARY)
 
     def is_only(tier, region):
         tiers = ask(cluster, "storage", "tiers", "--now", "--region", region)
-        return [name for name in ("hot", "warm", "cold") if tiers[f"{name}_bytes"]] == [tier] or time.sleep(1)
+        return [name for name in ("hot", "warm", "cold") if tiers[f"{name}_bytes"]] == [tier]
 
     cluster.admin("storage", "repair")
     cluster.admin("storage", "coding", "4+2", "--accept-less", "--region", "eu")
@@ -283,7 +272,7 @@ def test_sync_clients_do_not_refill_other_regions_drives_after_a_restore(cluster
     # Once this team has expired, the leader has checked all accounts.
     session.api("DELETE", "teams/unwanted")
     eventually(lambda: cluster.admin("settings", "set", "account.quota", f"{random.randrange(10, 999)}GB")
-               and "unwanted" not in user.cairn("team", "list", "--all").stdout or time.sleep(1))
+               and "unwanted" not in user.cairn("team", "list", "--all").stdout)
     for name in [*remotes] * 2:
         assert sync(name).returncode != 0
         assert hashes(user.home / name) == before[name]
@@ -297,7 +286,7 @@ def test_sync_clients_do_not_refill_other_regions_drives_after_a_restore(cluster
     user.cairn(*re.search("team:legal is closed: `cairn (.*)`", output)[1].split())
     cluster.admin(*re.search(f"{user.name} has a quota of 0: `cairn admin (.*)`", output)[1].split())
     for name, root in ("own", "root"), ("legal", roots["legal"]):
-        eventually(lambda: sync(name).returncode == 0, 30)
+        eventually(lambda: sync(name).returncode == 0)
         assert session.hashes(root) == hashes(user.home / name) == before[name]
 
 
@@ -309,11 +298,11 @@ def test_commands_say_which_regions_a_backup_leaves_out(cluster, tmp_path):
             cluster.admin(*words, "--region", "eu")
     cluster.admin("backup", "create", *archive, "--new", "--region", "eu", "--data-region", "default")
     for words in ("backup", "verify"), ("backup", "restore", "-n", "--data", tmp_path / "new"), ("export", "--to", tmp_path / "out"):
-        run = attempt(cluster, *words, *archive)
+        run = cluster.attempt(*words, *archive)
         assert run.returncode == 0 and "only the drives of region default, and none of: eu." in run.stderr
     for words in ("backup", "schedule", "set", *archive), ("backup", "schedule", "run"), ("cold", "status"):
-        assert "leaves out region eu" in attempt(cluster, *words).stderr
-    assert "region eu: no scheduled backup" in attempt(cluster, "status").stdout
+        assert "leaves out region eu" in cluster.attempt(*words).stderr
+    assert "region eu: no scheduled backup" in cluster.attempt("status").stdout
     for node in 1, 2:
         backups = cluster.user("anna").api("GET", "admin/status", node=node)["region_backups"]
         assert backups["default"]["destination"] and backups["eu"]["state"] == "off"
@@ -322,25 +311,25 @@ def test_commands_say_which_regions_a_backup_leaves_out(cluster, tmp_path):
 def test_account_numbers_survive_a_parser_with_floating_point(cluster):
     account = User("eva", **in_eu(cluster)).api("GET", "me")["user_id"]
     for words in ("user", "list"), ("user", "describe", "eva"), ("audit",):
-        numbers, text = [], attempt(cluster, *words, "--json").stdout
+        numbers, text = [], cluster.attempt(*words, "--json").stdout
         json.loads(text, parse_int=numbers.append)
         assert f'"{account}"' in text and max(map(int, numbers)) < 2**53
     assert [user["name"] for user in ask(cluster, "user", "list") if user["region"] == "eu"] == ["eva"]
 
 
 def test_the_status_names_the_sites_that_the_cluster_depends_on(cluster):
-    assert "can't be renamed or removed" in attempt(cluster, "region", "add", "typo", "--dry-run").stdout
+    assert "can't be renamed or removed" in cluster.attempt("region", "add", "typo", "--dry-run").stdout
     cluster.admin("region", "add", "typo", "--yes")
     with refused("is already used; choose"):
         cluster.admin("region", "add", "typo", "--yes")
-    local("up", "3", **cluster.variables)
+    cluster.run("up", "3")
     cluster.admin("node", "set", 1, "--zone", "rome")
     cluster.admin("group", "prefer-zone", 1, "rome")
     for node, zone in (1, "bern"), (2, "oslo"), (3, "oslo"):
         cluster.admin("node", "set", node, "--zone", zone, "--accept-less")
     eventually(lambda: len(ask(cluster, "status")["groups"][0]["voters"]) == 3)
     cluster.run("kill", 2)
-    text = attempt(cluster, "status").stdout
+    text = cluster.attempt("status").stdout
     assert re.findall("stops without (.*?),", text) == ["zone oslo", "region default"]
     assert re.search("node-2 .* oslo +eu", text) and "prefers zone rome" in text
     assert "Region eu: degraded" in text and "Region typo: unused" in text and "--region typo" not in text

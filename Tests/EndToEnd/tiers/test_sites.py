@@ -8,9 +8,10 @@ import time
 
 import pytest
 
-from downloads import RandomFile, check_budget, wait_until
-from local_cluster import ROOT
-from wide_area import WideArea
+from harness.machine import ROOT
+from harness.waiting import eventually
+from tiers.downloads import RandomFile, check_budget
+from tiers.wide_area import WideArea
 
 ZONES = {1: "bern", 2: "bern", 3: "oslo", 4: "rome", 5: "edge"}
 
@@ -21,15 +22,14 @@ def address(node):
 
 def status(cluster, *flags):
     """Returns the output even if the cluster is degraded."""
-    return subprocess.run([f"{ROOT}/cluster/local", "cairn", "admin", "status", *flags], text=True,
-                          capture_output=True, env=os.environ | cluster.variables).stdout
+    return cluster.attempt("status", *flags).stdout
 
 
 def test_a_cluster_spans_sites_and_survives_the_loss_of_one(start_cluster, tmp_path):
     if "LAB_NETWORK" not in os.environ:
         lab = f"{ROOT}/cluster/lab"
         if subprocess.run([lab, "check"]).returncode or not os.path.exists("/dev/net/tun"):
-            pytest.skip("needs network namespaces and tunnel devices")
+            pytest.skip("needs root, ip, nft, network namespaces and tunnel devices")
         subprocess.run([lab, "within", "5", sys.executable, "-m", "pytest", "-s", __file__], check=True)
         return
     network = WideArea(ZONES, round_trip=0)
@@ -42,9 +42,9 @@ def test_a_cluster_spans_sites_and_survives_the_loss_of_one(start_cluster, tmp_p
     network.round_trip = 0.12
     for node, zone in ZONES.items():
         cluster.admin("node", "set", node, "--accept-less", "--zone", zone, *(["--weight", 0] if zone == "edge" else []))
-    wait_until(lambda: "round trip to zone oslo" in status(cluster))
+    eventually(lambda: "round trip to zone oslo" in status(cluster))
     network.round_trip = 0.05
-    wait_until(lambda: "round trip" not in status(cluster))
+    eventually(lambda: "round trip" not in status(cluster))
     cluster.admin("storage", "repair")
 
     def leaders():
@@ -55,7 +55,7 @@ def test_a_cluster_spans_sites_and_survives_the_loss_of_one(start_cluster, tmp_p
     for zone in "rome", "bern":
         for shard in shards:
             cluster.admin("group", "prefer-zone", shard, zone)
-        wait_until(lambda: leaders() == dict.fromkeys(shards, zone))
+        eventually(lambda: leaders() == dict.fromkeys(shards, zone))
     cluster.admin("group", "balance")
     assert leaders() == dict.fromkeys(shards, "bern")
 
@@ -67,18 +67,18 @@ def test_a_cluster_spans_sites_and_survives_the_loss_of_one(start_cluster, tmp_p
     file = RandomFile(user, address, tmp_path)
     assert share_from_afar(1) < 0.05 and share_from_afar(2) < 0.05
     assert share_from_afar(5) >= 1
-    wait_until(lambda: share_from_afar(5) < 0.05)
+    eventually(lambda: share_from_afar(5) < 0.05)
     check_budget("cached against a site with replicas", file.speed(5) / file.speed(3), 0.8)
     check_budget("cached against the leaders' site", file.speed(5) / file.speed(1), 0.8)
 
     uncached = RandomFile(user, address, tmp_path, mebibytes=16)
     network.lost_zone = "bern"
-    wait_until(lambda: not {"bern", None} & set(leaders().values()))
+    eventually(lambda: not {"bern", None} & set(leaders().values()))
     file.check(3)
     uncached.check(5)
     saved_meanwhile = RandomFile(user, address, tmp_path, node=4, mebibytes=4)
     network.lost_zone = None
-    wait_until(lambda: leaders() == dict.fromkeys(shards, "bern"))
+    eventually(lambda: leaders() == dict.fromkeys(shards, "bern"))
     saved_meanwhile.check(1)
 
     # The chunks for a lost site must not fill the gateway's memory.

@@ -3,37 +3,30 @@
 import hashlib
 import json
 import os
-import subprocess
 import threading
 import time
 
 import pytest
-from local_cluster import ROOT
-from stores import until_done
+
+from harness.waiting import until_done
 
 SCALE = float(os.environ.get("SCALE", "0.04"))
 
 
-def attempt(cluster, *words):
-    command = [f"{ROOT}/cluster/local", "cairn", "admin", *map(str, words)]
-    return subprocess.run(command, capture_output=True, text=True, env=os.environ | cluster.variables)
-
-
 def refusal(cluster, *words):
-    run = attempt(cluster, *words)
+    run = cluster.attempt(*words)
     assert run.returncode == 1, run.stdout + run.stderr
     return run.stderr
 
 
 def wait_for_tiers(cluster, condition, *flags):
-    end = time.monotonic() + 300
-    while True:
-        run = attempt(cluster, "storage", "tiers", "--json", *flags)
+    def check():
+        run = cluster.attempt("storage", "tiers", "--json", *flags)
         tiers = json.loads(run.stdout or "{}")
-        if "coding" in tiers and condition(tiers):
-            return tiers
-        assert time.monotonic() < end, run.stdout + run.stderr
-        time.sleep(1)
+        assert "coding" in tiers and condition(tiers), run.stdout + run.stderr
+        return tiers
+
+    return until_done(check)
 
 
 @pytest.mark.smoke
@@ -83,9 +76,9 @@ def test_coding_pauses_on_fewer_nodes_and_can_be_turned_off(start_cluster):
 
     assert "--accept-less" in refusal(cluster, "storage", "drain", 4)
     cluster.run("remove", 4)
-    assert "erasure coding is paused" in attempt(cluster, "status").stdout
+    assert "erasure coding is paused" in cluster.attempt("status").stdout
     cluster.admin("storage", "coding", "2+2", "--accept-less")
-    assert "erasure coding is paused" not in attempt(cluster, "status").stdout
+    assert "erasure coding is paused" not in cluster.attempt("status").stdout
 
     cluster.admin("storage", "coding", "off")
     wait_for_tiers(cluster, lambda tiers: tiers["warm_bytes"] == 0, "--now")

@@ -1,10 +1,9 @@
 """Reading erasure-coded files from six nodes."""
 
 import json
-import time
 
-from downloads import RandomFile, check_budget, wait_until
-from local_cluster import PORT
+from harness.waiting import eventually, until_done
+from tiers.downloads import RandomFile, check_budget
 
 
 def test_warm_files_are_read_copied_and_backed_up_even_with_two_nodes_down(start_cluster, tmp_path):
@@ -13,17 +12,17 @@ def test_warm_files_are_read_copied_and_backed_up_even_with_two_nodes_down(start
     cluster.admin("settings", "set", "shard.replicas", 5)
     user = cluster.user("anna")
     cluster.admin("storage", "repair")
-    file = RandomFile(user, lambda node: f"127.0.0.1:{PORT + 10 * node}", tmp_path)
+    file = RandomFile(user, lambda node: f"127.0.0.1:{cluster.port + 10 * node}", tmp_path)
     hot = file.speed(1)
 
     def hot_bytes(*flags):
         return json.loads(cluster.admin("storage", "tiers", "--json", *flags))["hot_bytes"]
 
-    wait_until(lambda: all(len(group["voters"]) >= 5 for group in json.loads(cluster.admin("group", "list", "--json"))))
+    eventually(lambda: all(len(group["voters"]) >= 5 for group in json.loads(cluster.admin("group", "list", "--json"))))
     cluster.admin("storage", "coding", "4+2")
     cluster.admin("settings", "set", "tier.warm-after", "2s")
     cluster.admin("storage", "repair")
-    wait_until(lambda: hot_bytes("--now") < 256 << 10, seconds=600)
+    eventually(lambda: hot_bytes("--now") < 256 << 10, seconds=600)
     file.check(1)
     file.check_ranges(2)
     check_budget("warm against hot", file.speed(1) / hot, 0.7)
@@ -35,7 +34,7 @@ def test_warm_files_are_read_copied_and_backed_up_even_with_two_nodes_down(start
 
     for node in 5, 6:
         cluster.run("kill", node)
-    time.sleep(3)  # for the elections
+    until_done(lambda: user.items("root"))  # the elections are over
     file.check(1)
     file.check_ranges(2)
     check_budget("two nodes down against hot", file.speed(1) / hot, 0.5)

@@ -1,39 +1,38 @@
-"""Fixtures and helpers for the web page's tests: the users and a browser."""
+"""The fixtures of the web page's tests: the users and a browser."""
 
 import functools
-import os
 import uuid
 
 import pytest
-from local_cluster import PORT, User
 from playwright.sync_api import expect, sync_playwright
 
+from harness.cluster import User
+from harness.machine import require
+from web.pages import url
 
-def pytest_configure(config):
-    expect.set_options(timeout=15_000)
+# No test depends on this limit for a step in the browser.
+MILLISECONDS_MAX = 60_000
 
 
-def url(node=1):
-    return os.environ.get("WEB_URL") or f"https://127.0.0.1:{PORT + 10 * node}"
-
-
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def anna():
     return User("anna")
 
 
 @pytest.fixture(scope="session")
 def browser():
+    require("chromium")
+    expect.set_options(timeout=MILLISECONDS_MAX)
     with sync_playwright() as playwright:
         yield playwright.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox", "--ignore-certificate-errors"])
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def bob():
     return User("bob")
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def session_of(browser):
     """Returns a function that logs a user in and returns the session cookie."""
     @functools.cache
@@ -61,7 +60,7 @@ def open_page(browser, session_of, anna):
         context = browser.new_context(
             ignore_https_errors=True, storage_state=user and session_of(user), **options)
         contexts.append(context)
-        context.set_default_timeout(15_000)
+        context.set_default_timeout(MILLISECONDS_MAX)
         page = context.new_page()
         page.on("pageerror", lambda error: problems.append(str(error)))
         page.on("dialog", accept)
@@ -79,33 +78,3 @@ def open_page(browser, session_of, anna):
 def folder(anna):
     """A new folder for one test."""
     return anna.create_folder(f"Test {uuid.uuid4().hex[:8]}")
-
-
-def drop(page, paths):
-    """Drops files and folders of this machine on the list, as a file manager does."""
-    connection = page.context.new_cdp_session(page)
-    data = {"items": [], "files": [str(path) for path in paths], "dragOperationsMask": 1}
-    for kind in ("dragEnter", "dragOver", "drop"):
-        connection.send("Input.dispatchDragEvent", {"type": kind, "x": 600, "y": 500, "data": data})
-
-
-def names(page):
-    return page.locator(".grid [data-index] .label").all_text_contents()
-
-
-def row(page, name):
-    return page.locator(".grid [data-index]", has=page.get_by_text(name, exact=True))
-
-
-def wait_until_cached(page, path):
-    """Waits until the page and the response for this API path are cached for offline use."""
-    for _ in range(300):
-        if page.evaluate("""async (path) => {
-            const names = (await caches.keys()).filter((name) => name.startsWith("cairn-answers-"));
-            const stores = await Promise.all(names.map((name) => caches.open(name)));
-            const answers = (await Promise.all(stores.map((store) => store.keys()))).flat();
-            return answers.some(({ url }) => url.includes(path)) && Boolean(await caches.match("/drive"));
-        }""", f"/api/v1/{path}"):
-            return
-        page.wait_for_timeout(50)
-    raise AssertionError(f"the browser didn't cache {path}")

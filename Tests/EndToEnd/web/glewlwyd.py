@@ -2,15 +2,16 @@
 
 import json
 import shutil
-import socket
 import sqlite3
 import subprocess
-import time
 import urllib.request
 from pathlib import Path
 
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
+
+from harness.machine import free_port, require
+from harness.waiting import until_done
 
 PASSWORD = "the provider's password"
 SECRET = "secret-of-the-client"
@@ -18,8 +19,8 @@ SECRET = "secret-of-the-client"
 
 class Glewlwyd:
     def __init__(self, folder):
-        with socket.create_server(("127.0.0.1", 0)) as free:
-            port = free.getsockname()[1]
+        require("glewlwyd")
+        port = free_port()
         self.url = f"http://127.0.0.1:{port}"
         shutil.copytree("/usr/share/glewlwyd/webapp", folder / "webapp", ignore=shutil.ignore_patterns("config.json"))
         shutil.copy("/usr/share/glewlwyd/templates/config.json", folder / "webapp")
@@ -47,12 +48,7 @@ class Glewlwyd:
 
     def set_up(self, site, logout_uri, key_type):
         """Registers the client `cairn`, and returns the issuer. `key_type` is "rsa" or "ecdsa"."""
-        for _ in range(300):
-            try:
-                self.api("POST", "auth/", {"username": "admin", "password": "password"})
-                break
-            except OSError:
-                time.sleep(0.1)
+        until_done(lambda: self.api("POST", "auth/", {"username": "admin", "password": "password"}))
         self.add_property("user", "groups", is_list=True)
         self.add_property("client", "backchannel_logout_uri", is_list=False)
         key = rsa.generate_private_key(65537, 2048) if key_type == "rsa" else ec.generate_private_key(ec.SECP256R1())

@@ -7,10 +7,11 @@ from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 import pytest
-from conftest import row
-from local_cluster import ROOT
 from PIL import Image, ImageDraw, ImageOps
 from playwright.sync_api import expect
+
+from harness.machine import ROOT
+from web.pages import row
 
 IMAGES = Path(ROOT, "docs/images")
 WINDOW = {"viewport": {"width": 1200, "height": 640}}

@@ -1,7 +1,8 @@
 """The page works with the keyboard alone, and with a screen reader."""
 
-from conftest import row, url
 from playwright.sync_api import expect
+
+from web.pages import row, url
 
 
 def expect_announcement(page, text):

@@ -8,12 +8,14 @@ import time
 import urllib.parse
 import uuid
 
+import pytest
 import zxingcpp
 from axe_playwright_python.sync_playwright import Axe
-from conftest import url
-from local_cluster import User
 from PIL import Image
 from playwright.sync_api import expect
+
+from harness.cluster import User
+from web.pages import url
 
 
 def code(secret):
@@ -37,6 +39,7 @@ def test_other_websites_log_nobody_in(browser, anna):
     context.close()
 
 
+@pytest.mark.smoke
 def test_two_factor_authentication_is_set_up_and_required_at_the_next_login(open_page):
     cora = User("cora")
     page = open_page("/drive/settings", user=cora)

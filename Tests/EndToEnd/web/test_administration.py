@@ -2,10 +2,12 @@
 
 import uuid
 
+import pytest
 from axe_playwright_python.sync_playwright import Axe
-from conftest import row
-from local_cluster import User, cluster
 from playwright.sync_api import expect
+
+from harness.cluster import User, cluster
+from web.pages import row
 
 
 def new_user():
@@ -36,6 +38,7 @@ def test_access_is_requested_and_granted_without_leaving_the_page(open_page):
     expect(row(others, "plan.txt")).to_be_visible()
 
 
+@pytest.mark.smoke
 def test_an_administrator_sets_groups_and_quotas_and_removes_links(open_page, anna, folder):
     user = new_user()
     group = f"team-{user.name}"
@@ -70,6 +73,7 @@ def test_an_administrator_sets_groups_and_quotas_and_removes_links(open_page, an
     expect(account).to_contain_text("Disabled")
 
 
+@pytest.mark.smoke
 def test_the_status_follows_a_node_that_fails_and_returns(open_page, anna, folder):
     anna.put(folder, "chunked.bin", b"x" * 1_000_000)
     page = open_page("/drive/admin")
@@ -78,7 +82,7 @@ def test_the_status_follows_a_node_that_fails_and_returns(open_page, anna, folde
     expect(page.get_by_text("Fully replicated")).to_be_visible()
     node = page.get_by_role("region", name="Nodes").get_by_role("row", name="node-3")
     expect(node).to_contain_text("Online")
-    cluster("kill", "3")
+    cluster.run("kill", "3")
     try:
         expect(page.get_by_role("heading", name="Degraded: 1 of 3 nodes is unreachable")).to_be_visible(timeout=30_000)
         expect(node).to_contain_text("Unreachable")
@@ -86,7 +90,7 @@ def test_the_status_follows_a_node_that_fails_and_returns(open_page, anna, folde
         expect(page.get_by_role("region", name="Nodes")).to_contain_text("Accounts and settings", timeout=30_000)
         assert Axe().run(page).response["violations"] == []
     finally:
-        cluster("restart", "3")
+        cluster.run("restart", "3")
     expect(healthy).to_be_visible(timeout=180_000)
 
 

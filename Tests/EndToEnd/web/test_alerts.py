@@ -4,14 +4,15 @@ import re
 import uuid
 
 from axe_playwright_python.sync_playwright import Axe
-from local_cluster import User, cluster
 from playwright.sync_api import expect
+
+from harness.cluster import User, cluster
 
 
 def test_an_administrator_contains_the_account_of_an_alert_and_releases_it(open_page):
     user = User(f"p{uuid.uuid4().hex[:8]}")
     user.put("root", "a.txt", b"x")
-    cluster("cairn", "admin", "user", "set", user.name, "--administrator")
+    cluster.admin("user", "set", user.name, "--administrator")
     page = open_page("/drive/admin")
     alert = page.get_by_role("row").filter(has_text=f"{user.name} became an administrator")
     expect(alert).to_be_visible()
@@ -33,4 +34,4 @@ def test_an_administrator_generates_a_scim_token(open_page):
     headers = {"Authorization": f"Bearer {page.get_by_label('Token', exact=True).input_value()}"}
     assert page.request.get(f"{page.get_by_label('SCIM URL').input_value()}/Users", headers=headers).ok
     assert Axe().run(page).response["violations"] == []
-    cluster("cairn", "admin", "sso", "scim-token", "--revoke")
+    cluster.admin("sso", "scim-token", "--revoke")

@@ -9,10 +9,12 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import pytest
-from conftest import drop, row, url
-from local_cluster import User, cluster, kill_and_restart
 from playwright.sync_api import expect
-from test_uploads import expect_uploaded, make_tree
+
+from harness.cluster import User, cluster
+from harness.waiting import eventually
+from web.pages import drop, row, url
+from web.test_uploads import expect_uploaded, make_tree
 
 # `shown(name)` returns the page's time at the frame after that name has appeared in the list.
 WATCH = """globalThis.shown = (name) => new Promise((resolve, reject) => {
@@ -157,17 +159,15 @@ def test_a_search_in_a_huge_drive_shows_hits_while_typing(browser, session_of, a
 def test_ten_thousand_dropped_files_arrive(open_page, tmp_path, leader_dies):
     user = User(f"dropper-{uuid.uuid4().hex[:8]}")
     tree = make_tree(tmp_path / "Many", 10_000, 4096)
-    groups = json.loads(cluster("cairn", "admin", "group", "list", "--json"))
+    groups = json.loads(cluster.admin("group", "list", "--json"))
     leader = next(group["leader"] for group in groups if group["group"] == 1)
     page = open_page(f"{url(leader % 3 + 1)}/drive", user=user)
     expect(page.get_by_text("This folder is empty")).to_be_visible()
     start = time.monotonic()
     drop(page, [tmp_path / "Many"])
-    while user.api("GET", "me")["file_count"] < 1000:
-        assert time.monotonic() < start + 60
-        page.wait_for_timeout(50)
+    eventually(lambda: user.api("GET", "me")["file_count"] >= 1000)
     if leader_dies:
-        kill_and_restart(str(leader))
+        cluster.kill_and_restart(str(leader))
     row(page, "Many").dblclick()
     expect(row(page, "part 0")).to_be_visible()
     expect_uploaded(page, 10_000)

@@ -1,13 +1,14 @@
 """The dialog "Connect a device". Its commands run in a shell as they are shown."""
 
 import os
-import shutil
 import subprocess
 import uuid
 
 import pytest
-from local_cluster import User
 from playwright.sync_api import expect
+
+from harness.cluster import User
+from harness.machine import CAIRN, require
 
 
 @pytest.fixture
@@ -74,8 +75,7 @@ def test_an_older_session_confirms_with_its_password(open_page, user):
     ("S3", "restic", "$CAIRN ls", "backups")])
 def test_each_command_works_as_shown(open_page, user, tmp_path, kind, label, then, expected):
     program = label.split()[0].lower()
-    if not shutil.which(program):
-        pytest.skip(f"{program} is not installed")
+    require(program)
     user.create_folder("Letters")
     (tmp_path / "notes.txt").write_text("notes")
     page = open_page(user=user)
@@ -84,7 +84,7 @@ def test_each_command_works_as_shown(open_page, user, tmp_path, kind, label, the
     # These make each program trust the cluster's CA. rclone fails if the AWS CLI's variable is set.
     trust = "AWS_CA_BUNDLE" if program == "aws" else "SSL_CERT_FILE"
     variables = user.login | {
-        trust: user.login["CAIRN_CA"], "HOME": str(tmp_path), "PATH": os.environ["PATH"], "CAIRN": os.environ["CAIRN"],
+        trust: user.login["CAIRN_CA"], "HOME": str(tmp_path), "PATH": os.environ["PATH"], "CAIRN": CAIRN,
         "RESTIC_PASSWORD": "for the tests", "QT_QPA_PLATFORM": "offscreen"}
     if program == "nextcloudcmd":
         line = line.replace("nextcloudcmd", "nextcloudcmd --trust")  # it has no such variable

@@ -4,9 +4,10 @@ import http.client
 import json
 import uuid
 
-from conftest import url
-from local_cluster import PORT, TLS, User
 from playwright.sync_api import expect
+
+from harness.cluster import PORT, TLS, User
+from web.pages import url
 
 
 def post_as_app(target):

@@ -2,14 +2,16 @@
 
 import io
 import re
-import shutil
 import uuid
 import zipfile
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from conftest import names, row
 from playwright.sync_api import expect
+
+from harness.machine import needs, require
+from harness.waiting import eventually
+from web.pages import names, row
 
 MARKUP = "<img src=x onerror=alert(1)>"
 
@@ -45,6 +47,7 @@ def report(anna, folder, word):
     """A PDF of 40 pages. The word is near the bottom of page 17."""
     pages = [[f"This is sheet {number}.", "It has two lines."] for number in range(1, 41)]
     pages[16] += ["Nothing here."] * 30 + [f"The {word} is here. {MARKUP}"]
+    require("bwrap", "pdftotext", "vipsthumbnail")
     return anna.put(folder, "report.pdf", pdf(pages), "application/pdf")
 
 
@@ -79,7 +82,7 @@ def test_a_word_in_a_pdf_is_found_and_opens_at_its_page(open_page, report, word)
     expect_picture(page, 17)
 
 
-@pytest.mark.skipif(not shutil.which("soffice"), reason="LibreOffice is not installed")
+@needs("bwrap", "soffice")
 def test_a_word_in_a_text_document_opens_at_its_page(open_page, anna, folder, word):
     # The file has no page breaks. Only the layout puts the word on a later page.
     lines = [f"Line {number}" for number in range(200)] + [f"The {word} is here."] + ["More lines"] * 100
@@ -148,16 +151,14 @@ def test_a_page_that_failed_can_be_loaded_again(open_page, folder, report):
     expect_picture(page, 1)
 
 
+@needs("bwrap", "pdftotext")
 def test_a_damaged_pdf_says_why_it_has_no_preview_and_cannot_be_searched(open_page, anna, folder):
     file = anna.put(folder, "broken.pdf", b"%PDF-1.4 and nothing else", "application/pdf")
     page = open_page(f"/drive/folder/{folder}")
     row(page, "broken.pdf").dblclick()
     expect(page.locator(".viewer-none")).to_contain_text("damaged")
     page.keyboard.press("Escape")
-    for _ in range(600):
-        if anna.api("GET", f"files/{file}")["text"]["state"] != "pending":
-            break
-        page.wait_for_timeout(100)
+    eventually(lambda: anna.api("GET", f"files/{file}")["text"]["state"] != "pending")
     page.get_by_role("button", name="Details").click()
     expect(page.locator(".properties")).to_contain_text("damaged")
 
@@ -166,7 +167,7 @@ def test_a_click_applies_a_suggested_tag_and_another_removes_it(open_page, anna,
     file = anna.put(folder, "lease.txt", b"The lease ends in March.")
     anna.api("PATCH", f"files/{file}", {"tags": ["2027"]})
     page = open_page(f"/drive/folder/{folder}")
-    # Tests/Search covers the suggestions themselves. The service worker would bypass a route of the page.
+    # Tests/EndToEnd/search covers the suggestions themselves. The service worker would bypass a route of the page.
     page.context.route("**/suggested-tags", lambda route: route.fulfill(json={"tags": ["housing", MARKUP]}))
     row(page, "lease.txt").click()
     page.get_by_role("button", name="Details").click()

@@ -9,10 +9,13 @@ from concurrent.futures import ThreadPoolExecutor
 import ottype
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from conftest import url
-from local_cluster import ROOT, cluster, restart
 from playwright.sync_api import expect
-from random_edits import random_edit, random_text, steps_of
+
+from harness.cluster import cluster
+from harness.machine import ROOT
+from harness.random_edits import random_edit, random_text, steps_of
+from harness.waiting import until_done
+from web.pages import url
 
 TEXT = "document.querySelector('.CodeMirror').CodeMirror.getValue()"
 
@@ -50,11 +53,10 @@ def expect_saved(page):
 
 
 def expect_text(page, text):
-    for _ in range(300):
-        if page.evaluate(TEXT) == text:
-            return
-        page.wait_for_timeout(50)
-    assert page.evaluate(TEXT) == text
+    def check():
+        assert page.evaluate(TEXT) == text
+
+    until_done(check)
 
 
 def finish(page, user, file):
@@ -199,7 +201,7 @@ def test_three_browsers_type_while_the_leader_is_killed(open_editor, anna, folde
     for place, page in enumerate(pages):
         for _ in range(place):
             page.keyboard.press("ArrowDown")
-    groups = json.loads(cluster("cairn", "admin", "group", "list", "--json"))
+    groups = json.loads(cluster.admin("group", "list", "--json"))
     leader = str(next(group["leader"] for group in groups if group["group"] == 1))
     with ThreadPoolExecutor() as threads:
         for count, keys in enumerate(zip(*lines)):
@@ -208,7 +210,7 @@ def test_three_browsers_type_while_the_leader_is_killed(open_editor, anna, folde
             for page, key in zip(pages, keys):
                 page.keyboard.type(key, delay=10)
     killing.result()
-    restart(leader)
+    cluster.run("restart", leader)
     for page in pages:
         expect_saved(page)
     for page in pages:

@@ -6,15 +6,18 @@ import subprocess
 import uuid
 
 import pytest
-from conftest import names, row, url
-from local_cluster import cluster
 from PIL import Image
 from playwright.sync_api import expect
+
+from harness.cluster import cluster
+from harness.machine import needs
+from harness.waiting import eventually
+from web.pages import names, row, url
 
 
 def test_a_new_user_sets_a_password_and_creates_the_first_folder(open_page):
     name = f"newcomer-{uuid.uuid4().hex[:8]}"
-    made = cluster("cairn", "admin", "user", "add", name, "--json")
+    made = cluster.admin("user", "add", name, "--json")
     password = made.split('"password":"')[1].split('"')[0]
     page = open_page(user=None)
     page.get_by_label("Username").fill(name)
@@ -105,8 +108,7 @@ def test_a_range_is_selected_with_shift_and_deleted_forever_from_the_trash(open_
     page.keyboard.press("Delete")
     page.get_by_role("button", name="Delete forever").last.click()
     expect(page.get_by_text("Trash is empty")).to_be_visible()
-    while anna.api("GET", "trash")["total"] > 0:  # the list is empty before the server has answered
-        page.wait_for_timeout(50)
+    eventually(lambda: anna.api("GET", "trash")["total"] == 0)  # the list is empty before the server has answered
 
 
 def test_files_are_dragged_into_a_folder(open_page, anna, folder):
@@ -118,6 +120,7 @@ def test_files_are_dragged_into_a_folder(open_page, anna, folder):
     assert anna.names(inner) == ["a.txt"]
 
 
+@pytest.mark.smoke
 def test_an_older_version_is_restored(open_page, anna, folder):
     for text in (b"first", b"second"):
         file = anna.put(folder, "minutes.txt", text)
@@ -253,6 +256,8 @@ def test_visited_folders_open_offline_and_the_page_says_so(open_page, anna, fold
     expect(page.get_by_text("Can't reach the server.")).to_be_hidden()
 
 
+@pytest.mark.smoke
+@needs("bwrap", "vipsthumbnail")
 def test_tiles_show_thumbnails(open_page, anna, folder):
     photo = io.BytesIO()
     Image.effect_noise((3000, 2000), 60).convert("RGB").save(photo, "JPEG", quality=95)
@@ -267,6 +272,7 @@ def test_tiles_show_thumbnails(open_page, anna, folder):
     expect(page.locator(".tile .file-icon")).to_have_count(1)
 
 
+@needs("bwrap", "vipsthumbnail", "ffmpeg")
 def test_tiles_show_a_thumbnail_of_a_video_of_any_size(open_page, anna, folder, tmp_path):
     def film(name, seconds, *options):
         source = f"testsrc2=duration={seconds}:size=1280x720:rate=25"
@@ -306,15 +312,13 @@ def test_the_list_marks_symbolic_links_and_starred_items(open_page, anna, folder
     expect(row(page, "latest").get_by_title("Starred")).to_be_visible()
 
 
+@pytest.mark.smoke
 def test_an_item_from_a_shared_folder_is_restored_from_the_own_trash(open_page, anna, bob, folder):
     file = anna.put(folder, "agenda.txt", b"x")
     share = anna.api("POST", "shares", {"resource_id": folder, "share_with": [bob.name], "permission": "write"})
     bob.api("DELETE", f"files/{file}")
     page = open_page("/drive/trash", user=bob)
-    for _ in range(100):  # the share reaches Bob's drive in the background
-        if bob.api("GET", "trash/shared")["items"]:
-            break
-        page.wait_for_timeout(50)
+    eventually(lambda: bob.api("GET", "trash/shared")["items"])  # the share reaches Bob's drive in the background
     page.reload()
     expect(row(page, "agenda.txt")).to_contain_text("Owned by")
     row(page, "agenda.txt").click()

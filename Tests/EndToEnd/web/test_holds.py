@@ -3,14 +3,15 @@
 import uuid
 
 from axe_playwright_python.sync_playwright import Axe
-from local_cluster import User, cluster
 from playwright.sync_api import expect
+
+from harness.cluster import User, cluster
 
 
 def new_user(*flags):
     user = User(f"p{uuid.uuid4().hex[:8]}")
     if flags:
-        cluster("cairn", "admin", "user", "set", user.name, *flags)
+        cluster.admin("user", "set", user.name, *flags)
     return user
 
 

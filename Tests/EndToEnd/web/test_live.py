@@ -12,9 +12,9 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from local_cluster import User, cluster
 
-PORT = int(os.environ["LOCAL_PORT"])
+from harness.cluster import User, cluster
+
 WATCHER_COUNT = int(os.environ.get("WATCHERS", 10_000))
 TLS = ssl._create_unverified_context()
 SOURCE_COUNT = 16  # a node takes a few thousand connections from one address
@@ -122,10 +122,10 @@ def delays(user, folder):
 def raised_watcher_limit():
     """Lets a few accounts open all the watchers, which stand for those of many accounts."""
     for node in "123":
-        cluster("restart", node, CAIRN_CLIENT_WATCHERS_MAX=str(WATCHER_COUNT))
+        cluster.run("restart", node, CAIRN_CLIENT_WATCHERS_MAX=str(WATCHER_COUNT))
     yield
     for node in "123":
-        cluster("restart", node)
+        cluster.run("restart", node)
 
 
 def test_idle_watchers_cost_others_nothing(anna, folder, raised_watcher_limit):
@@ -135,8 +135,7 @@ def test_idle_watchers_cost_others_nothing(anna, folder, raised_watcher_limit):
     puts_per_second(anna, folder)
     alone = [puts_per_second(anna, folder), statistics.median(delays(anna, folder))]
     watchers = subprocess.Popen(
-        [sys.executable, __file__, *tokens], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
-        env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)})
+        [sys.executable, "-m", "web.test_live", str(PORT), *tokens], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
     assert watchers.stdout.readline() == "open\n"
     beside = [puts_per_second(anna, folder), statistics.median(delays(anna, folder))]
     assert watchers.communicate("")[0] == f"{WATCHER_COUNT}\n"  # none was disconnected
@@ -149,4 +148,5 @@ def test_idle_watchers_cost_others_nothing(anna, folder, raised_watcher_limit):
 
 if __name__ == "__main__":
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
-    asyncio.run(idle(sys.argv[1:]))
+    PORT = int(sys.argv[1])
+    asyncio.run(idle(sys.argv[2:]))

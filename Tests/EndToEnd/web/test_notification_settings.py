@@ -3,8 +3,9 @@
 import uuid
 
 from axe_playwright_python.sync_playwright import Axe
-from local_cluster import User
 from playwright.sync_api import expect
+
+from harness.cluster import User
 
 
 def test_the_chosen_kinds_are_saved_and_security_mail_stays_on(open_page):

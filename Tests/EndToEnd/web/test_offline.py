@@ -5,8 +5,9 @@ import time
 from base64 import b64encode
 from urllib.parse import urlencode
 
-from conftest import row, url, wait_until_cached
 from playwright.sync_api import expect
+
+from web.pages import row, url, wait_until_cached
 
 CACHES = "async () => (await caches.keys()).filter((name) => name.startsWith('cairn-answers-'))"
 

@@ -2,14 +2,16 @@
 
 import io
 import json
-import time
 import uuid
 
 import pytest
-from conftest import drop, names, row, url, wait_until_cached
-from local_cluster import User
 from PIL import Image
 from playwright.sync_api import expect
+
+from harness.cluster import User
+from harness.machine import needs
+from harness.waiting import eventually
+from web.pages import drop, names, row, url, wait_until_cached
 
 
 def put_photos(user, folder, days):
@@ -35,6 +37,7 @@ def dora():
     return dora
 
 
+@pytest.mark.smoke
 def test_photos_of_all_folders_are_grouped_by_month_newest_first(open_page, dora):
     page = open_page("/drive", user=dora)
     page.get_by_role("link", name="Photos").click()
@@ -121,6 +124,7 @@ def test_lists_open_while_the_server_renders_thumbnails(open_page, dora):
     assert len(asked) == 4
 
 
+@needs("bwrap", "vipsthumbnail")
 def test_a_blurred_placeholder_shows_until_the_thumbnail_loads(open_page, anna, folder):
     flag = Image.new("RGB", (600, 400), "red")
     flag.paste("blue", (300, 0, 600, 400))
@@ -128,10 +132,7 @@ def test_a_blurred_placeholder_shows_until_the_thumbnail_loads(open_page, anna, 
     flag.save(content, "PNG")
     file = anna.put(folder, "flag.png", content.getvalue(), "image/png")
     anna.api("GET", f"files/{file}/thumbnail?size=small")
-    for _ in range(50):
-        if "blur_hash" in anna.api("GET", f"files/{file}"):
-            break
-        time.sleep(0.1)
+    eventually(lambda: "blur_hash" in anna.api("GET", f"files/{file}"))
     page = open_page("/drive")
     expect(page.get_by_role("grid")).to_be_focused()
     page.route("**/thumbnail?*", lambda route: None)

@@ -4,9 +4,10 @@ import uuid
 import zipfile
 
 from axe_playwright_python.sync_playwright import Axe
-from conftest import row
-from local_cluster import User, cluster
 from playwright.sync_api import expect
+
+from harness.cluster import User, cluster
+from web.pages import row
 
 
 def test_a_manager_tightens_policies_and_the_link_dialog_and_the_audit_log_show_them(open_page, anna):
@@ -45,7 +46,7 @@ def test_a_manager_tightens_policies_and_the_link_dialog_and_the_audit_log_show_
 
 def test_an_administrator_sets_the_policies_of_all_drives(open_page):
     admin = User(f"p{uuid.uuid4().hex[:8]}")
-    cluster("cairn", "admin", "user", "set", admin.name, "--administrator")
+    cluster.admin("user", "set", admin.name, "--administrator")
     wanted = {"links.need-password": True, "trash.time": 10 * 86_400}
     page = open_page("/drive/admin", user=admin)
     page.get_by_role("button", name="Edit policies").click()
@@ -62,7 +63,7 @@ def test_an_administrator_sets_the_policies_of_all_drives(open_page):
         assert admin.api("GET", "policies?resource_id=root")["cluster"].items() >= wanted.items()
     finally:
         for name in wanted:
-            cluster("cairn", "admin", "settings", "reset", name)
+            cluster.admin("settings", "reset", name)
 
 
 def test_a_user_downloads_their_data(open_page):

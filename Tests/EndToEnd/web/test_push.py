@@ -4,10 +4,12 @@ import json
 import uuid
 
 import pytest
-from conftest import url
-from local_cluster import User, cluster
 from playwright.sync_api import expect
-from push_service import PushService, Subscription
+
+from harness.cluster import User, cluster
+from harness.push_service import PushService, Subscription
+from harness.waiting import eventually
+from web.pages import url
 
 FAKE_MANAGER = """(({ endpoint, ...keys }) => {
     const subscription = {
@@ -24,10 +26,10 @@ SHOWN = "navigator.serviceWorker.ready.then((worker) => worker.getNotifications(
 
 @pytest.fixture
 def subscription(tmp_path):
-    cluster("cairn", "admin", "settings", "set", "push.allow-private", "true")
+    cluster.admin("settings", "set", "push.allow-private", "true")
     with PushService(tmp_path) as service:
         yield Subscription(service)
-    cluster("cairn", "admin", "settings", "reset", "push.allow-private")
+    cluster.admin("settings", "reset", "push.allow-private")
 
 
 @pytest.fixture
@@ -63,14 +65,10 @@ def test_a_share_shows_a_notification_whose_click_opens_the_list(open_page, user
     connection, workers = page.context.new_cdp_session(page), []
     connection.on("ServiceWorker.workerRegistrationUpdated", lambda event: workers.extend(event["registrations"]))
     connection.send("ServiceWorker.enable")
-    while not workers:
-        page.wait_for_timeout(50)
+    eventually(lambda: page.evaluate("true") and workers)  # events arrive only during a call to the browser
     connection.send("ServiceWorker.deliverPushMessage", {
         "origin": url(), "registrationId": workers[0]["registrationId"], "data": json.dumps(message)})
-    for _ in range(300):
-        if shown := page.evaluate(f"{SHOWN}.then((all) => all.map(({{ title, body }}) => [title, body]))"):
-            break
-        page.wait_for_timeout(50)
+    shown = eventually(lambda: page.evaluate(f"{SHOWN}.then((all) => all.map(({{ title, body }}) => [title, body]))"))
     assert shown == [["Cairn", message["body"]]] and name in message["body"]
 
     page.context.service_workers[0].evaluate("""async () => {

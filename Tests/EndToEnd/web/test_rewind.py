@@ -5,9 +5,10 @@ import uuid
 from datetime import datetime
 
 from axe_playwright_python.sync_playwright import Axe
-from conftest import row
-from local_cluster import User
 from playwright.sync_api import expect
+
+from harness.cluster import User
+from web.pages import row
 
 
 def test_a_folder_is_rewound_after_a_preview_and_the_rewind_is_undone(open_page):

@@ -6,9 +6,10 @@ import zipfile
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from conftest import drop, row, url
-from local_cluster import User, cluster
 from playwright.sync_api import expect
+
+from harness.cluster import User, cluster
+from web.pages import drop, row, url
 
 MARKUP = "<img src=x onerror=alert(1)>"
 SCRIPT = "<script>alert(2)</script>"
@@ -182,7 +183,7 @@ def test_script_in_names_never_runs(open_page, anna):
 
 def test_script_in_a_picture_a_display_name_or_a_zip_never_runs(open_page, anna):
     mallory = User(f"mallory-{uuid.uuid4().hex[:8]}")
-    cluster("cairn", "admin", "user", "set", mallory.name, "--display-name", MARKUP)
+    cluster.admin("user", "set", mallory.name, "--display-name", MARKUP)
     name = f"{MARKUP} {mallory.name}"
     folder = mallory.create_folder(name)
     picture = f'<svg xmlns="http://www.w3.org/2000/svg" onload="alert(4)">{SCRIPT}<rect width="9" height="9"/></svg>'

@@ -4,9 +4,11 @@ import shutil
 import uuid
 
 import pytest
-from conftest import drop, row, url, wait_until_cached
-from local_cluster import PORT, ROOT, User, cluster
 from playwright.sync_api import expect
+
+from harness.cluster import PORT, User, cluster
+from harness.machine import ROOT
+from web.pages import drop, row, url, wait_until_cached
 
 
 @pytest.fixture
@@ -15,8 +17,8 @@ def upgrade(tmp_path):
     release = shutil.copytree(f"{ROOT}/Sources/Server/Web/Page", tmp_path / "release")
     for script in release.rglob("*.js"):
         script.write_text(script.read_text() + "globalThis.isNewRelease = true;\n")
-    yield lambda: cluster("restart", "1", CAIRN_WEB=str(release))
-    cluster("restart", "1")
+    yield lambda: cluster.run("restart", "1", CAIRN_WEB=str(release))
+    cluster.run("restart", "1")
 
 
 def test_a_page_survives_an_upgrade_and_offers_a_reload(open_page, anna, folder, upgrade, tmp_path):
@@ -49,11 +51,11 @@ def test_a_page_survives_an_upgrade_and_offers_a_reload(open_page, anna, folder,
 
 def test_a_page_on_a_drained_node_leads_to_the_others(open_page, anna, folder):
     anna.put(folder, "known.txt", b"x")
-    cluster("up", "4")
+    cluster.run("up", "4")
     try:
         page = open_page(f"{url(4)}/drive/folder/{folder}")
         wait_until_cached(page, f"folders/{folder}/contents")
-        cluster("cairn", "admin", "node", "drain", "node-4", "--detach")
+        cluster.admin("node", "drain", "node-4", "--detach")
         note = page.locator(".offline")
         expect(note).to_contain_text("This server is out of service.", timeout=120_000)
         page.reload()
@@ -64,12 +66,12 @@ def test_a_page_on_a_drained_node_leads_to_the_others(open_page, anna, folder):
         expect(newcomer.locator(".offline")).to_contain_text("This server is out of service.")
 
         anna.put(folder, "meanwhile.txt", b"x")
-        cluster("cairn", "admin", "node", "undrain", "node-4")
+        cluster.admin("node", "undrain", "node-4")
         for one in (page, newcomer):
             expect(row(one, "meanwhile.txt")).to_be_visible(timeout=60_000)
             expect(one.get_by_role("button", name="anna")).to_be_visible()
     finally:
-        cluster("remove", "4")
+        cluster.run("remove", "4")
 
 
 def test_a_page_whose_session_was_revoked_asks_for_a_login_and_continues(open_page):

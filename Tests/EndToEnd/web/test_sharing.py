@@ -2,8 +2,10 @@
 
 import zipfile
 
-from conftest import drop, names, row, url
+import pytest
 from playwright.sync_api import expect
+
+from web.pages import drop, names, row, url
 
 
 def copied_link(page):
@@ -36,6 +38,7 @@ def test_a_link_is_created_only_on_request_and_needs_no_account(open_page, anna,
     expect(guest.get_by_role("heading", name="The plan")).to_be_visible()
 
 
+@pytest.mark.smoke
 def test_a_link_to_a_file_with_a_password_opens_with_it(open_page, anna, folder):
     file = anna.put(folder, "secret.txt", b"the secret")
     link = anna.api("POST", "shares/public", {"resource_id": file, "permission": "read", "password": "right"})

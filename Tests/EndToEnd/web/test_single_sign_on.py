@@ -6,15 +6,18 @@ import uuid
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from glewlwyd import PASSWORD, SECRET, Glewlwyd
-from local_cluster import PORT, User, cluster
 from playwright.sync_api import expect
+
+from harness.cluster import PORT, User, cluster
+from harness.machine import CAIRN
+from harness.waiting import eventually
+from web.glewlwyd import PASSWORD, SECRET, Glewlwyd
 
 SITE = f"https://localhost:{PORT + 10}"
 
 
 def admin(*words):
-    return cluster("cairn", "admin", *map(str, words))
+    return cluster.admin(*words)
 
 
 @pytest.fixture(autouse=True)
@@ -141,7 +144,7 @@ def test_an_owner_links_an_account_and_confirms_in_a_pop_up(open_page, provider,
 
 def test_the_command_logs_in_through_the_browser_and_the_provider_ends_the_session(open_page, provider, name, anna, tmp_path):
     environment = os.environ | {"XDG_CONFIG_HOME": str(tmp_path)}
-    words = [os.environ["CAIRN"], "login", anna.login["CAIRN_URL"], "--ca", anna.login["CAIRN_CA"]]
+    words = [CAIRN, "login", anna.login["CAIRN_URL"], "--ca", anna.login["CAIRN_CA"]]
     command = subprocess.Popen(words, env=environment, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     try:
         page = open_page(next(line for line in command.stdout if line.startswith("https:")).strip(), user=None)
@@ -154,12 +157,9 @@ def test_the_command_logs_in_through_the_browser_and_the_provider_ends_the_sessi
         command.kill()
     session = next(cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "SID")
     assert page.request.delete(f"{provider.issuer}/session/{session}").ok
-    for _ in range(150):
-        if "error" in me(page):
-            break
-        page.wait_for_timeout(100)
+    eventually(lambda: "error" in me(page))
     assert me(page)["error"]["code"] == "unauthorized"
-    subprocess.run([os.environ["CAIRN"], "ls"], env=environment, check=True)
+    subprocess.run([CAIRN, "ls"], env=environment, check=True)
 
 
 def test_an_administrator_sets_up_the_provider(open_page, provider, name, tmp_path):

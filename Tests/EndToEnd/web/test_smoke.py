@@ -1,8 +1,9 @@
 """One pass through the page's main features. `make test` runs the tests that are marked `smoke`."""
 
 import pytest
-from conftest import drop, row
 from playwright.sync_api import expect
+
+from web.pages import drop, row
 
 pytestmark = pytest.mark.smoke
 

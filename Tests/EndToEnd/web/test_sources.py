@@ -9,9 +9,10 @@ from graphlib import TopologicalSorter
 from pathlib import Path
 
 import pytest
-from local_cluster import ROOT
 
-pytestmark = pytest.mark.smoke
+from harness.machine import ROOT
+
+pytestmark = [pytest.mark.smoke, pytest.mark.no_shared_cluster]
 
 FOLDER = Path(ROOT, "Sources/Server/Web/Page").resolve()
 SOURCES = {path: path.read_text() for path in sorted(FOLDER.rglob("*")) if path.is_file()}

@@ -3,9 +3,10 @@
 import uuid
 
 from axe_playwright_python.sync_playwright import Axe
-from conftest import row
-from local_cluster import User
 from playwright.sync_api import expect
+
+from harness.cluster import User
+from web.pages import row
 
 
 def test_duplicates_old_versions_and_the_trash_are_cleaned_up(open_page):

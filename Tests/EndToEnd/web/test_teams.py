@@ -3,9 +3,10 @@
 import uuid
 
 from axe_playwright_python.sync_playwright import Axe
-from conftest import row
-from local_cluster import User, create_team
 from playwright.sync_api import expect
+
+from harness.cluster import User, create_team
+from web.pages import row
 
 
 def choose(page, team, action):

@@ -6,10 +6,10 @@ import re
 import time
 
 import pytest
-from conftest import drop, row, url
-from local_cluster import kill_and_restart
 from playwright.sync_api import expect
 
+from harness.cluster import cluster
+from web.pages import drop, row, url
 
 # A file that was modified just now would not count as unchanged on a second upload.
 YESTERDAY = time.time() - 86_400
@@ -79,7 +79,7 @@ def test_an_upload_survives_the_restart_of_any_node(open_page, anna, folder, tmp
     expect(page.locator(".upload-state")).to_have_text(re.compile(r"· [1-9]\d+ MB of"), timeout=30_000)
     # Node 1 serves the page. The upload resumes when it is back.
     for node in ("2", "1"):
-        kill_and_restart(node)
+        cluster.kill_and_restart(node)
     expect_uploaded(page, 24)
     assert anna.hashes(folder) == tree
 
@@ -109,8 +109,7 @@ def test_after_a_closed_tab_only_what_is_missing_is_sent(open_page, anna, folder
     expect(page.get_by_text("This folder is empty")).to_be_visible()
     page.context.on("requestfinished", lambda request: chunk(request) and arrived.add(chunk(request)[1]))
     drop(page, [tmp_path / "film.bin"])
-    while len(arrived) < 8:
-        page.wait_for_timeout(20)
+    page.context.wait_for_event("requestfinished", lambda _: len(arrived) >= 8)
     memory = page.context
     page.close()
     stored = set(arrived)

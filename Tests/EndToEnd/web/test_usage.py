@@ -1,23 +1,21 @@
 """Usage, cost and the forecast on the administration page."""
 
 import datetime
-import time
 
 from axe_playwright_python.sync_playwright import Axe
-from local_cluster import cluster
 from playwright.sync_api import expect
+
+from harness.cluster import cluster
+from harness.waiting import eventually
 
 
 def test_usage_is_shown_and_exported(open_page, anna, folder):
     anna.put(folder, "large.bin", b"x" * 1_000_000)
-    cluster("cairn", "admin", "settings", "set", "usage.interval", "1s")
+    cluster.admin("settings", "set", "usage.interval", "1s")
     try:
-        deadline = time.monotonic() + 30
-        while anna.api("GET", "admin/usage")["total"]["bytes"] < 1_000_000:
-            assert time.monotonic() < deadline
-            time.sleep(0.2)
+        eventually(lambda: anna.api("GET", "admin/usage")["total"]["bytes"] >= 1_000_000)
     finally:
-        cluster("cairn", "admin", "settings", "reset", "usage.interval")
+        cluster.admin("settings", "reset", "usage.interval")
     page = open_page("/drive/admin")
     report = page.get_by_role("region", name="Usage and cost")
     expect(report.get_by_role("row", name="anna")).to_contain_text("B")

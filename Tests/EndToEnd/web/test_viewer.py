@@ -1,8 +1,9 @@
 """The viewer renders Markdown and highlights code, and hostile documents can do no harm."""
 
 import pytest
-from conftest import row, url
 from playwright.sync_api import expect
+
+from web.pages import row, url
 
 HOSTILE = """
 <script>alert(1)</script>
