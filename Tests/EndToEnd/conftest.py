@@ -1,4 +1,4 @@
-"""The fixtures of all end-to-end tests. Workers run whole modules, and no cluster outlives its module."""
+"""The fixtures of all end-to-end tests."""
 
 import contextlib
 import itertools
@@ -9,17 +9,30 @@ import signal
 from pathlib import Path
 
 import pytest
+from xdist.scheduler import LoadScopeScheduling
 
 pytest.register_assert_rewrite("harness.accounts", "harness.computers", "search.searcher", "teams.members")
 
 from harness.cluster import Cluster, cluster
 from harness.machine import FOLDER, ROOT, TRUSTED_CERTIFICATES, mounts_below, require, temporary_folder
-from harness.waiting import until_done
+from harness.waiting import eventually
 
+# The tests in each of these folders share a cluster. The others start the nodes that they need.
+SHARING_FOLDERS = "web", "clients", "search", "teams", "sync"
 # These modules start first, so that no worker is left alone with one at the end.
-LONG_MODULES = """
-    protection/test_archive.py tiers/test_cold.py tiers/test_regions.py clients/test_failover.py
-    """.split()
+LONG_MODULES = "protection/test_archive.py", "tiers/test_cold.py", "tiers/test_regions.py"
+
+
+class Scheduling(LoadScopeScheduling):
+    """Gives workers whole modules. Smoke tests are too short for more than one cluster in a folder."""
+
+    def _split_scope(self, test):
+        is_folder = self.config.option.markexpr == "smoke" and test.startswith(SHARING_FOLDERS)
+        return test.split("/" if is_folder else "::")[0]
+
+
+def pytest_xdist_make_scheduler(config, log):
+    return Scheduling(config, log)
 
 
 def pytest_configure():
@@ -28,8 +41,7 @@ def pytest_configure():
 
 
 def pytest_collection_modifyitems(items):
-    ranks = {module: rank for rank, module in enumerate(LONG_MODULES)}
-    items.sort(key=lambda item: ranks.get(item.nodeid.split("::")[0], len(ranks)))
+    items.sort(key=lambda item: [not item.nodeid.startswith(path) for path in LONG_MODULES + SHARING_FOLDERS])
 
 
 @pytest.hookimpl(wrapper=True)
@@ -67,7 +79,6 @@ def worker_folder():
     FOLDER.chmod(0o755)
     shutil.copyfile("/etc/ssl/certs/ca-certificates.crt", TRUSTED_CERTIFICATES)
     os.environ |= {f"XDG_{kind}_HOME": str(FOLDER / kind.lower()) for kind in ("CONFIG", "STATE", "CACHE", "DATA")}
-    os.environ["TMPDIR"] = str(FOLDER)
     yield
     shutil.rmtree(FOLDER)
 
@@ -86,11 +97,11 @@ def tmp_path():
 
 @pytest.fixture(scope="module", autouse=True)
 def shared_cluster(request):
-    """Runs the three nodes of `harness.cluster.cluster`, except for the tests that start their own."""
-    if request.path.parent.name not in ("docs", "protection", "tiers") and not request.node.get_closest_marker("no_shared_cluster"):
-        request.addfinalizer(lambda: cluster.run("destroy"))
+    """Runs the three nodes of `harness.cluster.cluster` until this worker leaves the folder."""
+    if request.path.parent.name in SHARING_FOLDERS and not cluster.folder.exists():
+        request.node.parent.addfinalizer(lambda: cluster.run("destroy"))
         cluster.run("up", 3)
-        until_done(lambda: cluster.admin("status"))
+        eventually(lambda: "1 node for metadata, 1 node for file data" in cluster.attempt("status").stdout)
 
 
 @pytest.fixture(scope="module")

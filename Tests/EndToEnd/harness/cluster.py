@@ -77,7 +77,7 @@ class Cluster(contextlib.AbstractContextManager):
         self.run("up", 1)
 
 
-# The tests of a module share this cluster. The fixture `shared_cluster` creates it anew for each module.
+# The tests of a worker share this cluster. The fixture `shared_cluster` creates it anew for each folder.
 cluster = Cluster(FOLDER / "cluster", SSL_CERT_FILE=str(TRUSTED_CERTIFICATES), CAIRN_CLAMD=CLAMD_SOCKET)
 PORT = cluster.port
 
@@ -86,11 +86,25 @@ class User:
     """An account that calls the API directly. The variables select another cluster."""
 
     def __init__(self, name, **variables):
+        self.name, self.connections, self.port = name, {}, int(variables.get("LOCAL_PORT", PORT))
+        if not variables and not (cluster.folder / "people" / name).exists():
+            self.create()
+            return
         lines = [line for line in cluster.run("user", name, **variables).splitlines() if line.startswith("export ")]
         words = dict(shlex.split(line)[1].split("=", 1) for line in lines)
-        self.connections, self.port = {}, int(variables.get("LOCAL_PORT", PORT))
         self.login = {name: words[name] for name in ("CAIRN_URL", "CAIRN_CA", "CAIRN_TOKEN")}
-        self.name, self.password, self.token = name, words["CAIRN_PASSWORD"], words["CAIRN_TOKEN"]
+        self.password, self.token = words["CAIRN_PASSWORD"], words["CAIRN_TOKEN"]
+
+    def create(self):
+        """Does the work of `cluster/local user` at half of its cost, because most tests need new accounts."""
+        self.password, self.token = secrets.token_hex(9), ""
+        first = json.loads(cluster.admin("user", "add", self.name, "--json"))["password"]
+        body = {"name": self.name, "password": first, "new_password": self.password, "client_name": "cairn on tests"}
+        self.token = self.api("POST", "login", body)["token"]
+        self.login = {"CAIRN_URL": f"https://127.0.0.1:{PORT + 10}", "CAIRN_TOKEN": self.token,
+                      "CAIRN_CA": str(cluster.data(1) / "tls/authority.crt")}
+        (cluster.folder / "people" / self.name).mkdir()
+        (cluster.folder / "people" / self.name / "password").write_text(self.password)
 
     def api(self, method, path, body=None, node=1, headers={}):
         if isinstance(body, dict):

@@ -3,7 +3,6 @@
 import contextlib
 import functools
 import os
-import secrets
 import shutil
 import socket
 import subprocess
@@ -15,7 +14,7 @@ import pytest
 ROOT = Path(__file__).resolve().parents[3]
 CAIRN = os.environ["CAIRN"]
 # All files of this worker are below this folder. Its path is short, because that of a socket has 107 bytes at most.
-FOLDER = Path(tempfile.gettempdir(), f"cairn-{secrets.token_hex(4)}").resolve()
+FOLDER = Path(tempfile.gettempdir(), str(os.getpid())).resolve()
 # Nodes read this file whenever they connect to an outside service. Tests add their servers to it.
 TRUSTED_CERTIFICATES = FOLDER / "trusted.pem"
 CLAMD_SOCKET = str(FOLDER / "clamd.socket")
@@ -28,11 +27,12 @@ def reserve_ports():
 
     The ports are below those of `make up`, of the Swift tests, and of outgoing connections.
     """
+    rows = [row.split() for table in Path("/proc/net").glob("tcp*") for row in table.read_text().splitlines()]
+    taken = {int(row[1][-4:], 16) for row in rows if row[3] == "0A"}  # State 0A is LISTEN.
     for first in range(2100, 7400, 100):
-        with contextlib.suppress(OSError), socket.create_server(("127.0.0.1", first)) as listener:
-            for port in range(first + 1, first + 100):
-                socket.create_server(("127.0.0.1", port)).close()
-            return listener.dup()
+        if taken.isdisjoint(range(first, first + 100)):
+            with contextlib.suppress(OSError):
+                return socket.create_server(("127.0.0.1", first))
     raise OSError("no range of ports is free")
 
 

@@ -14,8 +14,6 @@ from harness.machine import needs
 from harness.waiting import SECONDS_MAX, eventually
 from search.searcher import Searcher, names
 
-pytestmark = pytest.mark.no_shared_cluster
-
 # The text is too long for a row, so it gets a chunk. The document is compressed, and doesn't have these bytes.
 MARK = b"walrus and narwhal"
 LONG = docx(f"<w:p><w:t>{MARK.decode()} {' '.join(f'word{number}' for number in range(5000))}</w:t></w:p>")

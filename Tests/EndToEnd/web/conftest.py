@@ -21,10 +21,11 @@ def anna():
 
 @pytest.fixture(scope="session")
 def browser():
-    require("chromium")
+    require("chromium-headless-shell")
     expect.set_options(timeout=MILLISECONDS_MAX)
     with sync_playwright() as playwright:
-        yield playwright.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox", "--ignore-certificate-errors"])
+        yield playwright.chromium.launch(
+            executable_path="/usr/bin/chromium-headless-shell", args=["--disable-gpu", "--ignore-certificate-errors"])
 
 
 @pytest.fixture(scope="module")

@@ -87,7 +87,7 @@ def test_the_status_follows_a_node_that_fails_and_returns(open_page, anna, folde
         expect(page.get_by_role("heading", name="Degraded: 1 of 3 nodes is unreachable")).to_be_visible(timeout=30_000)
         expect(node).to_contain_text("Unreachable")
         expect(page.get_by_text("Fully replicated")).to_be_hidden()
-        expect(page.get_by_role("region", name="Nodes")).to_contain_text("Accounts and settings", timeout=30_000)
+        expect(page.get_by_role("region", name="Nodes")).to_contain_text("Accounts and settings")
         assert Axe().run(page).response["violations"] == []
     finally:
         cluster.run("restart", "3")

@@ -69,7 +69,7 @@ def test_a_word_in_a_pdf_is_found_and_opens_at_its_page(open_page, report, word)
     page.on("request", lambda request: requested.update(map(int, re.findall(r"/pages/(\d+)", request.url))))
     page.get_by_role("searchbox").fill(word)
     hit = row(page, "report.pdf")
-    expect(hit.locator("mark")).to_have_text(word, timeout=60_000)
+    expect(hit.locator("mark")).to_have_text(word)
     expect(hit).to_contain_text("Page 17")
     expect(hit).to_contain_text(MARKUP)
     hit.dblclick()
@@ -98,7 +98,7 @@ def test_a_word_in_a_text_document_opens_at_its_page(open_page, anna, folder, wo
             + "".join(f"<t:p>{line}</t:p>" for line in lines) + "</o:text></o:body></o:document-content>"))
     anna.put(folder, "letter.odt", odt.getvalue(), kind)
     page = open_page(f"/drive/search?q={word}")
-    expect(row(page, "letter.odt").locator("mark")).to_have_text(word, timeout=60_000)
+    expect(row(page, "letter.odt").locator("mark")).to_have_text(word)
     row(page, "letter.odt").dblclick()
     expect(page.locator(".text-layer").get_by_text(word)).to_be_in_viewport(timeout=120_000)
     assert int(page.get_by_role("textbox", name="Page").input_value()) > 2
@@ -181,7 +181,7 @@ def test_a_click_applies_a_suggested_tag_and_another_removes_it(open_page, anna,
 def test_a_text_opens_at_its_match(open_page, anna, folder, word):
     anna.put(folder, "long.txt", ("filler\n" * 500 + f"😀 {word.upper()} at last").encode())
     page = open_page(f"/drive/search?q={word}")
-    expect(row(page, "long.txt").locator("mark")).to_have_text(word.upper(), timeout=60_000)
+    expect(row(page, "long.txt").locator("mark")).to_have_text(word.upper())
     row(page, "long.txt").dblclick()
     expect(page.locator("pre.text")).to_be_visible()
     assert highlighted(page) == {word.upper()}
@@ -192,7 +192,7 @@ def test_filters_count_the_results_and_survive_a_reload(open_page, anna, folder,
     anna.put(folder, "a.txt", word.encode())
     anna.put(folder, f"{word}.txt", b"Only the name matches.")
     page = open_page(f"/drive/search?q={word}")
-    expect(page.locator(".grid [data-index]")).to_have_count(3, timeout=60_000)
+    expect(page.locator(".grid [data-index]")).to_have_count(3)
     assert names(page)[0] == f"{word}.txt"
     expect(page.get_by_label("Owner")).to_contain_text("anna (3)")
     expect(page.get_by_label("Type")).to_contain_text("Text (2)")

@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from harness.cluster import User, cluster
+from harness.cluster import PORT, User, cluster
 
 WATCHER_COUNT = int(os.environ.get("WATCHERS", 10_000))
 TLS = ssl._create_unverified_context()

@@ -8,7 +8,7 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from harness.cluster import User
+from harness.cluster import User, cluster
 from harness.machine import needs
 from harness.waiting import eventually
 from web.pages import drop, names, row, url, wait_until_cached
@@ -29,12 +29,16 @@ def put_photos(user, folder, days):
 @pytest.fixture(scope="module")
 def dora():
     """A user with photos from four years in two folders, uploaded out of order, and other files."""
+    cluster.admin("settings", "set", "search.enabled", "false")  # or the nodes would look for text in each photo
     dora = User(f"dora-{uuid.uuid4().hex[:8]}")
     trip, home = dora.create_folder("Trip"), dora.create_folder("Home")
     put_photos(dora, trip, [f"{year}-07-{day:02}" for day in range(1, 29) for year in (2021, 2023)])
     put_photos(dora, home, [f"2022-{month:02}-15" for month in range(1, 13)] + ["2024-02-29"])
     dora.put(home, "notes.txt", b"no photo")
-    return dora
+    yield dora
+    for folder in trip, home:
+        dora.api("DELETE", f"files/{folder}?permanent=true")
+    cluster.admin("settings", "reset", "search.enabled")
 
 
 @pytest.mark.smoke

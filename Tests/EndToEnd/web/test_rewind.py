@@ -55,6 +55,6 @@ def test_one_click_on_the_alert_undoes_a_mass_overwrite(open_page, bob):
     page = open_page(user=user)
     page.get_by_role("link", name="Notifications").click()
     page.get_by_role("button", name="Rewind to").click()
-    expect(page.get_by_role("dialog")).to_contain_text("Rewound to", timeout=60_000)
+    expect(page.get_by_role("dialog")).to_contain_text("Rewound to")
     assert Axe().run(page).response["violations"] == []
     assert [item["size"] for item in user.items(folder)] == [4] * 501

@@ -28,7 +28,7 @@ def test_a_page_survives_an_upgrade_and_offers_a_reload(open_page, anna, folder,
     expect(row(page, "before.txt")).to_be_visible()
     page.wait_for_load_state("networkidle")
     upgrade()
-    expect(page.locator(".offline")).to_contain_text("Cairn was updated", timeout=20_000)
+    expect(page.locator(".offline")).to_contain_text("Cairn was updated")
 
     anna.put(folder, "after.txt", b"x")
     row(page, "after.txt").click()

@@ -234,7 +234,7 @@ def test_an_open_page_refreshes_its_session(open_page, name):
     page = log_in_with_password(open_page, User(name), "/drive/settings")
     expect(page.get_by_role("heading", name="Active sessions")).to_be_visible()
     before = page.context.cookies()[0]["value"]
-    with page.expect_response("**/login/refresh", timeout=30_000):
+    with page.expect_response("**/login/refresh"):
         page.evaluate("localStorage.setItem('cairn.refreshed', Date.now() - 7 * 3_600_000)")
     assert page.context.cookies()[0]["value"] != before
     assert me(page)["name"] == name

@@ -12,7 +12,7 @@ import pytest
 
 from harness.machine import ROOT
 
-pytestmark = [pytest.mark.smoke, pytest.mark.no_shared_cluster]
+pytestmark = pytest.mark.smoke
 
 FOLDER = Path(ROOT, "Sources/Server/Web/Page").resolve()
 SOURCES = {path: path.read_text() for path in sorted(FOLDER.rglob("*")) if path.is_file()}

@@ -76,7 +76,7 @@ def test_an_upload_survives_the_restart_of_any_node(open_page, anna, folder, tmp
     page = open_page(f"/drive/folder/{folder}")
     expect(page.get_by_text("This folder is empty")).to_be_visible()
     drop(page, [tmp_path / "Big"])
-    expect(page.locator(".upload-state")).to_have_text(re.compile(r"· [1-9]\d+ MB of"), timeout=30_000)
+    expect(page.locator(".upload-state")).to_have_text(re.compile(r"· [1-9]\d+ MB of"))
     # Node 1 serves the page. The upload resumes when it is back.
     for node in ("2", "1"):
         cluster.kill_and_restart(node)
@@ -89,7 +89,7 @@ def test_an_upload_resumes_when_the_network_is_back(open_page, anna, folder, tmp
     page = open_page(f"/drive/folder/{folder}")
     expect(page.get_by_text("This folder is empty")).to_be_visible()
     drop(page, [tmp_path / "Big"])
-    expect(page.locator(".upload-state")).to_have_text(re.compile(r"· [1-9]\d* MB of"), timeout=30_000)
+    expect(page.locator(".upload-state")).to_have_text(re.compile(r"· [1-9]\d* MB of"))
     page.context.set_offline(True)
     expect(page.locator(".upload-state")).to_contain_text("The upload will resume automatically.")
     page.context.set_offline(False)
