@@ -379,7 +379,6 @@ def test_an_older_data_key_stays_while_volumes_are_missing(start_cluster, tmp_pa
         eventually(lambda: not keys_of(data, key)["older_data_keys"])
 
 
-@pytest.mark.smoke
 def test_a_key_that_is_renewed_during_a_conversion_leaves_every_file_readable(start_cluster, tmp_path):
     key = new_key(tmp_path / "key")
     cluster = start_cluster(LOCAL_KEY_FILE=key)

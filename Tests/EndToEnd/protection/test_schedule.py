@@ -144,7 +144,6 @@ def test_a_scheduled_backup_that_finds_a_promotion_makes_the_cluster_read_only(s
     assert cluster.attempt("status").stdout.startswith("Read-only: its standby was promoted")
 
 
-@pytest.mark.smoke
 def test_damage_is_found_stops_pruning_and_is_repaired(start_cluster, tmp_path):
     cluster, archive = start_cluster(), tmp_path / "archive"
     anna = cluster.user("anna")

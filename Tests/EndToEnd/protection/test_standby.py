@@ -151,7 +151,6 @@ def test_a_promoted_standby_has_the_files_of_the_last_backup(primary, standby, a
     assert standby.serve().hashes("root") == files
 
 
-@pytest.mark.smoke
 def test_a_standby_tests_its_copy_encrypted_never_goes_back_and_fences_guests_too(primary, standby, tmp_path):
     user = Account(tmp_path / "home", **primary.variables)
     folder = user.create_folder("drop")

@@ -14,7 +14,6 @@ def pdf_string(text):
     return b"<FEFF" + text.encode("utf-16-be").hex().encode() + b">"
 
 
-@pytest.mark.smoke
 @needs("bwrap", "pdftotext")
 def test_combining_marks_in_a_title_stop_no_renderer(anna):
     info = b"trailer<</Info<</Title" + pdf_string(MARKS) + b">>"
@@ -22,7 +21,6 @@ def test_combining_marks_in_a_title_stop_no_renderer(anna):
     assert anna.api("GET", f"files/{file}/pages") == {"count": 1}
 
 
-@pytest.mark.smoke
 @needs("bwrap", "pdftotext")
 def test_combining_marks_in_a_word_stop_no_thumbnails(anna):
     actual = b"/Span<</ActualText" + pdf_string(f"first\n{MARKS}\n") + b">>BDC"

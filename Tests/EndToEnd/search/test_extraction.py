@@ -69,7 +69,6 @@ def test_office_files_are_found_without_other_programs(anna):
     assert page_of(anna, "topic10") == 10
 
 
-@pytest.mark.smoke
 @needs("bwrap", "pdftotext")
 def test_a_file_says_why_it_cannot_be_searched(anna):
     manifest = "<m:manifest><m:encryption-data/></m:manifest>"

@@ -145,7 +145,6 @@ def check_refused(owner, file, name, refusal):
 # The tests without clamd come first, because it keeps running once a test has needed it.
 
 
-@pytest.mark.smoke
 def test_a_new_file_is_held_on_every_path_while_there_is_no_scanner(hold, anna, ben):
     anna.put(anna.team, "z.txt", b"fine")
     file = ben.put(anna.team, "new.txt", VIRUS * 1000)

@@ -118,7 +118,6 @@ def test_transfers_keep_to_their_limits(laptop, desktop, files):
     assert_equal(laptop, desktop)
 
 
-@pytest.mark.smoke
 def test_files_from_put_arrive_whatever_their_chunks(laptop, desktop, remote):
     for size in ["17K", "300K", "4096K", "4097K", "6000K", "9000K"]:
         laptop.work(f"head -c {size} /dev/urandom > {size} && cairn put {size} {remote}/")

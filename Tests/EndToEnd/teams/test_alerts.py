@@ -28,7 +28,6 @@ def guess(user, name, node):
     eventually(lambda: user.refusal("POST", "login", {"name": name, "password": "wrong"}, node=node)[0] == 401)
 
 
-@pytest.mark.smoke
 def test_many_links_alert_the_owner_and_the_administrators_once(admin, anna, ben):
     for _ in range(51):
         new_link(anna)

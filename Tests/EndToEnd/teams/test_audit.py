@@ -43,7 +43,6 @@ def test_the_log_merges_the_cluster_and_the_drives(admin, anna, ben, team):
     assert ids == [entry["id"] for entry in entries]
 
 
-@pytest.mark.smoke
 def test_each_kind_of_download_is_recorded_once(anna, ben, setting):
     folder = anna.create_folder("shared")
     files = {name: anna.put(folder, name, b"content") for name in "before copy dav fetch range zip".split()}

@@ -98,7 +98,6 @@ def test_a_job_saves_and_replaces_its_own_version(anna):
     assert len(anna.api("GET", f"files/{file}/versions")["items"]) == 2
 
 
-@pytest.mark.smoke
 def test_an_edit_that_is_repeated_at_another_gateway_counts_once(anna):
     editor = Editor(anna, anna.put("root", "a.txt", b""))
     start = editor.revision
@@ -139,7 +138,6 @@ def test_a_binary_save_leaves_the_text_as_a_conflicted_copy(anna):
         Editor(anna, file)
 
 
-@pytest.mark.smoke
 def test_a_viewer_follows_until_the_share_ends(anna, ben):
     folder = anna.create_folder("Shared")
     file = anna.put(folder, "a.txt", b"one")
@@ -153,7 +151,6 @@ def test_a_viewer_follows_until_the_share_ends(anna, ben):
     assert (viewer.wait(lambda _: False), viewer.text) == ("no_item", "one!")
 
 
-@pytest.mark.smoke
 def test_a_socket_has_no_more_rights_than_its_token(anna):
     file = anna.put("root", "a.txt", b"one")
     anna.token = anna.api("POST", "login", {"name": anna.name, "password": anna.password})["token"]

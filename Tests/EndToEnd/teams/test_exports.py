@@ -78,7 +78,6 @@ def test_an_interrupted_takeout_is_no_bag_and_resumes(anna, tmp_path):
     assert (tmp_path / "data/files/1").stat().st_ino == kept
 
 
-@pytest.mark.smoke
 def test_the_export_of_a_hold_has_deleted_files_and_lists_unsearched_ones(anna, team, tmp_path):
     auditor = Member()
     admin_command("user", "set", auditor.name, "--auditor")

@@ -57,7 +57,6 @@ def test_links_end_at_their_maximum_age(anna, setting):
     assert works(link)
 
 
-@pytest.mark.smoke
 def test_members_only_admits_the_members_of_groups_and_nobody_else(admin, anna, ben, team):
     root, carl = team["root_folder_id"], Member()
     folder = anna.create_folder("plans", root)

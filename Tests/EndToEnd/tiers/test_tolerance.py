@@ -6,8 +6,6 @@ import os
 import threading
 import time
 
-import pytest
-
 from harness.waiting import until_done
 
 SCALE = float(os.environ.get("SCALE", "0.04"))
@@ -29,7 +27,6 @@ def wait_for_tiers(cluster, condition, *flags):
     return until_done(check)
 
 
-@pytest.mark.smoke
 def test_a_command_that_lowers_the_tolerance_needs_its_flag(start_cluster):
     cluster = start_cluster(3)
     for command in ("storage coding 4+2", "node drain 3", "node remove 3", "node set 3 --weight 0"):

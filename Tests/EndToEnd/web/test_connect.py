@@ -30,7 +30,6 @@ def open_from_menu(page, user):
     page.get_by_role("menuitem", name="Connect a device").click()
 
 
-@pytest.mark.smoke
 def test_the_menu_creates_a_password_that_can_be_copied(open_page, user):
     page = open_page(user=user, permissions=["clipboard-read", "clipboard-write"])
     open_from_menu(page, user)

@@ -112,7 +112,6 @@ def test_a_socket_on_another_drive_gets_events_only_for_shared_items(open_page, 
     assert page.evaluate("Promise.race([firstMessage, new Promise((end) => setTimeout(end, 15000))])") == 1
 
 
-@pytest.mark.smoke
 def test_a_browser_at_an_unknown_address_gets_a_page_and_programs_get_json(open_page):
     page = open_page()
     for path in "/nothing", "/drives", "/drive/nothing", "/s/", "/web/nothing.js":
