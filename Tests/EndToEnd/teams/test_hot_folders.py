@@ -45,7 +45,8 @@ def test_a_crowd_hears_only_of_what_it_may_see_and_only_while_logged_in(anna, be
     for user in ben, carl:
         share(anna, folder, user)
         eventually(lambda: user.api("GET", "shared-with-me")["items"])
-    time.sleep(3)  # the jobs of new drives cause events too
+    early = listen(carl)
+    eventually(lambda: event(early, 3) is None)  # the jobs of new drives cause events too
     crowd, leaver = [listen(ben) for _ in range(40)], listen(carl)
     cursor = ben.api("GET", f"sync/tree?folder={folder}")["cursor"]
     with ThreadPoolExecutor() as threads:

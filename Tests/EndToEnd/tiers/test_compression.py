@@ -4,12 +4,12 @@ import gzip
 import hashlib
 import os
 import subprocess
-import time
 from pathlib import Path
 
 import pytest
 
 from harness.machine import CAIRN
+from harness.waiting import eventually
 
 
 def text(byte_count):
@@ -111,9 +111,7 @@ def test_data_fragments_are_compressed_when_written(start_cluster):
     file = user.put("root", "log", content, "application/octet-stream")
     cluster.admin("settings", "set", "tier.warm-after", "1s")
     cluster.admin("storage", "coding", "4+2", "--accept-less")
-    end = time.monotonic() + 120
-    while sum(stored_bytes(cluster, node) for node in (1, 2, 3)) > 1.15 * len(content):
-        assert time.monotonic() < end
-        cluster.admin("storage", "tiers", "--now")
+    eventually(lambda: cluster.admin("storage", "tiers", "--now")
+               and sum(stored_bytes(cluster, node) for node in (1, 2, 3)) <= 1.15 * len(content))
     cluster.run("kill", 3)
     assert user.api("GET", f"files/{file}/download") == content

@@ -6,7 +6,7 @@ import os
 import threading
 import time
 
-from harness.waiting import until_done
+from harness.waiting import eventually, until_done
 
 SCALE = float(os.environ.get("SCALE", "0.04"))
 
@@ -120,9 +120,10 @@ def test_six_nodes_survive_two_losses_and_regain_full_redundancy(start_cluster):
     cluster.run("kill", 5)
     cluster.admin("settings", "set", "tier.interval", "10s")
     # Each of these uploads has two replicas on the other nodes, so it survives the second loss.
+    count = len(hashes)
     load.start()
     try:
-        time.sleep(3)
+        eventually(lambda: len(hashes) >= count + 2)
         cluster.run("kill", 6)
         for node in (5, 6):
             (cluster.folder / str(node)).rename(cluster.folder.parent / f"dead-{node}")

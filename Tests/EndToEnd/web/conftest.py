@@ -1,6 +1,7 @@
 """The fixtures of the web page's tests: the users and a browser."""
 
 import functools
+import shutil
 import uuid
 
 import pytest
@@ -20,12 +21,23 @@ def anna():
 
 
 @pytest.fixture(scope="session")
-def browser():
-    require("chromium-headless-shell")
+def launch():
+    """Returns a function that starts a browser once."""
+    @functools.cache
+    def launch(program):
+        require(program)
+        flags = ["--disable-gpu", "--ignore-certificate-errors"]
+        return playwright.chromium.launch(executable_path=shutil.which(program), args=flags)
+
     expect.set_options(timeout=MILLISECONDS_MAX)
     with sync_playwright() as playwright:
-        yield playwright.chromium.launch(
-            executable_path="/usr/bin/chromium-headless-shell", args=["--disable-gpu", "--ignore-certificate-errors"])
+        yield launch
+
+
+@pytest.fixture(scope="module")
+def browser(launch):
+    """The headless shell opens a page at half of the cost of the whole browser."""
+    return launch("chromium-headless-shell")
 
 
 @pytest.fixture(scope="module")

@@ -24,6 +24,12 @@ FAKE_MANAGER = """(({ endpoint, ...keys }) => {
 SHOWN = "navigator.serviceWorker.ready.then((worker) => worker.getNotifications())"
 
 
+@pytest.fixture(scope="module")
+def browser(launch):
+    """The headless shell shows no notifications."""
+    return launch("chromium")
+
+
 @pytest.fixture
 def subscription(tmp_path):
     cluster.admin("settings", "set", "push.allow-private", "true")
