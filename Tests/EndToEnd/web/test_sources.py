@@ -1,0 +1,91 @@
+"""Rules for the page's sources, which the server bundles (see Bundler.swift)."""
+
+import json
+import os
+import re
+import subprocess
+import sys
+from graphlib import TopologicalSorter
+from pathlib import Path
+
+import pytest
+
+from harness.machine import ROOT
+
+pytestmark = pytest.mark.smoke
+
+FOLDER = Path(ROOT, "Sources/Server/Web/Page").resolve()
+SOURCES = {path: path.read_text() for path in sorted(FOLDER.rglob("*")) if path.is_file()}
+TESTS = Path(__file__).parent
+SCRIPTS = [path for path in SOURCES if path.suffix == ".js"] + [TESTS / "units.js"]
+# Deno doesn't know these globals.
+BROWSER_GLOBALS = set("""
+    CSS ClipboardItem Element HTMLElement Highlight IntersectionObserver NodeFilter Notification ResizeObserver clients
+    customElements document getSelection history indexedDB innerHeight innerWidth matchMedia
+    registration requestAnimationFrame skipWaiting visualViewport""".split())
+IMPORT = re.compile(r'^import \{([\w,\s]+)\} from "(\.\.?/[\w./-]+\.js)";$', re.MULTILINE)
+EXPORT = re.compile(r"^export (?:const|class|function|async function) (\w+)", re.MULTILINE)
+
+
+def imports(path):
+    """Returns the module and the names of each import statement."""
+    found = IMPORT.findall(SOURCES[path])
+    return [((path.parent / source).resolve(), re.findall(r"\w+", names)) for names, source in found]
+
+
+def test_imports_and_exports_have_the_forms_that_the_bundler_understands():
+    for path, text in SOURCES.items():
+        for keyword, pattern in ("import", IMPORT), ("export", EXPORT):
+            assert len(re.findall(rf"^{keyword} ", text, re.MULTILINE)) == len(pattern.findall(text)), path
+
+
+def test_every_imported_name_is_exported():
+    for path in SOURCES:
+        for source, names in imports(path):
+            assert set(names) <= set(EXPORT.findall(SOURCES[source])), (path, source)
+
+
+def test_nothing_expects_exports_from_a_bundle_that_loads_on_demand():
+    for path, text in SOURCES.items():
+        assert not re.search(r"(\(|= )await import\(|import\([^)]*\)\s*\.then\(\(?[{\w]", text), path
+
+
+def test_imports_have_no_cycles():
+    TopologicalSorter({path: [source for source, _ in imports(path)] for path in SOURCES}).prepare()
+
+
+def test_no_text_becomes_markup_or_code():
+    for name, text in SOURCES.items():
+        assert not re.search(r"innerHTML|outerHTML|insertAdjacentHTML|document\.write|\beval\(|new Function", text), name
+
+
+def test_every_icon_has_a_shape():
+    shapes = re.findall(r'^    (\w+):\s+"M', SOURCES[FOLDER / "base/icon-shapes.js"], re.MULTILINE)
+    for path, text in SOURCES.items():
+        assert set(re.findall(r'\bicon(?:Button\(|\(|: )\s*"(\w+)"', text)) <= set(shapes), path
+
+
+def deno(*arguments):
+    command = [f"{sys.prefix}/bin/deno", *arguments, "--config", TESTS / "deno.json"]
+    return subprocess.run(command, capture_output=True, text=True, env=os.environ | {"NO_COLOR": "1"})
+
+
+@pytest.mark.parametrize("arguments", [
+    ["fmt", "--check", *SCRIPTS], ["lint", *SCRIPTS], ["test", "--no-check", "--quiet", TESTS / "units.js"],
+], ids=lambda arguments: arguments[0])
+def test_deno_finds_no_problems(arguments):
+    run = deno(*arguments)
+    assert run.returncode == 0, run.stdout + run.stderr
+
+
+def test_every_name_is_defined_or_imported():
+    findings = json.loads(deno("lint", "--json", "--rules-include=no-undef", *SCRIPTS).stdout)["diagnostics"]
+    undefined = {finding["message"].split()[0] for finding in findings if finding["code"] == "no-undef"}
+    assert undefined - BROWSER_GLOBALS == set()
+
+
+def test_the_server_knows_the_address_of_every_view():
+    kinds = re.findall(r"^    (\w+): \{", SOURCES[FOLDER / "navigation/places.js"], re.MULTILINE)
+    swift = Path(ROOT, "Sources/Server/Gateway/Web/WebPage.swift").read_text()
+    views = re.findall(r'"(\w+)"', re.search(r"let views.*?= \[(.*?)\]", swift, re.DOTALL)[1])
+    assert sorted(kinds) == sorted([*views, "folder"])
