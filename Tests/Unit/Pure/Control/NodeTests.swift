@@ -91,8 +91,9 @@ import Testing
             .setShardMembers(
                 SetShardMembers(shard: shard, members: [ShardMember(node: 1, role: .voter)])))
         #expect(try group.refused(.state(node, .drained)) == .nodeInUse)
-        // The other node has all chunks already.
         try group.done(group.placing(after: 1))
+        let all = [UInt8](repeating: .max, count: 512)
+        try group.done(.confirmPartitions(ConfirmPartitions(epoch: 2, node: 1, partitions: all)))
         try group.done(.finishPlacement(FinishPlacement(epoch: 2)))
         try group.done(.state(node, .drained))
         try group.done(.state(node, .removed))
@@ -232,19 +233,19 @@ import Testing
         func value() throws -> UInt64? {
             try group.settings().first { $0.name == "slot.max-concurrent-moves" }?.value.number
         }
-        #expect(try value() == 4)
+        #expect(try value() == 64)
         #expect(try group.refused(.set("slot.max-concurrent-moves", 65)) == .settingMalformed)
         #expect(try group.refused(.set("slot.moves", 5)) == .noSetting)
         // The range ends at the largest supported replica count.
         #expect(try group.refused(.set("shard.replicas", 8)) == .settingMalformed)
         let text = PutSetting(name: "slot.max-concurrent-moves", value: SettingValue(text: "7"))
         #expect(try group.refused(.putSetting(text)) == .settingMalformed)
-        try group.done(.set("slot.max-concurrent-moves", 64))
-        #expect(try value() == 64)
+        try group.done(.set("slot.max-concurrent-moves", 1))
+        #expect(try value() == 1)
         let reset = ControlCommandBody.resetSetting(ResetSetting(name: "slot.max-concurrent-moves"))
         try group.done(reset)
         #expect(try group.isIdle(reset))
-        #expect(try value() == 4)
+        #expect(try value() == 64)
     }
 
     @Test func `every setting has a unique name, a valid default and a summary`() {

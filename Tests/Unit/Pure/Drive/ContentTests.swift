@@ -590,8 +590,8 @@ import Testing
         #expect(try shard.row()?.itemCount == 0)
         #expect(try shard.row()?.byteCountUsed == 0)
         let changeCount = try shard.changes().count
-        // The record of the deletion remains too.
-        #expect(try shard.rows.pairs().count == empty + changeCount + 1)
+        // The record of the deletion remains too, and the count for the alert on mass changes.
+        #expect(try shard.rows.pairs().count == empty + changeCount + 2)
         #expect(try shard.problems() == [])
     }
 

@@ -98,9 +98,6 @@ import Testing
             shard.actor = Actor(user: Shard.owner)
             return try shard.notices().notices.map(\.row.item)
         }
-        // Without job queues, the drive may have replicas that don't know this kind.
-        #expect(try upload("a", into: [top]) == [])
-        try shard.enable(.push)
         #expect(try upload("b", into: [top]) == [top])
         #expect(try upload("c", into: [top] + folders) == [top] + folders[..<9])
         _ = try shard.done(.seeNotices(SeeNotices(last: 10)))

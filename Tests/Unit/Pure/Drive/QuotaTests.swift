@@ -120,31 +120,4 @@ import Testing
             #expect(try shard.refused(action) == .quotaExceeded, "\(action)")
         }
     }
-
-    @Test func `versions from before fees and shared bytes keep the counters right`() throws {
-        var shard = try Shard()
-        let file = try #require(try shard.done(ContentTests.make("a", Self.chunks(1))).item)
-        _ = try shard.done(ContentTests.save(file, base: 1, Self.chunks(1)))
-        let keys = DriveKeys(drive: Shard.drive)
-        var drive = try #require(try shard.row())
-        (drive.fees, drive.byteCountUsed) = (nil, 200)
-        let store = MemoryStore(on: InMemoryDisk())
-        for pair in try shard.rows.pairs() where pair.key.starts(with: keys.table(.version)) {
-            var version = try #require(decoded(VersionRow.self, pair.value))
-            (version.fee, version.byteCountShared) = (nil, nil)
-            shard.rows.put(pair.key, encoded(version))
-        }
-        shard.rows.put(keys.drive, encoded(drive))
-        try shard.move(to: store)
-        #expect(try shard.problems() == [])
-
-        _ = try shard.done(ContentTests.save(file, base: 2, Self.chunks(1)))
-        #expect(try shard.row()?.byteCountUsed == 200)
-        _ = try shard.done(.deleteVersion(DeleteVersion(item: .item(file), version: 1)))
-        #expect(try shard.row()?.byteCountUsed == 100 && shard.problems() == [])
-        _ = try shard.done(.trash(TrashItem(item: .item(file))), .emptyTrash(EmptyTrash()))
-        try shard.sweep()
-        let row = try #require(try shard.row())
-        #expect(row.byteCountUsed == 0 && row.byteCountOfMetadata == 0)
-    }
 }

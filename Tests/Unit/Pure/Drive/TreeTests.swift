@@ -75,7 +75,8 @@ import Testing
         let before = try shard.rows.pairs()
         _ = try shard.done(.move(from, to: to))
         let after = try shard.rows.pairs()
-        #expect(Set(after.map(\.key)).symmetricDifference(before.map(\.key)).count <= 3)
+        // The old and the new entry, the change, and the count for the alert on mass changes.
+        #expect(Set(after.map(\.key)).symmetricDifference(before.map(\.key)).count <= 4)
         #expect(try shard.info("to/from/99") != nil)
         #expect(try shard.info("from") == nil)
         #expect(try shard.problems() == [])
