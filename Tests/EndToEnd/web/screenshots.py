@@ -1,4 +1,4 @@
-"""Takes the screenshots in docs/images. `make screenshots` runs this; look at the results before committing."""
+"""Takes the screenshots in docs/images. `Tests/EndToEnd/run web/screenshots.py` runs this; look at the results before committing."""
 
 import io
 import json

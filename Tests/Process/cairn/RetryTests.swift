@@ -196,7 +196,7 @@ import Testing
         (Case(send: "POST logout"), 401),
     ]
 
-    /// These routes need an identity provider or a passkey. `Tests/Teams/test_single_sign_on.py` and
+    /// These routes need an identity provider or a passkey. `Tests/EndToEnd/teams/test_single_sign_on.py` and
     /// `PasskeyTests` repeat those that change something.
     private static let loginRoutes: Set = [
         "PUT admin/sso", "POST admin/sso/check", "POST login/sso", "POST login/sso/finish",

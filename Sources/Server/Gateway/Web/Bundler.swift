@@ -5,7 +5,7 @@ internal import Crypto
 /// 1. A bundle contains a module and everything that it imports. Each module is wrapped in a
 ///    function, which gives it a scope of its own and returns its exports.
 /// 2. So imports must be named (`import { a, b } from "./c.js"`) and free of cycles, and exports must
-///    be constants, functions or classes. `Tests/Web/test_sources.py` checks that.
+///    be constants, functions or classes. `Tests/EndToEnd/web/test_sources.py` checks that.
 /// 3. Comment lines and indentation are removed, so a string literal must not span lines.
 /// 4. Any other relative path in double quotes names a file that the page loads later. A bundle that
 ///    `import()` loads shares the modules of `main.js`. It has separate copies of its other modules, and
