@@ -185,8 +185,13 @@ def test_a_viewer_follows_and_cannot_type(open_editor, open_page, anna, bob, fol
     inner = anna.create_folder("Read only", folder)
     anna.api("POST", "shares", {"resource_id": inner, "share_with": [bob.name], "permission": "read"})
     file = anna.put(inner, "a.txt", b"one")
-    page = open_page(f"/drive/folder/{inner}", user=bob)
+    # The file opens before the page knows Bob's role.
+    page, held = open_page(user=bob, service_workers="block"), []
+    page.route(f"**/api/v1/files/{inner}", lambda route: held.append(route))
+    page.goto(f"{url()}/drive/folder/{inner}")
     page.get_by_text("a.txt").dblclick()
+    expect(page.locator("pre.text")).to_have_text("one")
+    page.unroute_all()  # This also releases the held requests.
     page.get_by_role("button", name="Follow live").click()
     expect(page.get_by_role("dialog").get_by_text("View only")).to_be_visible()
     page.keyboard.type("no")

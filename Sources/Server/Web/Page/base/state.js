@@ -21,6 +21,8 @@ export const state = {
     access: "",
     // The user's role in the current folder: "owner", "editor", "commenter" or "viewer".
     permission: "owner",
+    // `permission` is a guess until this promise resolves.
+    permissionLoaded: Promise.resolve(),
     guest: null,
     // The items that were copied or cut: { items, isCut }.
     clipboard: null,

@@ -153,7 +153,7 @@ export function showFiles(place, response = null) {
     placeName = null;
     showList(scrollTops.get(url));
     restoreCursor(url);
-    showBreadcrumbs(place);
+    update({ permissionLoaded: showBreadcrumbs(place) });
     showSearchSummary();
     showDetails();
     // Focusing the grid forces a layout, so that waits until the grid has content.

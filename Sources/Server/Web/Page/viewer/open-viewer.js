@@ -45,7 +45,7 @@ export async function view(item, onclose = () => {}, startsEditing = false) {
             get: (below) => api("GET", pagesPath(shown, below)),
             urlOf: (below) => pagesURL(shown, below),
         }),
-        canWrite: canWriteHere(),
+        canWrite: () => state.permissionLoaded.then(canWriteHere),
         isInFolder: state.place?.kind === "folder",
         account: state.access ? null : state.user?.user_id,
         startsEditing,

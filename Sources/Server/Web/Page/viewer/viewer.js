@@ -1,6 +1,6 @@
 // The full-screen file viewer and text editor. It is loaded on demand.
 //
-// `viewer.host` is { items, start, api, isConnected(), urlOf(item), pagesOf(item), canWrite,
+// `viewer.host` is { items, start, api, isConnected(), urlOf(item), pagesOf(item), canWrite(),
 // announce(text), onchange(item), onsaved(item), save(item, body, etag), download(item),
 // scanRefusal(item), remove(item) }. `remove` is null if the user may not delete. The host
 // also has `startsEditing`, `isInFolder`, and what `editor/editor.js` needs. Guests have no `account`.
@@ -288,12 +288,14 @@ customElements.define(
             }
         }
 
-        #fillText(item, text, etag) {
+        async #fillText(item, text, etag) {
             const plain = h("pre.text", {}, text);
             this.#fill(plain);
             this.#format(item, text, plain);
-            const { account, canWrite, startsEditing } = this.host;
-            if (!account && !canWrite) return;
+            const { account, startsEditing } = this.host;
+            const { signal } = this.#rendering;
+            const canWrite = await this.host.canWrite();
+            if (signal.aborted || !account && !canWrite) return;
             const editAlone = () => this.#edit(item, text, etag);
             const edit = account ? () => this.#editTogether(item) : editAlone;
             // Outside a folder, only the server knows whether the user may edit.
