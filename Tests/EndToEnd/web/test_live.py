@@ -128,6 +128,7 @@ def raised_watcher_limit():
         cluster.run("restart", node)
 
 
+@pytest.mark.timing
 def test_idle_watchers_cost_others_nothing(anna, folder, raised_watcher_limit):
     if resource.getrlimit(resource.RLIMIT_NOFILE)[1] < WATCHER_COUNT + 100:
         pytest.skip("too few files may be open here")

@@ -65,7 +65,7 @@ class Part:
             print("$", *command, file=log, flush=True)
             start = log.tell()
             process = subprocess.Popen(
-                timeout + command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, process_group=0,
+                timeout + command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True,
                 env=os.environ | {"NO_COLOR": "1"} | variables)
             running.add(process)
             _, status, usage = os.wait4(process.pid, 0)
