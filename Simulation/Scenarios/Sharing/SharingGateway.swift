@@ -183,5 +183,7 @@ extension Limits {
         linkCountMax = 3
         deviceCountMax = 2
         auditTime = .max
+        // The model's feed has a fixed length. `RewindSimulation` covers longer feeds.
+        rewind.changeCountMax = 0
     }
 }
