@@ -211,7 +211,7 @@ def test_three_browsers_type_while_the_leader_is_killed(open_editor, anna, folde
     with ThreadPoolExecutor() as threads:
         for count, keys in enumerate(zip(*lines)):
             if count == 20:
-                killing = threads.submit(cluster, "kill", leader)
+                killing = threads.submit(cluster.run, "kill", leader)
             for page, key in zip(pages, keys):
                 page.keyboard.type(key, delay=10)
     killing.result()

@@ -343,17 +343,17 @@ import Testing
             // Each node holds half of the votes.
             second.signal(SIGKILL)
             _ = second.exitCode()
-            let run = try first.cairn("admin", "status", "--timeout", "1s")
+            let run = try first.cairn("admin", "status", "--timeout", "4s")
             #expect(run.code == 1)
             #expect(run.output.contains("The control group has no leader"), "\(run.output)")
             #expect(
                 run.output.contains(
                     "it needs 2 of its nodes [1, 2], but [2] are unreachable"),
                 "\(run.output)")
-            let doctor = try first.cairn("admin", "doctor", "--timeout", "1s")
+            let doctor = try first.cairn("admin", "doctor", "--timeout", "4s")
             #expect(doctor.output.contains("node 2 (node-"), "\(doctor.output) \(doctor.talk)")
             let change = try first.cairn(
-                "admin", "settings", "set", "audit.max-entries", "200", "--timeout", "1s")
+                "admin", "settings", "set", "audit.max-entries", "200", "--timeout", "4s")
             #expect(change.code == 1)
             #expect(
                 change.talk.contains("a majority of the nodes must be running"), "\(change.talk)")

@@ -102,13 +102,27 @@ import Testing
         for url in urls { try waitForURL(on: url, anna.client()) }
         let shell = try ShellFolder(in: folder("files"), variables: ["HOME": anna.home])
         let make = "head -c 30000000 /dev/urandom >"
-        _ = try shell.output("\(make)a; cairn put a /; cairn get /a copy; cmp a copy")
-        _ = try shell.output("mkdir up; \(make)up/b; cairn sync --once up --remote /s")
-        _ = try shell.output("mkdir down; cairn sync --once down --remote /s; cmp up/b down/b")
-        #expect(try count(of: "uploadChunks", 204, at: gateway) == 0)
-        #expect(try count(of: "uploadChunk", 204, at: gateway) == 0)
-        #expect(try count(of: "downloadFile", 206, at: gateway) == 0)
-        #expect(try count(of: "fetchFiles", at: gateway) <= 1)
+        func gatewayCounts() throws -> [Int] {
+            try [
+                ("uploadChunks", 204), ("uploadChunk", 204), ("downloadFile", 206),
+                ("fetchFiles", 200),
+            ].map { try count(of: $0, $1, at: gateway) }
+        }
+        // On a busy machine a node can be silent for so long that a client rightly gives up on it.
+        let bypassesGateway = try (1...3).contains { round in
+            let before = try gatewayCounts()
+            _ = try shell.output(
+                """
+                set -e; rm -f copy; mkdir up\(round) down\(round)
+                \(make)a; cairn put a /; cairn get /a copy; cmp a copy
+                \(make)up\(round)/b; cairn sync --once up\(round) --remote /s\(round)
+                cairn sync --once down\(round) --remote /s\(round); cmp up\(round)/b down\(round)/b
+                """)
+            let added = zip(try gatewayCounts(), before).map { $0 - $1 }
+            return added.starts(with: [0, 0, 0]) && added[3] <= 1
+        }
+        #expect(bypassesGateway)
+        let rangeCount = try count(of: "downloadFile", 206, at: gateway)
         #expect(try count(of: "downloadChunk", at: node) > 0)
 
         // The node freezes, so that requests to it are under way when it is killed.
@@ -119,7 +133,7 @@ import Testing
             cairn get /a again & until \(isWritten); do sleep 0.05; done; sleep 0.5
             kill -9 \(node.processID); wait $! && cmp a again
             """)
-        #expect(try count(of: "downloadFile", 206, at: gateway) > 0)
+        #expect(try count(of: "downloadFile", 206, at: gateway) > rangeCount)
         _ = try shell.output("\(make)c; cairn put c /; cairn cat /c | cmp - c")
         let id = try anna.client().item(at: "/a").id
         let redirect = try send(

@@ -41,10 +41,13 @@ import Testing
             #expect(healthy.code == 0 && healthy.output.contains(#""state":"healthy""#))
 
             server = try Self.emptied(server)
-            let lost = try server.cairn("admin", "storage", "status")
-            #expect(
-                lost.code == 1 && lost.output.contains("3 chunks of files have no readable replica")
-            )
+            // While the node still searches for lost chunks, the status must not be healthy either.
+            let isReported = try eventually {
+                let lost = try server.cairn("admin", "storage", "status")
+                try #require(lost.code == 1, "\(lost)")
+                return lost.output.contains("3 chunks of files have no readable replica")
+            }
+            #expect(isReported)
             #expect(try server.cairn("admin", "status").code == 1)
             // Saving this file restores the film's first chunk. The second chunk is still lost.
             _ = try Self.save(head + [4], as: "other", client)
