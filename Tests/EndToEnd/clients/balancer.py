@@ -23,11 +23,12 @@ class Balancer:
 
     def __enter__(self):
         self.loop = asyncio.new_event_loop()
-        self.server = self.loop.run_until_complete(asyncio.start_server(self.serve, "127.0.0.1", 0))
-        self.address = f"127.0.0.1:{self.server.sockets[0].getsockname()[1]}"
-        self.url = f"{'http' if self.is_plain else 'https'}://{self.address}"
+        # The loop never runs in the test's thread, where Playwright may have one.
         self.thread = threading.Thread(target=self.loop.run_forever, daemon=True)
         self.thread.start()
+        self.server = asyncio.run_coroutine_threadsafe(asyncio.start_server(self.serve, "127.0.0.1", 0), self.loop).result()
+        self.address = f"127.0.0.1:{self.server.sockets[0].getsockname()[1]}"
+        self.url = f"{'http' if self.is_plain else 'https'}://{self.address}"
         return self
 
     def __exit__(self, *error):

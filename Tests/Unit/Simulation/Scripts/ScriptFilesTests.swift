@@ -18,7 +18,7 @@ import Testing
         let missing = folder + "/missing"
         #expect(throws: TextFileError.missing(missing)) { try Script.files(at: missing) }
         #expect("\(TextFileError.missing("x"))" == "x: no such file or folder")
-        let sources = folder + "/../ScriptsTests"
+        let sources = folder + "/../Simulation/Scripts"
         #expect(throws: TextFileError.nothingThere(sources, endings: [".txt"])) {
             try Script.files(at: sources)
         }
