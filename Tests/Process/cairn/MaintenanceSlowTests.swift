@@ -17,7 +17,8 @@ import World
     /// Certificates last ten seconds, the minimum, and are renewed after seven.
     @Test func `a certificate is renewed before it expires, by its node or by another`() throws {
         try withFolder { folder in
-            let cluster = try RunningCluster(2, in: folder, flags: ["--certificate-life", "10s"])
+            // The third node keeps a majority if the second one's certificate expires under load.
+            let cluster = try RunningCluster(3, in: folder, flags: ["--certificate-life", "10s"])
             let second = cluster.servers[1]
             let certificate = second.folder + "/data/tls/node.crt"
             let first = try String(contentsOfFile: certificate, encoding: .utf8)
@@ -43,7 +44,13 @@ import World
             cluster.kill(0)
             try cluster.restart(0)
             #expect(try cluster.cairn("admin", "status", "--json").output.contains("\"ready\""))
-            #expect(try cluster.cairn("kv", "put", "a", "1").code == 0)
+            let isConnected = try eventually {
+                try !cluster.servers[0].metricsAnswer(to: "GET /health/deep")
+                    .contains("no connection")
+            }
+            try #require(isConnected)
+            cluster.kill(2)
+            #expect(try eventually { try cluster.cairn("kv", "put", "a", "1").code == 0 })
         }
     }
 

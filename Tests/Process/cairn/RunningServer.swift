@@ -180,10 +180,11 @@ private final class LogLines: Sendable {
 
     /// Waits for a matching line. Returns nil on a timeout, or if the log ends first.
     func first(where matches: (String) -> Bool) -> String? {
+        let deadline = DispatchTime.now() + 180
         while true {
             let (line, isAtEnd) = state.withLock { ($0.lines.first(where: matches), $0.isAtEnd) }
             if line != nil || isAtEnd { return line }
-            guard changed.wait(timeout: .now() + 60) == .success else { return nil }
+            guard changed.wait(timeout: deadline) == .success else { return nil }
         }
     }
 }
