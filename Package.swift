@@ -93,14 +93,14 @@ func program(
 /// Every test may use `TestSupport` and random draws; `uses` lists the rest.
 func tests(
     of name: String, in folder: String, optimize optimization: Optimization = .none,
-    uses: [String] = [], resources: [Resource]? = nil, excluding excluded: [String] = []
+    uses: [String] = [], excluding excluded: [String] = []
 ) -> Target {
     // The tests of `cairn` start it as a process.
     let subject = name == "cairn" ? [] : [name]
     return .testTarget(
         name: "\(name)Tests",
         dependencies: (subject + ["RandomDraws", "TestSupport"] + uses).map { .byName(name: $0) },
-        path: "Tests/\(folder)/\(name)", exclude: excluded, resources: resources,
+        path: "Tests/\(folder)/\(name)", exclude: excluded,
         swiftSettings: settings(of: "\(name)Tests", optimization))
 }
 
@@ -563,7 +563,7 @@ let package = Package(
         tests(of: "KeyValue", in: "Unit/Base", uses: ["RocksDB"]),
         tests(
             of: "CommandLine", in: "Unit/System", uses: ["JSON", "World"],
-            resources: [.copy("Snapshots")]),
+            excluding: ["Snapshots"]),
         tests(
             of: "MountStore", in: "Unit/Tools",
             uses: ["Chunking", "Crypto", "Platform", "Reconcile", "Sync", "Vault", "World"]),
