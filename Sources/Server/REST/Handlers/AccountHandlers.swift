@@ -86,6 +86,8 @@ extension RESTService {
     {
         try await authenticator.subscribeToPush(
             at: input.endpoint, key: input.key, secret: input.secret, for: call.caller)
+        // This creates the drive of a new user, without which no notification is sent.
+        _ = try await files.notificationSettings(for: call.caller)
         return API.NoContent()
     }
 
