@@ -90,6 +90,7 @@ enum ClusterConnectionFlags {
 private struct Route: Hashable {
     let endpoint: Endpoint
     let isAlone: Bool
+    let timeout: Duration
 }
 
 /// A pool of idle clients. Without it, commands that poll would cost each node a TLS handshake
@@ -105,7 +106,7 @@ final class ClusterConnection: ControlCommandClient {
     private let addresses: [Endpoint]
     private let token: AccessToken
     private let trace: RequestTrace?
-    private let timeout: Duration
+    let timeout: Duration
     /// Whether each node answers from its local data, because there may be no quorum.
     private let isAlone: Bool
     private let idle: IdleClientPool
@@ -218,21 +219,23 @@ final class ClusterConnection: ControlCommandClient {
             description: "no node of the region is reachable; see `cairn admin region list`")
     }
 
-    /// Asks one node with a short timeout, since it may be down.
+    /// Asks one node. Fails at once if nothing listens there.
     func ask(_ endpoint: Endpoint, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
-        try await ask(Route(endpoint: endpoint, isAlone: isAlone), body)
+        try await ask(Route(endpoint: endpoint, isAlone: isAlone, timeout: timeout), body)
     }
 
     /// Asks a node about itself, even if it is cut off from all others.
-    func look(at endpoint: Endpoint, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
+    func look(
+        at endpoint: Endpoint, _ body: ClientRequestBody, within time: Duration
+    ) async throws -> ClientAnswerBody {
         // Prefer an already open connection. A node without a replica of the control group refuses
         // to answer from local data, and each refusal costs a TLS handshake.
-        let usual = Route(endpoint: endpoint, isAlone: false)
+        let usual = Route(endpoint: endpoint, isAlone: false, timeout: time)
         if idle.clients.withLock({ $0[usual] != nil }), let answer = try? await ask(usual, body) {
             return answer
         }
         do {
-            return try await ask(Route(endpoint: endpoint, isAlone: true), body)
+            return try await ask(Route(endpoint: endpoint, isAlone: true, timeout: time), body)
         } catch ClientError.refused(_) where !isAlone {
             // The node has no replica of the control group, but it can ask a node that has.
             return try await ask(usual, body)
@@ -247,8 +250,8 @@ final class ClusterConnection: ControlCommandClient {
         let client =
             try known
             ?? ClusterClient(
-                [route.endpoint], token: token, timeout: .seconds(2), isRecovering: route.isAlone,
-                on: loop)
+                [route.endpoint], token: token, timeout: route.timeout, silenceMax: route.timeout,
+                isRecovering: route.isAlone, on: loop)
         do {
             let answer = try await client.ask(body)
             await idle.clients.withLock { $0.updateValue(client, forKey: route) }?.close()

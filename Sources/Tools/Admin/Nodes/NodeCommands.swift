@@ -285,7 +285,8 @@ struct NodeCommands {
                     "drain and remove node \(old.node)",
                 ])
             }
-            let isDead = await ClusterStatus.look(at: old, cluster).report == nil
+            let look = await ClusterStatus.look(at: old, cluster)
+            let isDead = look.report == nil && !look.isUnknown
             try await add(to: old.row.region)
             if !settings[Terminal.json] {
                 Terminal.put(
@@ -449,6 +450,7 @@ struct NodeCommands {
                 description: "node \(node.node) is the last active node; add another first (`cairn "
                     + "admin node add`), or just stop it to shut the cluster down")
         }
+        if let doubt = look.doubt { throw AdminCommands.Refused(description: doubt) }
         try look.requireSuccessor(of: node)
         let own = look.nodes.first { $0.number == node.node }
         if own?.report == nil, !isDead, node.row.state != .joining {

@@ -14,13 +14,16 @@ struct ClusterStatus: Sendable {
         /// The node's report about itself. Nil if the node is unreachable.
         let report: NodeReport?
         let reason: String
+        /// Whether the node has neither answered nor refused in time, and no other node misses it.
+        /// It may only be slow.
+        var isUnknown = false
 
         var number: UInt64 { node.node }
         var status: NodeStatus? { report?.status }
         var problems: [HealthProblem] { report?.problems ?? [] }
 
         var health: String {
-            guard let report else { return "unreachable" }
+            guard let report else { return isUnknown ? "unknown" : "unreachable" }
             if isDrained { return "drained" }
             if !report.status.isReady { return "not ready" }
             return isWell ? "ready" : "degraded"
@@ -129,14 +132,7 @@ struct ClusterStatus: Sendable {
         let (cluster, limits) = try await cluster.withLocalFallback()
         var caveat = limits
         let items = try await cluster.nodes().filter { $0.row.state != .removed }
-        let nodes = await withTaskGroup(of: Node.self) { tasks in
-            for item in items {
-                tasks.addTask { await look(at: item, cluster, withMetrics: withMetrics) }
-            }
-            var nodes: [Node] = []
-            for await node in tasks { nodes.append(node) }
-            return nodes.sorted { $0.number < $1.number }
-        }
+        let nodes = await look(at: items, cluster, withMetrics: withMetrics)
         let shards = try await cluster.shards()
         // Nodes keep the replicas of a removed shard for a while.
         let listed = Set(shards.map(\.shard) + [StateMachineFactory.map])
@@ -152,15 +148,47 @@ struct ClusterStatus: Sendable {
             backups: (try? await cluster.backupSchedule()).map { BackupHealth($0) })
     }
 
+    /// A machine without power is as silent as an overloaded one. So the nodes get a short time
+    /// first, and the whole timeout only if the others have lost no connection.
+    private static func look(
+        at items: [ClusterNodeInfo], _ cluster: ClusterConnection, withMetrics: Bool
+    ) async -> [Node] {
+        let deadline = ContinuousClock.now + cluster.timeout
+        var (time, slow) = (min(.seconds(2), cluster.timeout), Set<UInt64>())
+        while true {
+            var nodes: [Node] = await withTaskGroup(of: Node.self) { [time] tasks in
+                for item in items {
+                    tasks.addTask {
+                        await look(at: item, cluster, withMetrics: withMetrics, within: time)
+                    }
+                }
+                return await tasks.reduce(into: []) { $0.append($1) }
+            }
+            // A slow node stays unknown if it then drops the connection that has waited so long.
+            slow.formUnion(nodes.filter(\.isUnknown).map(\.number))
+            if nodes.flatMap(\.problems).contains(where: { $0.part == "links" }) { slow = [] }
+            for (place, node) in nodes.enumerated() {
+                nodes[place].isUnknown = node.report == nil && slow.contains(node.number)
+            }
+            guard nodes.contains(where: \.isUnknown), ContinuousClock.now < deadline,
+                (try? await Task.sleep(for: .milliseconds(200))) != nil
+            else { return nodes.sorted { $0.number < $1.number } }
+            time = cluster.timeout
+        }
+    }
+
     static func look(
-        at item: ClusterNodeInfo, _ cluster: ClusterConnection, withMetrics: Bool = false
+        at item: ClusterNodeInfo, _ cluster: ClusterConnection, withMetrics: Bool = false,
+        within time: Duration? = nil
     ) async -> Node {
+        let (time, began) = (time ?? cluster.timeout, ContinuousClock.now)
         guard let address = item.row.addressForClients else {
             return Node(node: item, report: nil, reason: "it has no known address")
         }
         do {
             let question = ClientRequestBody.report(ClientReport(withMetrics: withMetrics))
-            guard case .report(let report) = try await cluster.look(at: address, question) else {
+            let answer = try await cluster.look(at: address, question, within: time)
+            guard case .report(let report) = answer else {
                 return Node(node: item, report: nil, reason: "it sent no report")
             }
             guard report.status.node == item.node else {
@@ -170,7 +198,8 @@ struct ClusterStatus: Sendable {
             }
             return Node(node: item, report: report, reason: "")
         } catch {
-            return Node(node: item, report: nil, reason: "\(error)")
+            return Node(
+                node: item, report: nil, reason: "\(error)", isUnknown: .now - began >= time)
         }
     }
 
@@ -253,6 +282,14 @@ struct ClusterStatus: Sendable {
             && groups.allSatisfy { $0.leader != nil && $0.lag < 10_000 && !$0.isHalted }
     }
 
+    /// Says which nodes may only be slow. Nil if there are none.
+    var doubt: String? {
+        let unknown = nodes.filter { $0.isUnknown && !$0.isDrained }.map(\.number)
+        guard !unknown.isEmpty else { return nil }
+        return "nodes \(unknown) didn't answer in time, and may only be slow; try again, or raise "
+            + "--timeout"
+    }
+
     /// Advice for the operator, most important first.
     var advice: [String] {
         var advice = groups.flatMap(\.haltAdvice)
@@ -262,7 +299,8 @@ struct ClusterStatus: Sendable {
                     + "changes here again: `cairn admin backup unfence` after a promotion, otherwise "
                     + "`cairn admin settings reset \(Setting.readOnlyReason.name)`")
         }
-        for group in groups where group.leader == nil {
+        if let doubt { advice.append(doubt) }
+        for group in groups where group.leader == nil && doubt == nil {
             guard !group.isElecting else {
                 advice.append(
                     "group \(group.name) has no leader, although enough of its nodes "
@@ -282,7 +320,7 @@ struct ClusterStatus: Sendable {
                     + "if most addresses have changed; if they are permanently lost, see `cairn "
                     + "admin recover-quorum`")
         }
-        for node in nodes where node.report == nil && !node.isDrained {
+        for node in nodes where node.report == nil && !node.isDrained && !node.isUnknown {
             let isJoining = node.node.row.state == .joining
             // Without a quorum, no node can be removed.
             let others =
@@ -384,9 +422,8 @@ struct ClusterStatus: Sendable {
     var text: String {
         let halt = groups.first(where: \.isHalted).map { "Group \($0.name) is halted." }
         let fence = readOnlyReason.isEmpty ? nil : "Read-only: \(Terminal.escaped(readOnlyReason))"
-        let trouble =
-            isAwaitingReplicaCheck
-            ? "Unknown: the nodes are still checking replicas" : "Degraded: \(degradedReason)"
+        let unknown = isAwaitingReplicaCheck ? "the nodes are still checking replicas" : doubt
+        let trouble = unknown.map { "Unknown: \($0)" } ?? "Degraded: \(degradedReason)"
         // Show the Raft groups only while something is wrong.
         let groupLines =
             isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
