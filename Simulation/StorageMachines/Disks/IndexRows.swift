@@ -45,6 +45,8 @@ struct IndexRows {
         let rest = key.extracting((start + 1)...)
         switch (key.number(at: start, byteCount: 1), Digest(copying: rest)) {
         case (1, let id?):
+            // A damaged piece has one more byte.
+            let value = value.extracting(first: value.byteCount & ~1)
             stored[id] = Stored(
                 place: RecordLocation(value), byteCount: value.number(at: value.byteCount - 8),
                 lastUse: UInt32(value.number(at: value.byteCount - 4)))

@@ -28,7 +28,7 @@ package enum ChunkError: Error, Equatable, Sendable, CustomStringConvertible {
         case .disk(let error): "\(error)"
         case .index(let error): "chunk index: \(error)"
         case .damaged(let id):
-            "the local replica of chunk \(id) is damaged, and must be repaired from another node"
+            "the local replica of chunk \(id) is damaged"
         }
     }
 }

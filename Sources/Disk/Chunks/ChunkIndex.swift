@@ -6,7 +6,7 @@ internal import Placement
 /// (invariant 2 of `ChunkStore`).
 ///
 ///     01 chunk (32 bytes)   location; if condemned, also: number u64, expiry u64;
-///                           then original byte count u32, last use u32
+///                           then original byte count u32, last use u32; if damaged, one more byte
 ///     02                    the indexed position in the volumes: volume u32, blocks u32
 ///     04 chunk              location, time u64, original byte count u32; deleted, but not purged
 ///     05                    scrub progress: the last chunk (32 bytes), start time u64
@@ -31,6 +31,8 @@ struct ChunkIndex: Sendable {
         var byteCount: Int
         var lastUse: UInt32
         var condemnation: DeletionMark?
+        /// Whether a read of this record has failed.
+        var isDamaged = false
 
         var byteCountSaved: Int { byteCount - Int(place.byteCount) }
         var isCompressed: Bool { byteCountSaved != 0 }
@@ -162,7 +164,7 @@ struct ChunkIndex: Sendable {
         try write(batch)
     }
 
-    /// Changes the deletion marks or last uses of stored chunks.
+    /// Changes the marks or last uses of stored chunks.
     func update(_ chunks: [(id: Digest, entry: Entry)]) throws(ChunkError) {
         // A full disk refuses even an empty batch, which would block work on the node's other disks.
         guard !chunks.isEmpty else { return }
@@ -340,11 +342,13 @@ extension ChunkIndex.Entry {
         let rest = value.extracting((condemnation == nil ? 12 : 28)...)
         byteCount = Int(rest.uint32(at: 0))
         if rest.uint32(at: 4) > 0 { lastUse = rest.uint32(at: 4) }
+        isDamaged = rest.byteCount > 8
     }
 
     fileprivate var bytes: [UInt8] {
         let mark = condemnation.map { $0.number.littleEndianBytes + $0.end.littleEndianBytes } ?? []
         return place.bytes + mark + [UInt32(byteCount), lastUse].flatMap(\.littleEndianBytes)
+            + (isDamaged ? [1] : [])
     }
 }
 

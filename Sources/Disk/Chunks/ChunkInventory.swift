@@ -53,7 +53,7 @@ package final class ChunkInventory: Sendable {
     private let buckets = Mutex(
         [Bucket](repeating: Bucket(), count: PartitionDigests.partitionCount))
 
-    /// The lengths of chunks; nil for those that aren't stored, or are marked for deletion.
+    /// The lengths of chunks; nil for those that are absent, damaged, or marked for deletion.
     package func byteCounts(of ids: [Digest], at time: UInt64) -> [Int?] {
         buckets.withLock { buckets in
             // Each lookup misses the processor's cache twice. In these two short loops, the misses of

@@ -38,10 +38,12 @@ package final class ChunkReader: @unchecked Sendable {
             deleted: deleted?.time, byteCountDeleted: deleted?.byteCount)
     }
 
-    /// The lengths of chunks; nil for those that aren't stored, or are marked for deletion.
+    /// The lengths of chunks; nil for those that are absent, damaged, or marked for deletion.
     package func byteCounts(of ids: [Digest], at time: UInt64) throws(ChunkError) -> [Int?] {
         try ids.map { (id) throws(ChunkError) in
-            try index.entry(of: id).flatMap { $0.isCondemned(at: time) ? nil : $0.byteCount }
+            try index.entry(of: id).flatMap {
+                $0.isDamaged || $0.isCondemned(at: time) ? nil : $0.byteCount
+            }
         }
     }
 

@@ -30,13 +30,13 @@ extension ChunkStore {
         try remove(ids)
     }
 
-    /// Whether the chunk is stored without a deletion mark, and a crash can't remove it.
+    /// Whether the chunk is stored without a mark, and a crash can't remove it.
     package func isDurable(_ id: Digest, at time: UInt64) throws(ChunkError) -> Bool {
         try catchUp()
         guard failure == nil, !mayHaveStrayRemoval, let entry = try index.entry(of: id) else {
             return false
         }
-        return !entry.isCondemned(at: time)
+        return !entry.isCondemned(at: time) && !damaged.contains(id)
     }
 
     /// Replaces a chunk's record with the smaller one that `ChunkBuffer.compress` has prepared.

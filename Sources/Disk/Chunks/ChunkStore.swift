@@ -18,6 +18,9 @@ package import World
 /// (`Settings.kind`), and treats both as chunks. A record may be compressed. Reads and sizes always
 /// give the original bytes.
 ///
+/// **Damage.** `markDamaged` makes a chunk count as missing, until it is written again or `recheck` can
+/// read it. Its record stays, and reads still try it, because it may be the last one.
+///
 /// **Errors.** An operation that throws may still take effect, even after a restart. After `full`,
 /// reads and removals still work. After `disk`, the store continues in a new volume. `probe`, called
 /// every second, distinguishes transient errors from a failed disk. A failed disk accepts no more
@@ -93,6 +96,8 @@ package final class ChunkStore {
     package private(set) var byteCountSaved = 0
     /// The inventory stays empty in a store of fragments.
     package let inventory = ChunkInventory()
+    /// The chunks that are marked as damaged. A full disk may have kept a mark out of the index.
+    package private(set) var damaged: Set<Digest> = []
     private let markNumbers: DeletionMarkNumbers
     private lazy var ownReader = reader()
 
@@ -134,7 +139,8 @@ package final class ChunkStore {
             let known = mayBeKnown ? try index.entry(of: chunk.id) : nil
             if var known {
                 let isCondemned = known.isCondemned(at: time)
-                if !isCondemned, !areReplaced, !mayHaveStrayRemoval, try isIntact(chunk) {
+                let isReplaced = areReplaced || damaged.contains(chunk.id)
+                if !isCondemned, !isReplaced, !mayHaveStrayRemoval, try isIntact(chunk) {
                     guard known.lastUse < lastUse else { continue }
                     known.lastUse = lastUse
                     try index.update([(chunk.id, known)])
@@ -235,6 +241,32 @@ package final class ChunkStore {
             try finish([ChunkRemovalRecord.make(of: part, at: place)], changes)
             for removal in part { try punch(removal.place) }
         }
+    }
+
+    // MARK: Damage
+
+    /// Records durably that a read of the chunk has failed.
+    package func markDamaged(_ id: Digest) throws(ChunkError) {
+        try mark(id, isDamaged: true)
+    }
+
+    /// Reads a chunk that is marked as damaged, and clears the mark if the fault has passed.
+    package func recheck(_ id: Digest) throws(ChunkError) {
+        guard damaged.contains(id),
+            (try? ownReader.read(id, into: { AlignedBuffer(capacity: $0) })) != nil
+        else { return }
+        try mark(id, isDamaged: false)
+    }
+
+    private func mark(_ id: Digest, isDamaged: Bool) throws(ChunkError) {
+        guard var entry = try index.entry(of: id) else { return }
+        if isDamaged { damaged.insert(id) } else { damaged.remove(id) }
+        remember(id, entry)
+        // A batch that the index has yet to accept would overwrite the mark.
+        guard entry.isDamaged != isDamaged, unindexed == nil else { return }
+        entry.isDamaged = isDamaged
+        try index.update([(id, entry)])
+        try index.flush()
     }
 
     // MARK: Deleting
@@ -465,6 +497,7 @@ package final class ChunkStore {
     func summarize(_ id: Digest, from old: ChunkIndex.Entry?, to new: ChunkIndex.Entry?) {
         byteCountSaved += (new?.byteCountSaved ?? 0) - (old?.byteCountSaved ?? 0)
         if let old { digests.remove(id, byteCount: old.byteCount) }
+        if new?.isDamaged == true { damaged.insert(id) } else { damaged.remove(id) }
         guard let new else { return inventory.remove(id) }
         digests.add(id, byteCount: new.byteCount)
         remember(id, new)
@@ -473,7 +506,9 @@ package final class ChunkStore {
     /// Updates a stored chunk in the inventory.
     private func remember(_ id: Digest, _ entry: ChunkIndex.Entry) {
         guard settings.kind == .replica else { return }
-        inventory.put(id, byteCount: UInt32(entry.byteCount), entry.condemnation)
+        // A deletion mark without an end makes a damaged chunk count as missing.
+        let mark = damaged.contains(id) ? DeletionMark(number: 0, end: .max) : entry.condemnation
+        inventory.put(id, byteCount: UInt32(entry.byteCount), mark)
     }
 
     /// Returns the volume for the next `byteCount` bytes, and creates one if the current one is

@@ -155,7 +155,7 @@ extension Files {
         for page in 0..<manifest.pageCount {
             if page > 0 { chunks = try await self.chunks(onPage: page, of: id, caller) }
             do { try await checkStored(chunks, in: id.drive, caller) } catch {
-                if let error = error as? StorageError, error.kind != .refused(.missing) {
+                if let error = error as? StorageError, !error.isLoss {
                     throw DriveError(code: .storageUnavailable)
                 }
                 if let error = error as? ServiceError, error != .wrongChunkLength {

@@ -204,7 +204,8 @@ extension Files {
         else { throw ServiceError.unexpectedAnswer }
         let saved = zip(chunks, known.areKnown).filter { $1 == 1 }.map(\.0)
         let byteCounts =
-            (try? await storage(of: drive).storedByteCounts(of: saved, until: deadline)) ?? []
+            (try? await storage(of: drive).verifiedByteCounts(
+                of: saved, until: deadline, readingFor: settings.chunkTime / 3)) ?? []
         return Set(zip(chunks, known.areKnown).filter { $1 == 0 }.map(\.0))
             .union(zip(saved, byteCounts).filter { $1 == nil }.map(\.0))
     }

@@ -124,7 +124,7 @@ extension Files {
             do { try await checkStored(chunks, in: id.drive, caller) } catch {
                 // The client has to restart the upload, and either resend the lost chunk or declare
                 // the right chunk lengths.
-                if (error as? StorageError)?.kind == .refused(.missing)
+                if (error as? StorageError)?.isLoss == true
                     || error as? ServiceError == .wrongChunkLength
                 {
                     await cancel(id.number, in: id.drive, caller)

@@ -163,7 +163,9 @@ extension StorageMaintenance {
 
     /// Repairs the replicas that reads have found damaged.
     func repairDamaged(_ view: PlacementView) async {
-        for id in await node.takeDamaged() + unrepaired.keys.sorted() { await repair(id, view) }
+        let damaged = await node.damagedPieces()
+        unrepaired = unrepaired.filter { damaged.contains($0.key) }
+        for id in damaged.sorted() { await repair(id, view) }
         await repairDamagedFragments()
     }
 
@@ -173,12 +175,10 @@ extension StorageMaintenance {
             unrepaired[id] = nil
             return
         }
-        let outcome = await fetch(id, byteCount, view, replacing: true)
-        if outcome == .lost, view.hasTiers {
-            let outcome = await replace(id, .replica)
-            unrepaired[id] = outcome == .copied ? nil : outcome
-        } else if outcome != .copied {
-            unrepaired[id] = outcome
-        }
+        var outcome = await fetch(id, byteCount, view, replacing: true)
+        if outcome == .lost, view.hasTiers { outcome = await replace(id, .replica) }
+        // The last replica gets a second chance, because the fault may have been in a cable.
+        if outcome == .lost, unrepaired[id] != .lost { await node.recheck(id, .replica) }
+        unrepaired[id] = outcome == .copied ? nil : outcome
     }
 }

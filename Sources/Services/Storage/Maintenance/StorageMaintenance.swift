@@ -202,10 +202,14 @@ package actor StorageMaintenance {
         report.byteCount = UInt64(digests.byteCount)
         report.byteCountFree = UInt64(clamping: await node.byteCountFree)
         report.condemnedCount = UInt64(garbage.waiting.count)
-        report.belowTargetCount += UInt64(unrepaired.count)
-        let lost = unrepaired.filter { $0.value == .lost }.keys
-        report.lost = await node.lostChunks.union(missing).union(lost).union(unreadable).sorted()
-            .prefix(StorageNode.lostCountMax).map { "\($0)" }
+        let damaged = await node.damagedPieces()
+        report.belowTargetCount += UInt64(damaged.count)
+        let hasOneCopy = view?.current.copyCount == 1 && view?.hasTiers == false
+        let lost = damaged.filter { hasOneCopy || unrepaired[$0] == .lost }
+        let unread = await node.lostChunks.union(missing).union(unreadable).sorted()
+        // An upload may have brought a chunk back since it was missed.
+        let absent = zip(unread, node.replicaByteCounts(of: unread)).filter { $1 == nil }.map(\.0)
+        report.lost = lost.union(absent).sorted().prefix(StorageNode.lostCountMax).map { "\($0)" }
         await addTiers(to: &report, view)
         // The counts leave out a disk that has begun to hang meanwhile, which must not look empty.
         if await node.hasHangingDisk {

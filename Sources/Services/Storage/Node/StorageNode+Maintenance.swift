@@ -123,8 +123,24 @@ extension StorageNode {
 
     func unmarkLost(_ id: Digest) { lostChunks.remove(id) }
 
-    func takeDamaged(kind: PieceKind = .replica) -> [Digest] {
-        damaged.removeValue(forKey: kind)?.sorted() ?? []
+    func markDamaged(_ id: Digest, _ kind: PieceKind, on disk: OpenDisk) async {
+        // If the index refuses the mark, it stays in memory, and the next failed read writes it.
+        _ = await disk.writer.look { try? $0[kind]?.markDamaged(id) }
+    }
+
+    /// Clears the damage mark of a piece that can be read after all.
+    func recheck(_ id: Digest, _ kind: PieceKind) async {
+        // If the index refuses the change, the piece is checked again after the next start.
+        _ = try? await withStores(kind) { store, _ in try store.recheck(id) }
+    }
+
+    /// The pieces that reads have found damaged, and that nothing has replaced since.
+    func damagedPieces(kind: PieceKind = .replica) async -> Set<Digest> {
+        var all: Set<Digest> = []
+        for disk in disksInService where disk.hasStore(for: kind) {
+            all.formUnion(await disk.writer.look { $0[kind]?.damaged } ?? [])
+        }
+        return all
     }
 
     /// Removes the local pieces of chunks that belong to other nodes in the placement `epoch`.
@@ -187,7 +203,7 @@ extension StorageNode {
                 byteCountUnsaved += byteCount
                 return .moved(byteCount: byteCount)
             case .blocked(let chunks):
-                damaged[kind, default: []].formUnion(chunks)
+                for id in chunks { await markDamaged(id, kind, on: disk) }
                 return .blocked(by: chunks)
             case .finished, nil: retiring.removeLast()
             }

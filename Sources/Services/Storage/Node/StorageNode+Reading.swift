@@ -69,7 +69,7 @@ extension StorageNode {
                 if let chunk { return chunk }
             } catch {
                 guard disksInService.contains(where: { $0 === disk }) else { continue }
-                if case .damaged = error { damaged[kind, default: []].insert(id) }
+                if case .damaged = error { await markDamaged(id, kind, on: disk) }
                 if failure?.isLoss != false { failure = StorageError(error) }
             }
         }
@@ -135,7 +135,7 @@ extension StorageNode {
                 .read(id, pool, inSlices: demand.isBusy)?.byteCount
         } catch {
             guard case .damaged = error else { throw StorageError(error) }
-            damaged[kind, default: []].insert(id)
+            await markDamaged(id, kind, on: disk)
         }
         guard let byteCount else { return nil }
         let isDurable = try await disk.writer.withStore(kind) { try $0.isDurable(id, at: $1) }
@@ -170,7 +170,7 @@ extension StorageNode {
         return .absent
     }
 
-    /// Returns each replica's length, or nil if it isn't stored here or is marked for deletion.
+    /// Returns each replica's length, or nil if it is absent, damaged, or marked for deletion.
     package nonisolated func replicaByteCounts(of ids: [Digest]) -> [Int?] {
         guard disks.count > 1 else { return inventory.byteCounts(of: ids, at: lane.time) }
         let lists = disks.filter { $0.failure == nil }.map {
@@ -200,7 +200,7 @@ extension StorageNode {
         return replicaByteCounts(of: ids)
     }
 
-    /// Returns each piece's length, or nil if it isn't stored here or is marked for deletion.
+    /// Returns each piece's length, or nil if it is absent, damaged, or marked for deletion.
     func byteCounts(
         of ids: [Digest], _ epoch: UInt64, kind: PieceKind
     ) async throws(StorageError) -> [Int?] {

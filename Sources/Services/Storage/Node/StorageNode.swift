@@ -89,8 +89,7 @@ package actor StorageNode {
     nonisolated let unsavedUses = Mutex<[PieceKind: Set<Digest>]>([:])
     /// The bytes written since the last checkpoint, which recovery must scan after a crash.
     var byteCountUnsaved = 0
-    /// Pieces that could not be read, and are to be replaced.
-    var damaged: [PieceKind: Set<Digest>] = [:]
+
     /// Chunks of files that a read through this node has found on no owner.
     var lostChunks: Set<Digest> = []
     /// The error that took the last disk out of service (rule 4).

@@ -255,7 +255,12 @@ struct StorageCommands {
                 "Node \(node.number) scrubbed \(now.chunkCount) chunks, "
                     + "\(shortByteCount(now.byteCount)): "
                     + (found == 0
-                        ? "no damage found." : "\(found) were damaged, and are being repaired."))
+                        ? "no damage found."
+                        : "\(found) were damaged. "
+                            + (now.lost.isEmpty
+                                ? "They are being repaired."
+                                : "Some have no intact replica; `cairn admin storage lost` lists their files."))
+            )
         }
         admin.say(
             lines.joined(separator: "\n"),

@@ -197,7 +197,7 @@ import World
         }
         for _ in 0..<2 { await node.watchDisks() }
         #expect(await refusal { try await read.value } == .disk)
-        #expect(await node.takeDamaged(kind: kind).isEmpty)
+        #expect(await node.damagedPieces(kind: kind).isEmpty)
         end.signal()
     }
 
@@ -225,7 +225,7 @@ import World
         let numbers = try await node.condemn([ids[1], ids[2]], 1, kind: kind)
         try await node.remove(ids.map { ($0, numbers[1]) }, 1, kind: kind)
         #expect(try await node.confirm(ids, 1, kind: kind) == [false, false, false, true])
-        #expect(await node.takeDamaged(kind: kind) == [ids[0]])
+        #expect(await node.damagedPieces(kind: kind) == [ids[0]])
         #expect(await node.pieceCounts() == [3, 0])
         #expect(
             await refusal { try await node.read(ids[2], for: .request, kind: kind) } == .missing)

@@ -47,6 +47,24 @@ extension StorageClient {
         return byteCounts
     }
 
+    /// Like `storedByteCounts`, for an upload that is going to leave these chunks unsent. Where a
+    /// chunk has only one replica, that is read first, because nothing could repair it later.
+    package func verifiedByteCounts(
+        of ids: [Digest], until deadline: Instant, readingFor duration: Duration
+    ) async throws(StorageError) -> [Int?] {
+        var byteCounts = try await storedByteCounts(of: ids, until: deadline)
+        guard view?.current.copyCount == 1 else { return byteCounts }
+        let end = now + duration
+        for case (let place, let byteCount?) in byteCounts.enumerated() {
+            // A chunk that fails for any reason, or finds no time, is sent again.
+            let read = TierRead(
+                id: ids[place], range: 0..<byteCount, byteCount: byteCount, deadline: end)
+            if now < end, (try? await readAnyTier(read)) != nil { continue }
+            byteCounts[place] = nil
+        }
+        return byteCounts
+    }
+
     /// Returns the chunks that surely have too few fragments without deletion marks to be decoded.
     func lackingFragments(
         _ ids: [Digest], until deadline: Instant

@@ -136,8 +136,9 @@ extension StorageMaintenance {
     /// Replaces the fragments that reads have found damaged (rule 4).
     func repairDamagedFragments() async {
         for kind in node.kinds where kind != .replica {
-            let damaged = await node.takeDamaged(kind: kind)
-            for id in Set(damaged).union(tiers.unrepaired[kind, default: [:]].keys).sorted() {
+            let damaged = await node.damagedPieces(kind: kind)
+            tiers.unrepaired[kind] = tiers.unrepaired[kind]?.filter { damaged.contains($0.key) }
+            for id in damaged.sorted() {
                 let outcome = await replace(id, kind)
                 tiers.unrepaired[kind, default: [:]][id] = outcome == .copied ? nil : outcome
             }
