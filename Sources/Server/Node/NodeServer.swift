@@ -139,14 +139,15 @@ package final class NodeServer: Sendable {
         let admission = try NodeCertificateIssuer(
             certificates, of: record.cluster, replicas, life: settings.certificateLife)
         let refusals = log.logger(for: "native")
+        let storageLogger = log.logger(for: "storage")
         storage = try await NodeStorage.start(
             folder, record, replicas, tls: nodeTLS, at: settings.storageListen,
-            edgeCache: settings.edgeCache?.open(for: folder)
+            edgeCache: settings.edgeCache?.open(for: folder), logger: storageLogger
         ) {
             refusals.info(
                 "connection rejected", ["remote": .text("\($0)"), "reason": .text("\($1)")])
         }
-        let storageLogger = log.logger(for: "storage")
+
         await storage.maintenance.observeFailures {
             storageLogger.warning(
                 "maintenance failed", ["step": .text($0.rawValue), "reason": .text($1)])

@@ -11,7 +11,8 @@ extension StoreError {
     }
 
     private static func meaning(of status: String) -> (kind: Kind, advice: String) {
-        let damaged = (Kind.corrupt, "; rebuild this replica from another")
+        // Only the caller knows where another copy is.
+        let damaged = (Kind.corrupt, "")
         switch status.prefix(while: { $0 != ":" }) {
         case "Corruption": return damaged
         case "Resource busy", "Result incomplete", "Operation timed out", "Operation expired",

@@ -338,7 +338,7 @@ final class ThreeNodeCluster {
                 try #require(found != nil, "\(name): \(line)")
                 #expect(found ?? 0 >= acknowledged, "\(name)")
             case "whole": return noticed
-            case "failed" where mayEnd && line.contains("rebuild this replica from another"):
+            case "failed" where mayEnd && line.contains(/Corruption|Input\/output error/):
                 _ = stop()  // its port is free once it is gone
                 return try [line] + waitUntilRecovered(name)
             default:

@@ -10,6 +10,7 @@ internal import Replication
 package import Schema
 package import Storage
 internal import Synchronization
+internal import Telemetry
 package import World
 
 /// A node's chunk storage: its own disk, and a client for the other nodes. Without the storage role
@@ -49,13 +50,17 @@ package final class NodeStorage: Sendable {
 
     static func start(
         _ folder: DataFolder, _ record: NodeRecord, _ replicas: Replicas, tls: TLS,
-        at endpoint: Endpoint, edgeCache: EdgeCache?,
+        at endpoint: Endpoint, edgeCache: EdgeCache?, logger: Logger,
         refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) async throws -> NodeStorage {
         let lane = try EventLoop(name: "storage")
         let network = FramedNetwork(over: TCPNetwork(tls: tls))
         let (node, cluster, members) = (record.node.rawValue, record.cluster, MemberPublicKeys())
-        let (places, unavailable) = try folder.openDisks()
+        let (places, unavailable) = try folder.openDisks { disk, error in
+            logger.warning(
+                "the chunk index is damaged, and is rebuilt; the start waits until all chunks are read",
+                ["disk": .text(disk.path), "reason": .text("\(error)")])
+        }
         let disk = try await StorageNode.start(
             node, places, unavailable: unavailable, on: lane,
             makeLane: { (name, mayBlock) throws(NetworkError) in

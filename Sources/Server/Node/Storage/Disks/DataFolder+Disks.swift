@@ -12,7 +12,10 @@ extension DataFolder {
     private static let indexCacheByteCount = 64 << 20
 
     /// Creates the disk's subfolders, if they are missing.
-    func open(_ disk: ChunkDisk, of count: Int = 1) throws -> StorageNode.Disk {
+    func open(
+        _ disk: ChunkDisk, of count: Int = 1,
+        willRebuildIndex: @escaping @Sendable (ChunkDisk, StoreError) -> Void = { _, _ in }
+    ) throws -> StorageNode.Disk {
         let outdated = try encryption?.outdatedVolumes(on: disk) ?? []
         for name in ["", "/volumes", "/index"] { try SmallFile.makeFolder(disk.path + name) }
         try OSFileSystem(root: disk.path).syncFolder(".")
@@ -20,7 +23,7 @@ extension DataFolder {
             () throws(StoreError) in
             var settings = storeSettings
             settings.byteCountCached = Self.indexCacheByteCount / min(count, 4)
-            return try RocksStore(in: disk.path + "/index", settings)
+            return try Self.openIndex(of: disk, settings) { willRebuildIndex(disk, $0) }
         }
         place.retiredVolumes = outdated.sorted()
         (place.name, place.device) = (disk.path, disk.device)
@@ -28,13 +31,39 @@ extension DataFolder {
         return place
     }
 
-    func openDisks() throws -> (places: [StorageNode.Disk], unavailable: [DiskReport]) {
+    /// Opens a disk's index and reads all of it. A damaged one is emptied, and `ChunkStore` then
+    /// rebuilds it from the volumes.
+    private static func openIndex(
+        of disk: ChunkDisk, _ settings: RocksStore.Settings, willRebuild: (StoreError) -> Void
+    ) throws(StoreError) -> RocksStore {
+        let path = disk.path + "/index"
+        do throws(StoreError) {
+            let index = try RocksStore(in: path, settings)
+            try index.snapshot().scan(KeyRange(from: [], to: nil)) { _, _ in true }
+            return index
+        } catch {
+            guard error.kind == .corrupt else { throw error }
+            willRebuild(error)
+        }
+        do throws(FileError) {
+            let files = try OSFileSystem(root: path)
+            for name in try files.list(".") where name != "lost+found" {
+                try removeTree(name, in: files)
+            }
+        } catch { throw StoreError(.failed, "\(error)") }
+        return try RocksStore(in: path, settings)
+    }
+
+    func openDisks(
+        willRebuildIndex: @escaping @Sendable (ChunkDisk, StoreError) -> Void
+    ) throws -> (places: [StorageNode.Disk], unavailable: [DiskReport]) {
         let list = try DiskList(in: path)
         var (places, unavailable) = ([StorageNode.Disk](), [DiskReport]())
         for disk in list.disks {
             do {
                 try list.requireMounted(disk)
-                places.append(try open(disk, of: list.disks.count))
+                places.append(
+                    try open(disk, of: list.disks.count, willRebuildIndex: willRebuildIndex))
             } catch  where disk.id != nil {
                 unavailable.append(DiskReport(of: disk.path, failure: "\(error)"))
             }
