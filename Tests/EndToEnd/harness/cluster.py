@@ -65,6 +65,11 @@ class Cluster(contextlib.AbstractContextManager):
         self.run("kill", node)
         self.run("restart", node)
 
+    def replace_chunk_disk(self, node=1):
+        """Gives a stopped node an empty disk for its chunks."""
+        shutil.rmtree(self.data(node) / "chunks", ignore_errors=True)
+        self.run("cairn", "disk", "remove", self.data(node) / "chunks", "--dead", "--yes", "--data", self.data(node))
+
     def back_up(self, archive):
         self.admin("backup", "create", "--backups", archive, "--new")
 

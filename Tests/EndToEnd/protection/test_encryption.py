@@ -410,7 +410,7 @@ def test_a_disk_that_is_away_during_a_conversion_stays_readable(start_cluster, t
     file = anna.put("root", "a", content, "application/octet-stream")
     server = Server(cluster, 1)
     (data / "chunks").rename(tmp_path / "unmounted")
-    # The first start leaves an index in the mount point, which then looks like a disk.
+    cluster.replace_chunk_disk()
     for _ in range(3):
         with server.running("--key-file", key):
             eventually(lambda: server.has_logged('"ready"') and not keys_of(data, key)["older_data_keys"])

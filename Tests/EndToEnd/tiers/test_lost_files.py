@@ -2,7 +2,6 @@
 
 import json
 import os
-import shutil
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -13,7 +12,7 @@ from tiers.test_coding import Coded
 
 def lose_all_chunks(cluster):
     cluster.run("down")
-    shutil.rmtree(cluster.data(1) / "chunks")
+    cluster.replace_chunk_disk()
     cluster.run("up", 1)
 
 
@@ -55,7 +54,7 @@ def restart(cluster, nodes, erasing):
     """Stops all nodes first, so that none repairs another."""
     cluster.run("down")
     for node in erasing:
-        shutil.rmtree(cluster.data(node) / "chunks")
+        cluster.replace_chunk_disk(node)
     with ThreadPoolExecutor() as pool:
         list(pool.map(lambda node: cluster.run("restart", node), nodes))
 

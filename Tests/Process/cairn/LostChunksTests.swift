@@ -5,6 +5,13 @@ import JSON
 import TestSupport
 import Testing
 
+/// Gives a stopped node an empty disk for its chunks.
+func replaceChunkDisk(in data: String) throws {
+    try FileManager.default.removeItem(atPath: data + "/chunks")
+    let run = try Run(["disk", "remove", data + "/chunks", "--dead", "--yes", "--data", data])
+    try #require(run.code == 0, "\(run.talk)")
+}
+
 /// Tests how lost chunks are reported to users and administrators.
 @Suite(.ownThread) struct LostChunksTests {
     private static func save(
@@ -18,7 +25,7 @@ import Testing
     private static func emptied(_ server: RunningServer) throws -> RunningServer {
         let port = try server.port(of: "clients")
         #expect(server.stop() == 0)
-        try FileManager.default.removeItem(atPath: server.folder + "/data/chunks")
+        try replaceChunkDisk(in: server.folder + "/data")
         return try RunningServer(["--client-listen", "127.0.0.1:\(port)"], folder: server.folder)
     }
 

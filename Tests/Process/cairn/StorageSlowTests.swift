@@ -53,7 +53,7 @@ import Testing
             let content = try putFilm(from: folder, as: anna, cluster)
             for node in 0..<3 { cluster.kill(node) }
             for node in 1...3 {
-                try FileManager.default.removeItem(atPath: folder + "/\(node)/data/chunks")
+                try replaceChunkDisk(in: folder + "/\(node)/data")
             }
             for node in 0..<3 { try cluster.restart(node, awaiting: #""message":"started""#) }
             var status = ""
@@ -99,7 +99,7 @@ import Testing
             // Replace the third node's disk with an empty one.
             cluster.servers[2].signal(SIGKILL)
             _ = cluster.servers[2].exitCode()
-            try FileManager.default.removeItem(atPath: folder + "/3/data/chunks")
+            try replaceChunkDisk(in: folder + "/3/data")
             try cluster.restart(2)
             try waitForCopies(cluster)
 

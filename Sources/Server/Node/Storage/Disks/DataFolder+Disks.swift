@@ -57,14 +57,22 @@ extension DataFolder {
     func openDisks(
         willRebuildIndex: @escaping @Sendable (ChunkDisk, StoreError) -> Void
     ) throws -> (places: [StorageNode.Disk], unavailable: [DiskReport]) {
-        let list = try DiskList(in: path)
+        var list = try DiskList(in: path)
+        try list.markOwnDisk()
+        if list.disks.count == 1, let disk = list.disks.first {
+            do { try list.requireMounted(disk) } catch {
+                throw DiskError(
+                    "\(disk.path) can't be used: \(error) If a disk belongs there, mount it. If it "
+                        + "is lost, run `cairn disk remove \(disk.path) --dead --data \(path)`")
+            }
+        }
         var (places, unavailable) = ([StorageNode.Disk](), [DiskReport]())
         for disk in list.disks {
             do {
                 try list.requireMounted(disk)
                 places.append(
                     try open(disk, of: list.disks.count, willRebuildIndex: willRebuildIndex))
-            } catch  where disk.id != nil {
+            } catch  where list.disks.count > 1 {
                 unavailable.append(DiskReport(of: disk.path, failure: "\(error)"))
             }
         }

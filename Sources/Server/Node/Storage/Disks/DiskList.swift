@@ -15,7 +15,7 @@ internal import World
 package struct ChunkDisk: Equatable, Sendable {
     package let path: String
     package var isForFragments = false
-    /// Nil for the only disk of a node that has never had another. That disk has no marker.
+    /// Nil for the folder `chunks`, until the node's next start marks it.
     var id: String?
 
     static let markerName = "cairn-disk"
@@ -35,8 +35,8 @@ package struct DiskError: Error, CustomStringConvertible {
     init(_ description: String) { self.description = description }
 }
 
-/// The disks of a node, stored in `disks.json`. Without that file, the only disk is the folder
-/// `chunks`. A listed disk is used only while it has its marker, so an empty mount point is never
+/// The disks of a node, stored in `disks.json`. Without that file, the next start lists the
+/// folder `chunks`. A listed disk is used only while it has its marker, so an empty mount point is never
 /// written to. All calls block, and changes need the data folder's lock.
 package struct DiskList {
     static let fileName = "disks.json"
@@ -139,6 +139,19 @@ package struct DiskList {
         try SmallFile.makeFolder(disk.path)
         try SmallFile.write("\(markerPrefix)\(id)\n", to: disk.markerPath)
         return disk
+    }
+
+    /// Marks and lists the folder `chunks` if the node has no disk yet. If that is the only disk and
+    /// has volumes, a lost or damaged marker is written again, because it would stop the node.
+    mutating func markOwnDisk() throws {
+        guard disks.count == 1, disks[0].path == ownPath else { return }
+        if disks[0].id != nil {
+            guard (try? requireMounted(disks[0])) == nil,
+                (try? SmallFile.names(in: ownPath))?.contains("volumes") == true
+            else { return }
+        }
+        disks[0] = try marked(disks[0])
+        try save()
     }
 
     // MARK: Changes
