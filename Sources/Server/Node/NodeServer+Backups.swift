@@ -1,9 +1,12 @@
 package import Backup
 internal import Cluster
+package import Crypto
 package import NativeClient
+internal import Placement
 internal import Platform
 internal import Replication
 package import Schema
+internal import Storage
 package import World
 
 // What scheduled backups need from their node.
@@ -38,6 +41,20 @@ extension NodeServer {
             all.append((regions.name(of: region), health))
         }
         return all
+    }
+
+    /// The chunks that the nodes of this region report as lost.
+    package func lostChunks() async -> Set<Digest> {
+        let members = await storage.client.view?.current.members.map(\.node) ?? []
+        let reports = await storage.client.problems(of: Set(members + [node])).values
+        return Set(reports.flatMap { $0.storage?.lost ?? [] }.compactMap { Digest(hex: $0) })
+    }
+
+    /// See `StorageMaintenance.restoreLostChunks`.
+    package func restoreLostChunks(
+        reported: Set<Digest>, from backups: @Sendable (Digest) async throws -> [UInt8]?
+    ) async throws -> Int {
+        try await storage.maintenance.restoreLostChunks(reported: reported.sorted(), from: backups)
     }
 
     /// The token with which the holder of the backup lease reads from all nodes.

@@ -10,7 +10,8 @@ internal import Schema
 internal import Telemetry
 internal import World
 
-/// Makes, verifies and prunes the cluster's scheduled backups, on the node that holds the lease.
+/// Makes, verifies and prunes the cluster's scheduled backups, on the node that holds the lease. That
+/// node also restores lost chunks from them.
 ///
 /// 1. A node takes the lease when it is free, or after it has seen no renewal for the lease's
 ///    duration. So the nodes' clocks needn't agree.
@@ -31,6 +32,7 @@ actor BackupScheduler {
         var reported: BackupHistory
         var backup: Task<Void, Never>?
         var verification: (name: String, task: Task<Void, Never>)?
+        var repair: Task<Void, Never>?
         var isEnding = false
 
         var isIdle: Bool { backup == nil && verification == nil }
@@ -45,7 +47,8 @@ actor BackupScheduler {
     private var seen: (sequence: UInt64, at: ContinuousClock.Instant)?
     /// After a failure, other nodes get the first chance: they may be able to reach the store.
     private var yieldsUntil = ContinuousClock.now
-    private var lanes: (backup: EventLoop, verification: EventLoop, network: EventLoop)?
+    private var lanes:
+        (backup: EventLoop, verification: EventLoop, repair: EventLoop, network: EventLoop)?
     private var isStopped = false
 
     static var now: UInt64 { UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970) }
@@ -106,6 +109,7 @@ actor BackupScheduler {
             lanes = try (
                 EventLoop(name: "backup", mayBlock: true),
                 EventLoop(name: "verify", mayBlock: true),
+                EventLoop(name: "backup-repair", mayBlock: true),
                 EventLoop(name: "backup-client", mayBlock: true)
             )
         }
@@ -121,6 +125,7 @@ actor BackupScheduler {
         term = Term(
             lease: lease, work: work, timetable: BackupTimetable(schedule), renewed: sent,
             reported: row.history)
+        term?.repair = Task.detached { await work.restoreLostChunks(on: lanes.repair) }
         if ContinuousClock.now < yieldsUntil { endTerm() }
     }
 
@@ -168,6 +173,7 @@ actor BackupScheduler {
         term?.work.stop.set()
         term?.backup?.cancel()
         term?.verification?.task.cancel()
+        term?.repair?.cancel()
     }
 
     // MARK: The work

@@ -2,6 +2,7 @@ internal import Archives
 internal import Backup
 internal import BackupDriver
 internal import Cluster
+internal import Crypto
 internal import Identity
 internal import NativeClient
 internal import Node
@@ -21,6 +22,8 @@ struct BackupWorker: Sendable {
     let network: EventLoop
     let logger: Logger
     let stop = StopFlag()
+
+    private static let lossCheckInterval = Duration.seconds(10)
 
     /// A bucket's lock lasts four times the store's timeout, which is half of `leaseTime`. So this
     /// outlasts the lock of a node that has died.
@@ -67,6 +70,37 @@ struct BackupWorker: Sendable {
         throw ScheduledArchive.Unusable(
             description: "backup \(name) is damaged (\(first)); the next backup stores such parts "
                 + "again")
+    }
+
+    /// Brings lost chunks back from the archive until the task is cancelled. Only `lane` blocks.
+    func restoreLostChunks(on lane: EventLoop) async {
+        var tried: (chunks: Set<Digest>, at: ContinuousClock.Instant) = ([], .now)
+        while (try? await Task.sleep(for: Self.lossCheckInterval)) != nil {
+            let lost = await node.lostChunks()
+            tried.chunks.formIntersection(lost)
+            guard !lost.isEmpty, lost != tried.chunks || .now - tried.at > .seconds(600) else {
+                continue
+            }
+            do {
+                let archive = try await Task.detached(executorPreference: lane) {
+                    try await place().open(until: stop)
+                }.value
+                let count = try await node.restoreLostChunks(reported: lost) { id in
+                    try await Task.detached(executorPreference: lane) {
+                        do throws(BackupError) { return try archive.blob(id.array) } catch {
+                            // The chunk is newer than the last backup, or damaged there too.
+                            guard case .damaged = error else { throw error }
+                            return [UInt8]?.none
+                        }
+                    }.value
+                }
+                tried = (lost, .now)
+                guard count > 0 else { continue }
+                logger.warning("lost chunks restored from backups", ["count": .text("\(count)")])
+            } catch {
+                logger.warning("lost chunks not restored", ["reason": .text("\(error)")])
+            }
+        }
     }
 
     private func place() async throws -> ScheduledArchive {

@@ -126,7 +126,8 @@ package struct BackupExport {
         _ applier: isolated Applier
     ) throws {
         let byteCount = Int(info.entry.byteCount ?? 0)
-        let modified = timespec(tv_sec: Int(info.entry.modified / 1_000_000_000), tv_nsec: 0)
+        let (seconds, rest) = info.entry.modified.quotientAndRemainder(dividingBy: 1_000_000_000)
+        let modified = timespec(tv_sec: Int(seconds), tv_nsec: Int(rest))
         var known = stat()
         if unsafe lstat("\(folder)/\(path)", &known) == 0 {
             guard known.st_size == byteCount, known.st_mtim.tv_sec == modified.tv_sec else {

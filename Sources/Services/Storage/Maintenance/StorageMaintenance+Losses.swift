@@ -1,5 +1,5 @@
 internal import Chunks
-internal import Crypto
+package import Crypto
 internal import Placement
 internal import Schema
 internal import World
@@ -60,30 +60,63 @@ extension StorageMaintenance {
             guard let end = page.last else { break }
             last = end
             let own = page.filter { view.current.owners(of: $0.partition).first == client.own }
-            let byteCounts = node.replicaByteCounts(of: own)
-            if view.hasTiers {
-                let others = zip(own, byteCounts).filter { $1 == nil }.map(\.0)
-                let countMax = Self.missingCountMax - found.count
-                guard let lost = await lost(among: others, countMax: countMax, view) else {
-                    return nil
-                }
-                found.formUnion(lost)
-                continue
+            let others = zip(own, node.replicaByteCounts(of: own)).filter { $1 == nil }.map(\.0)
+            let countMax = Self.missingCountMax - found.count
+            guard let lost = await findMissing(among: others, countMax: countMax, view) else {
+                return nil
             }
-            var absent: [Digest] = []
-            for (id, byteCount) in zip(own, byteCounts) where byteCount == nil {
-                guard let isAbsent = await isMissingEverywhere(id, view) else { return nil }
-                if isAbsent { absent.append(id) }
-                if found.count + absent.count == Self.missingCountMax { break }
-            }
-            guard !absent.isEmpty else { continue }
-            guard let areInFiles = await groups.areInFiles(absent) else { return nil }
-            // Rule 3: chunks of unfinished uploads don't count as lost.
-            found.formUnion(zip(absent, areInFiles).filter(\.1).map(\.0))
+            found.formUnion(lost)
         }
         // If coding or the cold store was turned on meanwhile, chunks may have moved there.
         guard latestView?.hasTiers == view.hasTiers else { return nil }
         return await client.view?.current == view.current ? found : nil
+    }
+
+    private func findMissing(
+        among ids: [Digest], countMax: Int, _ view: PlacementView
+    ) async -> [Digest]? {
+        if view.hasTiers { return await lost(among: ids, countMax: countMax, view) }
+        var absent: [Digest] = []
+        for id in ids where absent.count < countMax {
+            guard let isAbsent = await isMissingEverywhere(id, view) else { return nil }
+            if isAbsent { absent.append(id) }
+        }
+        guard !absent.isEmpty else { return [] }
+        // Rule 3: chunks of unfinished uploads don't count as lost.
+        return await groups.areInFiles(absent).map { zip(absent, $0).filter(\.1).map(\.0) }
+    }
+
+    /// Stores the lost chunks of the whole region that `backups` has, and returns their number.
+    /// `reported` are chunks that nodes have found lost, for example because they are damaged.
+    package func restoreLostChunks(
+        reported: [Digest], from backups: @Sendable (Digest) async throws -> [UInt8]?
+    ) async throws -> Int {
+        var count = 0
+        defer { if count > 0 { isSearchDue = true } }
+        var (lost, last) = (reported, Digest?.none)
+        while !isStopped, let view = latestView {
+            for id in lost {
+                try Task.checkCancellation()
+                guard let bytes = try await backups(id) else { continue }
+                let capacity = ChunkBuffer.capacity(for: bytes.count)
+                let chunk = ChunkBuffer(id, in: AlignedBuffer(capacity: capacity))
+                _ = unsafe chunk.append(bytes.span.bytes)
+                try await client.store(chunk, until: client.now + Self.answerTime)
+                count += 1
+                await pace(bytes.count, isThrottled: false)
+            }
+            // A report is limited, so a long one needs a search.
+            guard reported.count >= StorageNode.lostCountMax,
+                let page = await groups.referencedChunks(last), let end = page.last
+            else { break }
+            last = end
+            let deadline = await client.now + Self.answerTime
+            let stored = try await client.replicatedByteCounts(of: page, until: deadline)
+            let others = zip(page, stored).filter { $1 == nil }.map(\.0)
+            // The next call tries again if some node doesn't answer.
+            lost = await findMissing(among: others, countMax: .max, view) ?? []
+        }
+        return count
     }
 
     /// Returns whether no node has the chunk, or nil if an owner doesn't answer.
