@@ -429,7 +429,7 @@ final class SimulatedCluster: @unchecked Sendable {
         simulator.note("\(failure)")
         switch failure.kind {
         case .brokenInvariant, .tooOld: flaws.append(failure.description)
-        case .device:
+        case .device, .damagedStore:
             // Only an I/O error justifies an exit. A disk that is full, corrupt or loses writes
             // doesn't.
             if !mayFail, node.storeDamage == nil { flaws.append(failure.description) }

@@ -46,13 +46,14 @@ struct NodeProcess {
         try await firstStart?.createClusterIfNeeded()
         let loops = try makeLoops()
         try await joinIfRequested(folder, on: loops[0])
-        let (log, logger) = (log, logger)
+        let (log, logger, restart) = (log, logger, SelfRestart())
         let node = try await NodeServer(
             folder, nodeSettings, on: loops[0], log: log, registry: registry,
             whenReady: { logger.info("ready") },
             whenFailed: { failure in
                 logger.error("the node ends", ["reason": .text("\(failure)")])
                 _ = log.flush(within: .seconds(1))
+                if failure.kind == .damagedStore { restart.replaceProcess() }
                 Terminal.exit(.failed)
             })
         let clients = try await HTTPService(

@@ -31,6 +31,12 @@ extension Replica {
         compact(&effects)
     }
 
+    /// Whether the log should be compacted for its number of terms.
+    package var hasManyTerms: Bool { log.terms.count > 2 * settings.keptTermCount }
+
+    /// An estimate that is never too low.
+    package func logByteCount(after index: LogIndex) -> Int { log.byteCount(after: index) }
+
     /// Compacts the log up to the flushed state. Some entries stay for followers that are a little
     /// behind, and more for reachable stragglers. On a full disk none stay, because nothing else
     /// frees space there.
@@ -39,7 +45,7 @@ extension Replica {
     /// these count as well.
     private mutating func compact(_ effects: inout Effects) {
         guard incoming?.isInstalling != true else { return }
-        let hasManyTerms = log.terms.count > 2 * settings.keptTermCount
+
         var kept = log.index(leaving: share.keptByteCount)
         if hasManyTerms { kept = max(kept, log.terms.index(leaving: settings.keptTermCount)) }
         let through = disk.takesWrites ? min(flushed, kept, stragglerIndex) : flushed

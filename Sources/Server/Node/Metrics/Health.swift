@@ -92,10 +92,24 @@ package struct Health: Sendable {
     static func haltPrefix(of group: UInt64) -> String { "group \(group) is halted" }
 
     private mutating func checkGroups(_ look: NodeMetricsSnapshot) {
-        if !look.host.fenced.isEmpty {
+        if !look.host.beyondRepair.isEmpty {
+            add(
+                "state", .high,
+                "the metadata of groups \(look.host.beyondRepair) is damaged, and has no other copy; "
+                    + "stop the node, save the files with `cairn admin export --data FOLDER`, and "
+                    + "restore a backup on a good disk")
+        }
+        if !look.host.withoutSecondCopy.isEmpty {
+            add(
+                "state", .high,
+                "the metadata of groups \(look.host.withoutSecondCopy) has no second copy, because "
+                    + "it can't be written; free up space in the data folder")
+        }
+        let fenced = look.host.fenced.filter { !look.host.beyondRepair.contains($0) }
+        if !fenced.isEmpty {
             add(
                 "replicas", .high,
-                "replicas of groups \(look.host.fenced) are damaged here, and are rebuilt from "
+                "replicas of groups \(fenced) are damaged here, and are rebuilt from "
                     + "other nodes if possible; check the disk, and search the log for \"group\""
             )
         }

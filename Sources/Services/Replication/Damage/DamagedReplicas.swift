@@ -18,7 +18,7 @@ struct DamagedReplicas {
     var givenUp: [UInt64: ReplicaDamage] = [:]
     /// The groups whose replica here was already reported as damaged with no other copy to repair
     /// it from.
-    private var onlyCopies: Set<UInt64> = []
+    private(set) var onlyCopies: Set<UInt64> = []
     /// The last reported reason for each group whose rows contradict each other.
     private var inconsistencies: [UInt64: String] = [:]
 

@@ -13,7 +13,7 @@ internal import Raft
 ///
 /// If no other member has a copy, step 1 would delete the last one, for example on a voter that
 /// waits for a snapshot. So the state is wiped only if the log is complete from the beginning,
-/// which step 0 checks. Otherwise see `keep`.
+/// which step 0 checks. Otherwise see `restartToRebuild` and `keep`.
 ///
 /// After a crash before step 1, the damage is found again. After a later crash, startup does the
 /// work of steps 2 and 3. Reports of the old core's work arrive before those of steps 1 and 2, find
@@ -29,6 +29,11 @@ extension ReplicaHost {
             return spare(group)
         }
         let isNeeded = !isCopied
+        if isNeeded, core.baseIndex > .zero, damage.isDiskFault,
+            restartToRebuild(group, damage, isGivenUp: isGivenUp)
+        {
+            return
+        }
         if isNeeded, core.baseIndex > .zero || damaged.isOnlyCopy(group) && !isGivenUp {
             return keep(group, damage, isGivenUp)
         }
@@ -64,6 +69,7 @@ extension ReplicaHost {
     private func spare(_ group: UInt64) {
         disk.noteDamage(at: tick)
         stateChecks.cancel(group)
+        copyWasWritten(group, nil)
         step(group, .snapshotBuilt(.zero, byteCount: nil))
     }
 
@@ -94,6 +100,7 @@ extension ReplicaHost {
         guard let core = groups[group]?.core else { return }
         disk.noteDamage(at: tick)
         tell(.logRotted(group: group, from: index))
+        renewCopyAfterLogDamage(group)
         if index > core.applied { fence(group, .logUnreadable(from: index)) }
     }
 

@@ -101,9 +101,11 @@ package enum Node {
             lane.run {
                 do { try step() } catch {
                     guard setup.waitsForRoom, isOutOfSpace(error) else {
-                        stateFolder.markDamaged(after: error)
+                        let isDamaged = stateFolder.markDamaged(after: error)
                         return whenFailed(
-                            NodeFailure(.device, "node \(setup.identity.node): \(error)"))
+                            NodeFailure(
+                                isDamaged ? .damagedStore : .device,
+                                "node \(setup.identity.node): \(error)"))
                     }
                     whenNoticed(.waitsForRoom(reason: "\(error)"))
                     let pause = RetryTimer()
@@ -129,7 +131,10 @@ package enum Node {
             let marks = try PeerJournalPositionsFile.read(from: world.files)
             let isJournalDamaged = notices.contains(where: \.isAlarming)
             run(on: stateLane) {
-                let opened = try stateFolder.open(isNew: setup.isNew)
+                let opened = try stateFolder.open(isNew: setup.isNew) {
+                    known.canDoWithoutStore(
+                        SnapshotFolder(path: snapshotFolder, files: world.files))
+                }
                 if let notice = opened.notice { whenNoticed(notice) }
                 let applier = Applier(
                     store: opened.store, machine: machine, files: world.files,
@@ -141,6 +146,8 @@ package enum Node {
                     try $0.open(known, isStoreLost: opened.isLost)
                 }
                 for (group, damage) in damages { whenNoticed(.fenced(group: group, damage)) }
+                let rebuilt = found.filter(\.value.isFromSecondCopy).keys.sorted()
+                for group in rebuilt { whenNoticed(.rebuiltFromCopy(group: group)) }
                 run(on: logLane) {
                     let (restarts, removed) = try writer.assumeIsolated {
                         (try $0.begin(found), $0.removed(among: known))
@@ -161,8 +168,10 @@ package enum Node {
                                         restarts, removed: removed, log: writer, state: applier,
                                         in: stateFolder, snapshots: snapshots, marks: marks,
                                         isDiskDamaged: isJournalDamaged || opened.isLost
-                                            || !damages.isEmpty,
+                                            || opened.isDamaged || !damages.isEmpty
+                                            || !rebuilt.isEmpty,
                                         at: setup.endpoint)
+                                    host.adoptCopies(known, isDamagedStoreKept: opened.isDamaged)
                                     whenStarted(host)
                                 } catch {
                                     host.fail(
@@ -202,6 +211,8 @@ package struct NodeFailure: Error, Sendable, CustomStringConvertible {
         case brokenInvariant
         /// A disk, a file or a network address has failed, or the cluster has removed the node.
         case device
+        /// The store is damaged. The next start rebuilds it, if that loses nothing.
+        case damagedStore
         /// The release is too old for the cluster's format version (`FormatVersions`).
         case tooOld
     }

@@ -21,6 +21,9 @@ package enum NodeEvent: Sendable, CustomStringConvertible {
     /// The node's state store was missing. The groups' states are recovered from the log and from
     /// other nodes.
     case storeMissing
+    /// A group's state was damaged or gone, and was replaced by its second copy. The log has the rest.
+    case rebuiltFromCopy(group: UInt64)
+    case secondCopyDamaged(group: UInt64)
     /// An event from a group's Raft core.
     case core(group: UInt64, Raft.Notice)
     /// This node's clock is ahead of or behind the cluster's date. This has no other effect,
@@ -81,6 +84,10 @@ package enum NodeEvent: Sendable, CustomStringConvertible {
         case .storeMissing:
             "this node's state folder was missing; its data is recovered automatically; if the "
                 + "folder was moved, it is no longer needed"
+        case .rebuiltFromCopy(let group):
+            "the state of group \(group) was rebuilt from its second copy and its log"
+        case .secondCopyDamaged(let group):
+            "the second copy of group \(group) is damaged, and is written again; check the disk"
         case .core(let group, let notice): "group \(group): \(notice)"
         case .clockDiffers(let ahead):
             "this node's clock is \(ahead < .zero ? .zero - ahead : ahead) "
@@ -96,7 +103,7 @@ package enum NodeEvent: Sendable, CustomStringConvertible {
                 + "copy: \(damage). Its remaining data was kept. "
                 + (isGivenUp
                     ? "Restart the node once the disk is repaired, or restore a backup"
-                    : "Copy what can still be read, and restore a backup on a good disk")
+                    : "Export what can still be read, and restore a backup on a good disk")
         case .inconsistent(let group, let reason):
             "group \(group): \(reason); the request was not executed, and others are not affected. "
                 + "This is a bug in Cairn: report it with the output of `cairn admin doctor`"
@@ -123,7 +130,7 @@ package enum NodeEvent: Sendable, CustomStringConvertible {
         case .found(let finding): finding.isAlarming
         case .identityRestored, .journalLost, .rolledBack, .logRotted, .storeSetAside,
             .storeMissing, .fenced, .onlyCopyDamaged, .inconsistent, .clockDiffers, .waitsForRoom,
-            .versionsDiffer, .halted:
+            .versionsDiffer, .halted, .rebuiltFromCopy, .secondCopyDamaged:
             true
         case .diskIs(let state): state != .well
         case .core(_, .memberDistrusted), .core(_, .rebuildNeeded): true

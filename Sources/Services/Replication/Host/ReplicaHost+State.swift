@@ -18,8 +18,9 @@ extension ReplicaHost {
                 let time = stateLane.clock.now() - began
                 lane.run { host.assumeIsolated { $0.stateIsDone(outcome, in: time) } }
             } catch {
-                stateFolder?.markDamaged(after: error)
-                let kind: NodeFailure.Kind = error is EntryTooNew ? .tooOld : .device
+                let isDamaged = stateFolder?.markDamaged(after: error) == true
+                let kind: NodeFailure.Kind =
+                    isDamaged ? .damagedStore : error is EntryTooNew ? .tooOld : .device
                 lane.run { host.assumeIsolated { $0.fail(kind, "\(error)") } }
             }
         }
@@ -63,21 +64,21 @@ extension ReplicaHost {
                         host.meter?.flushed(in: time)
                         host.stateFlush.succeeded()
                         for (group, index) in places where host.stateFlush.covers(group) {
-                            host.step(group, .flushed(index))
+                            host.stateIsDurable(group, through: index)
                         }
                     }
                 }
             } catch {
-                stateFolder?.markDamaged(after: error)
-                lane.run { host.assumeIsolated { $0.notFlushed(error) } }
+                let isDamaged = stateFolder?.markDamaged(after: error) == true
+                lane.run { host.assumeIsolated { $0.notFlushed(error, isDamaged: isDamaged) } }
             }
         }
     }
 
-    private func notFlushed(_ error: any Error) {
+    private func notFlushed(_ error: any Error, isDamaged: Bool) {
         let isFull = isOutOfSpace(error)
         stateFlush.failed(isOutOfSpace: isFull)
-        if !isFull { fail(.device, "\(error)") }
+        if !isFull { fail(isDamaged ? .damagedStore : .device, "\(error)") }
     }
 
     /// Whether an unfinished job may be retried. Its replica may have been taken out of service for
@@ -106,6 +107,8 @@ extension ReplicaHost {
         case .notAnswered(let ticket): refuse(ticket)
         case .captured(let source, .snapshot): enqueue(.build(source))
         case .captured(let source, .check): enqueue(.check(source))
+        case .captured(let source, .secondCopy): enqueue(.writeCopy(source))
+        case .notCaptured(let group, .secondCopy): groups[group]?.copy.isBeingWritten = false
         case .captured(let source, .comparison(let place)):
             if isAwaited(place, source.group) { enqueue(.compare(source.group, place, source)) }
         case .captured(let source, .export(let number)): isOpen(number, source)

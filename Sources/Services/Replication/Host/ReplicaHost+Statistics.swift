@@ -19,6 +19,9 @@ package struct HostStatistics: Sendable {
 
     package var groups: [GroupStatus] = []
     package var fenced: [UInt64] = []
+    /// The groups whose state is damaged, and can't be rebuilt.
+    package var beyondRepair: [UInt64] = []
+    package var withoutSecondCopy: [UInt64] = []
     package var installing: [UInt64] = []
     package var peers: [Peer] = []
     package var waitingCount = 0
@@ -47,6 +50,8 @@ extension ReplicaHost {
         var statistics = HostStatistics()
         statistics.groups = groupNumbers.compactMap(status)
         statistics.fenced = damaged.fenced.sorted()
+        statistics.beyondRepair = damaged.onlyCopies.sorted()
+        statistics.withoutSecondCopy = groupsWithoutCopy
         statistics.installing = snapshotQueue.installing.sorted()
         statistics.peers = peers.sorted { $0.key < $1.key }.map { node, peer in
             HostStatistics.Peer(

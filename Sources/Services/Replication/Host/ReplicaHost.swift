@@ -66,6 +66,8 @@ package actor ReplicaHost {
 
     var disk: DiskMonitor
     var damaged = DamagedReplicas()
+    /// Whether the store is known to be damaged, and stays in use because it can't be rebuilt.
+    var isDamagedStoreKept = false
     var journalPosition = JournalPosition()
     var savedMarks = SavedPeerJournalPositions()
 
@@ -151,6 +153,7 @@ package actor ReplicaHost {
         var digests = DigestComparison()
         var clock = GroupClock()
         var stopwatch = StageTimer()
+        var copy: SecondCopy
         /// The group's log entries that the journal has lost. Cleared once they are recovered.
         var loss: LostLogEntries
         /// The time through which the core has been given ticks. Leases depend on it.
@@ -162,6 +165,7 @@ package actor ReplicaHost {
             self.serial = serial
             core = try Replica(restart)
             loss = restart.loss
+            copy = SecondCopy(applied: restart.applied.index)
             tickedThrough = now
         }
 

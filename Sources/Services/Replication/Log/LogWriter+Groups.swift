@@ -69,6 +69,8 @@ struct RecoveredGroupRecord: Sendable {
     /// The position and membership at which the group's log began, if the whole log is here.
     /// Otherwise the stored state has a later starting point.
     var founding: LogBase = .founding(.empty)
+    /// Nil if another voter has the group's data.
+    var source: RebuildSource?
 
     init(_ log: RecoveredGroup) throws(LogOpenError) {
         guard let kept = decoded(GroupHardState.self, log.hardState.opaque),
@@ -101,11 +103,13 @@ extension LogWriter {
         return groups
     }
 
-    func known(_ groups: [UInt64]) throws(LogOpenError) -> [UInt64: RecoveredGroupRecord] {
+    func known(_ groups: [UInt64], hasPeers: Bool) throws -> [UInt64: RecoveredGroupRecord] {
         var known: [UInt64: RecoveredGroupRecord] = [:]
         for group in groups where group != RemovedGroups.recordNumber {
             guard let log = journal.state(of: group) else { continue }
             known[group] = try RecoveredGroupRecord(log)
+            guard known[group]?.absence == nil else { continue }
+            known[group]?.source = try rebuildSource(of: log, hasPeers: hasPeers)
         }
         return known
     }

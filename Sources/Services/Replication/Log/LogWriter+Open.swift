@@ -52,7 +52,7 @@ extension LogWriter {
             if setup.isNew || isLost {
                 groups += try writer.found(setup, besides: groups, again: isLost)
             }
-            return try writer.known(groups)
+            return try writer.known(groups, hasPeers: !setup.peers.isEmpty)
         }
         if isLost { notices.append(.journalLost) }
         return (writer, known, notices)
@@ -198,6 +198,26 @@ extension LogWriter {
         if restart.lastIndex == restart.base.index { restart.runs = [] }
     }
 
+    /// Returns nil unless this node is the group's only voter.
+    func rebuildSource(of found: RecoveredGroup, hasPeers: Bool) throws -> RebuildSource? {
+        let (group, node) = (found.hardState.group, origin.identity.node)
+        let copy = SnapshotFolder(path: Node.snapshotFolder, files: files).describeCopy(group)
+        // Only the whole log has the latest membership, so likely cases alone are read.
+        guard let kept = decoded(GroupHardState.self, found.hardState.opaque),
+            let base = LogBase(kept.start),
+            !hasPeers || copy != nil || base.membership.isOnlyCopy(at: node),
+            try Self.membership(of: found, from: base, journal).isOnlyCopy(at: node),
+            // Reading may have found more damage.
+            let log = journal.state(of: group)
+        else { return nil }
+        guard log.isTrusted else { return RebuildSource(logFrom: nil, copy: nil) }
+        let from = LogIndex(log.lost.reduce(log.baseIndex) { max($0, $1.index + $1.count - 1) })
+        guard let id = copy?.id, id.index >= from,
+            journal.term(group: group, index: id.index.rawValue) == id.term.rawValue
+        else { return RebuildSource(logFrom: from, copy: nil) }
+        return RebuildSource(logFrom: from, copy: copy)
+    }
+
     /// The latest membership in the log.
     private static func membership(
         of log: RecoveredGroup, from base: LogBase, _ journal: Journal
@@ -306,7 +326,11 @@ extension GroupHardState {
 enum LogOpenError: Error, CustomStringConvertible {
     case unreadable(group: UInt64)
     case onlyCopyLost(group: UInt64)
+    case storeKept(reason: String)
     case noRoom(groupCount: Int)
+
+    private static let lastResort =
+        "restore a backup. `cairn admin export --data FOLDER` gets out the files that can be read"
 
     var description: String {
         switch self {
@@ -315,8 +339,11 @@ enum LogOpenError: Error, CustomStringConvertible {
         case .onlyCopyLost(let group):
             "the state of group \(group) is damaged or gone, and no other node has a copy; its log was "
                 + "kept. Put the folder `\(StateFolder.name)` back if it was moved, or is on a "
-                + "disk that is not mounted; otherwise restore a backup. Damaged data is kept, in "
-                + "`\(StateFolder.asideName)` if the whole store is damaged"
+                + "disk that is not mounted; otherwise \(Self.lastResort)"
+        case .storeKept(let reason):
+            "the state store is damaged (\(reason)), and was left as it is: no other node has a "
+                + "copy, and the second copy is damaged too, or the disk has no space to rebuild "
+                + "from it. Free up space, or \(Self.lastResort)"
         case .unreadable(let group):
             "the journal's records of group \(group) have a version that this release does not "
                 + "support; start the newer release that wrote them"

@@ -21,7 +21,7 @@ package actor LogWriter {
     /// The sequence number of the last batch when the journal was opened. `UInt64.max` if the
     /// journal knows that batches are missing.
     nonisolated let sequenceFound: UInt64
-    private let files: any FileSystem
+    let files: any FileSystem
     private let batchByteCountMax: Int
     /// The journal's maximum size.
     nonisolated let journalByteCount: Int

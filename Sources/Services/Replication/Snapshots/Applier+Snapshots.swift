@@ -7,6 +7,7 @@ internal import World
 struct SnapshotInstallation: Sendable {
     let description: SnapshotDescription
     let path: String
+    var isSecondCopy = false
     var offset = 0
     var applied: AppliedState?
     var digest = StateDigest()
@@ -107,11 +108,15 @@ extension Applier {
         groups[number] = group
         timeLatest = max(timeLatest, group.time)
         installing[number] = nil
-        folder.remove(step.path)
+        removeIfReceived(step)
+    }
+
+    private func removeIfReceived(_ step: SnapshotInstallation) {
+        if !step.isSecondCopy { folder.remove(step.path) }
     }
 
     private func corruptSnapshotError(_ step: SnapshotInstallation) -> StoreError {
-        folder.remove(step.path)
+        removeIfReceived(step)
         return StoreError(
             .corrupt, "the snapshot \(step.description) was damaged while it was installed")
     }

@@ -57,6 +57,8 @@ extension ReplicaHost {
         case .checked(_, let byteCount):
             let intervalCount = byteCount / settings.checkByteCountPerInterval
             stateChecks.finish(restingUntil: tick + intervalCount * settings.checkTicks)
+        case .copied(let group, let description): copyWasWritten(group, description)
+        case .copyDamaged(let group, let description): copyIsDamaged(group, description)
         case .compared(let group, let place, let terms):
             if isAwaited(place, group) { pull(group, place, terms) }
         case .wantsState(let group, let place):
@@ -100,6 +102,8 @@ extension ReplicaHost {
         for group in snapshotQueue.takeInstalling() { enqueue(.goOnInstalling(group)) }
         if snapshotQueue.isReadyForNextPiece { enqueue(.goOn) }
         let next = stateChecks.beginIfDue(among: groupNumbers, at: tick, every: settings.checkTicks)
-        if let next { enqueue(.capture(next, .check)) }
+        guard let next else { return }
+        enqueue(.capture(next, .check))
+        checkCopy(next)
     }
 }

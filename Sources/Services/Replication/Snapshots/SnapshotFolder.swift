@@ -1,7 +1,7 @@
 internal import Raft
 internal import World
 
-/// The folder for snapshots that were built here or are being received.
+/// The folder for snapshots that were built here or are being received, and for second copies.
 struct SnapshotFolder: Sendable {
     let path: String
     let files: any FileSystem
@@ -39,12 +39,14 @@ struct SnapshotFolder: Sendable {
         for name in try files.list(path) where name.hasPrefix("\(group)-") {
             remove("\(path)/\(name)")
         }
+        remove(copy(group))
     }
 
     /// Keeps the intact part of a group's newest incoming snapshot, and removes its other files.
     func recoverIncoming(_ group: UInt64) throws(FileError) -> GroupStartupState.SnapshotPart? {
         var newest: (id: SnapshotID, file: String)?
         for name in try files.list(path) {
+            if "\(path)/\(name)" == copyDraft(group) { remove(copyDraft(group)) }
             let words = name.split(separator: ".")
             guard words.count == 2 else { continue }
             let numbers = words[0].split(separator: "-").compactMap { UInt64($0) }

@@ -20,6 +20,10 @@ package enum SnapshotJob: Sendable {
     case verify(UInt64, SnapshotDescription)
     /// Reads the whole state, and compares it with its digest.
     case check(GroupStateSnapshot)
+    /// These three jobs handle the second copy of a group that has one voter.
+    case writeCopy(GroupStateSnapshot)
+    case checkCopy(UInt64, SnapshotDescription)
+    case removeCopy(UInt64)
     case send(
         UInt64, SnapshotID, to: NodeID, offset: UInt64, byteCountMax: Int, SnapshotPullOptions)
     /// Finds the blocks of an incoming snapshot that this node already has, before more are
@@ -39,7 +43,8 @@ package enum SnapshotJob: Sendable {
     /// The job's group. Nil if the job concerns all groups.
     var group: UInt64? {
         switch self {
-        case .build(let source), .check(let source): source.group
+        case .build(let source), .check(let source), .writeCopy(let source): source.group
+        case .checkCopy(let group, _), .removeCopy(let group): group
         case .verify(let group, _), .send(let group, _, _, _, _, _), .compare(let group, _, _),
             .store(let group, _, _, _, _),
             .discard(let group, _), .release(let group, _), .clear(let group, _),
@@ -54,6 +59,8 @@ package enum SnapshotJobResult: Sendable {
     case built(UInt64, LogIndex, byteCount: UInt64?)
     case verified(UInt64, SnapshotDescription)
     case checked(UInt64, byteCount: Int)
+    case copied(UInt64, SnapshotDescription?)
+    case copyDamaged(UInt64, SnapshotDescription)
     case compared(UInt64, SnapshotPullPosition, SnapshotPullOptions)
     /// Asks the host to capture the group's state, and to repeat the job that compares it with the
     /// incoming snapshot.
@@ -143,6 +150,13 @@ package actor SnapshotManager {
             let path = folder.incoming(group, description.id)
             tasks.append(SnapshotVerification(group, description, path: path, folder.files))
         case .check(let source): tasks.append(StateScrub(source))
+        case .writeCopy(let source):
+            tasks.removeAll { $0.group == source.group && $0 is SecondCopyCheck }
+            tasks.append(SecondCopyWrite(source, in: folder, blockByteCount: blockByteCount))
+        case .checkCopy(let group, let description):
+            if tasks.contains(where: { $0.group == group && $0 is SecondCopyCheck }) { break }
+            tasks.append(SecondCopyCheck(group, description, in: folder))
+        case .removeCopy(let group): folder.remove(folder.copy(group))
         case .send(let group, let id, let target, let offset, let byteCountMax, let terms):
             reports.append(
                 piece(group, id, offset: Int(offset), byteCountMax: byteCountMax, terms).map {
@@ -204,6 +218,9 @@ package actor SnapshotManager {
             folder.remove(folder.incoming(task.group, description.id))
             reports.append(.damaged(task.group, .snapshotDamaged(description)))
         case .checked(let byteCount): reports.append(.checked(task.group, byteCount: byteCount))
+        case .copied(let description): reports.append(.copied(task.group, description))
+        case .copyChecked(let damaged):
+            if let damaged { reports.append(.copyDamaged(task.group, damaged)) }
         case .damaged(let damage):
             if let build = task as? SnapshotBuild { removeBuilt(build.path) }
             reports.append(.damaged(task.group, damage))

@@ -16,6 +16,9 @@ enum SnapshotOutcome {
     case verified(SnapshotDescription)
     case refused(SnapshotDescription)
     case checked(byteCount: Int)
+    /// Nil if the second copy could not be written.
+    case copied(SnapshotDescription?)
+    case copyChecked(damaged: SnapshotDescription?)
     case damaged(ReplicaDamage)
 
     static let digestDiffers = SnapshotOutcome.damaged(

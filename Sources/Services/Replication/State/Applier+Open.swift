@@ -8,6 +8,7 @@ package struct GroupStartupState: Sendable {
     let applied: LogBase
     /// True if the store had a later state, which is damaged or gone.
     var isLost = false
+    var isFromSecondCopy = false
     /// The part of an incoming snapshot that is already on disk.
     let stored: SnapshotPart?
 
@@ -37,10 +38,13 @@ extension Applier {
             }
             guard known?.absence != .removed else { continue }
             let founding = known?.founding ?? .founding(.empty)
-            let (applied, damage) = try open(group, founding: founding)
+            var (applied, damage) = try open(group, founding: founding)
+            let copied = try installCopy(of: group, replacing: applied, from: known?.source)
+            if let copied { (applied, damage) = (copied, nil) }
             if let damage { damages.append((group, damage)) }
             found[group] = GroupStartupState(
                 applied: applied, isLost: damage != nil || isStoreLost && applied == founding,
+                isFromSecondCopy: copied != nil,
                 stored: try folder.recoverIncoming(group))
         }
         return (found, damages)

@@ -64,6 +64,7 @@ package enum ApplierJob: Sendable {
 package enum StateCapturePurpose: Sendable {
     case snapshot
     case check
+    case secondCopy
     /// The state is captured to find the parts of a snapshot that this node already has, before
     /// pulling it.
     case comparison(SnapshotPullPosition)

@@ -4,8 +4,8 @@ internal import World
 /// The folder of a node's store. Opens it, or moves it aside if it is damaged.
 ///
 /// A store that is damaged as a whole doesn't open, or has damage that can't be attributed to a
-/// group. The node doesn't need it: each state comes back from the log or from other members. So
-/// the folder is **set aside** under another name for inspection, and the node begins with an empty
+/// group. The node doesn't need it: each state comes back from the log, from its second copy or
+/// from other members. So the folder is **set aside** under another name for inspection, and the node begins with an empty
 /// one. After a complete start only the latest such folder is kept, to save space. Before that all
 /// are kept, because an operator may want to put one back.
 ///
@@ -13,6 +13,7 @@ internal import World
 ///    node has started completely, which may take several attempts.
 /// 2. Only a damaged store is set aside. A store that is locked, unreadable because of permissions
 ///    or out of space is left as it is.
+/// 3. So is a store with the only copy of a group. It stays in use for as long as it opens.
 struct StateFolder: Sendable {
     static let name = "state"
     /// The name prefix of stores that are set aside.
@@ -31,21 +32,27 @@ struct StateFolder: Sendable {
         var notice: NodeEvent?
         /// Whether the store has lost, or may have lost, the node's earlier data.
         let isLost: Bool
+        /// Whether the store is damaged, and in use all the same (invariant 3).
+        var isDamaged = false
     }
 
     /// Opens the store. A missing store counts as lost unless the node is new.
-    func open(isNew: Bool) throws -> OpenedStore {
+    func open(isNew: Bool, canDoWithoutStore: @escaping () -> Bool) throws -> OpenedStore {
         let names = try files.list(".")
         let isMissing = !names.contains(Self.name) && !isNew
         if isMissing { try createMarker(Self.lossName) }
+        lazy var maySetAside = canDoWithoutStore()
         do throws(StoreError) {
-            if let reason = try damageReason() { throw StoreError(.corrupt, reason) }
+            let reason = try damageReason()
+            if let reason, maySetAside { throw StoreError(.corrupt, reason) }
+            if reason != nil { try? remove("\(Self.name)/\(Self.damageMarkerName)") }
             return OpenedStore(
                 store: try openStore(), notice: isMissing ? .storeMissing : nil,
-                isLost: isMissing || names.contains(Self.lossName))
+                isLost: isMissing || names.contains(Self.lossName), isDamaged: reason != nil)
         } catch {
             // Invariant 2: only a damaged store is set aside, not a locked or full one.
             guard error.kind == .corrupt else { throw error }
+            guard maySetAside else { throw LogOpenError.storeKept(reason: error.reason) }
             try createMarker(Self.lossName)  // Invariant 1: record the loss first.
             let (folder, byteCount) = try setAside()
             let notice = NodeEvent.storeSetAside(
@@ -71,9 +78,9 @@ struct StateFolder: Sendable {
 
     /// Called when an error stops the node. If the error is damage, marks the store to be set aside
     /// at the next start, which might otherwise notice it only while serving. If the mark can't be
-    /// written, the node will hit the damage again.
-    func markDamaged(after error: any Error) {
-        guard let error = error as? StoreError, error.kind == .corrupt else { return }
+    /// written, the node will hit the damage again. Returns whether the store is marked.
+    func markDamaged(after error: any Error) -> Bool {
+        guard let error = error as? StoreError, error.kind == .corrupt else { return false }
         let bytes = Array(error.reason.utf8.prefix(AlignedBuffer.alignment))
         let buffer = AlignedBuffer(capacity: AlignedBuffer.alignment)
         _ = unsafe buffer.append(bytes.span.bytes)
@@ -83,7 +90,8 @@ struct StateFolder: Sendable {
             try file.write([buffer], at: 0)
             try file.syncData()
             try files.syncFolder(Self.name)
-        } catch {}
+            return true
+        } catch { return false }
     }
 
     /// The reason why the store was marked as damaged, or nil if it wasn't.
