@@ -64,6 +64,7 @@ package final class NodeServer: Sendable {
     private let metrics: NodeMetrics
     private let spans: SpanExporter?
     private let conversion: Task<Void, Never>?
+    private let served = CertificateReport()
     package let node: UInt64
     private let nodeTLS: TLS
     private let nativeTLS: TLS
@@ -157,8 +158,8 @@ package final class NodeServer: Sendable {
             record, replicas, metrics, software: settings.software, admission: admission,
             storage: storage, registry: registry,
             isReady: { readiness.obstacle == nil },
-            look: { [folder, replicas, storage, node] in
-                await Self.look(node, readiness, replicas, storage, folder)
+            look: { [folder, replicas, storage, node, served] in
+                await Self.look(node, readiness, replicas, storage, folder, served)
             })
         self.native = native
         nativeEndpoint = try native.listen(at: settings.adminListen, tls: nativeTLS, on: loop) {
@@ -219,22 +220,31 @@ package final class NodeServer: Sendable {
         return urls
     }
 
+    /// Shows the state of the HTTPS certificate in health and metrics.
+    package func report(_ certificate: ServedCertificate) {
+        served.latest.withLock { $0 = certificate }
+    }
+
+    private final class CertificateReport: Sendable {
+        let latest = Mutex<ServedCertificate?>(nil)
+    }
+
     /// Updates the gauges.
     package func refreshMetrics() async {
-        var snapshot = await Self.look(node, readiness, replicas, storage, folder)
+        var snapshot = await Self.look(node, readiness, replicas, storage, folder, served)
         snapshot.storage = await storage.report()
         metrics.levels.show(snapshot)
     }
 
     package func health() async -> Health {
-        Health(await Self.look(node, readiness, replicas, storage, folder))
+        Health(await Self.look(node, readiness, replicas, storage, folder, served))
     }
 
     /// Runs on the shared thread pool, whichever executor the caller prefers, because it reads
     /// files.
     private static func look(
         _ node: UInt64, _ readiness: Readiness, _ replicas: Replicas, _ storage: NodeStorage,
-        _ folder: DataFolder
+        _ folder: DataFolder, _ served: CertificateReport
     ) async -> NodeMetricsSnapshot {
         await withTaskExecutorPreference(globalConcurrentExecutor) { @concurrent in
             var look = NodeMetricsSnapshot(node: node, obstacle: readiness.obstacle)
@@ -264,8 +274,10 @@ package final class NodeServer: Sendable {
             look.edgeCache = storage.client.edgeCache?.statistics
             look.zoneRoundTrips = await storage.client.zoneRoundTrips
             look.searchProblem = storage.searchIndexes.withLock { $0 }?.problem()
-            look.certificateTime = try? folder.readCertificates().timeLeft(
-                at: SystemClock.shared.wallTime())
+            let (date, https) = (SystemClock.shared.wallTime(), served.latest.withLock { $0 })
+            look.certificateTime = try? folder.readCertificates().timeLeft(at: date)
+            look.httpsCertificateTime = https?.timeLeft(at: date)
+            look.httpsProblem = https?.problem(at: date)
             return look
         }
     }

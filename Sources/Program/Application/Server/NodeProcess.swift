@@ -56,8 +56,10 @@ struct NodeProcess {
                 if failure.kind == .damagedStore { restart.replaceProcess() }
                 Terminal.exit(.failed)
             })
+        let certificate = try HTTPSCertificate(settings, folder, logger: log.logger(for: "http"))
         let clients = try await HTTPService(
-            GatewaySettings(settings, folder), folder, node: node, registry: registry, log: log,
+            GatewaySettings(settings, certificate: certificate?.first), folder, node: node,
+            registry: registry, log: log,
             on: loops)
         // A full disk must not stop the node. Admin commands then need --address.
         try? LocalAdminAccess(in: folder.path).write(address: node.nativeEndpoint.reachableLocally)
@@ -82,9 +84,10 @@ struct NodeProcess {
                 of: node, listeningAt: clients.endpoints[0], logger: logger)
         }
 
+        let renewal = Task { await certificate?.watch(clients, of: node) }
         let signals = try EventLoop(name: "signals", mayBlock: true)
         while await signals.nextRequest() == .reload {
-            await reloadCertificate(of: clients, folder)
+            await certificate?.refresh(clients, of: node, isForced: true)
             do {
                 try node.reload()
                 logger.info("certificate reloaded")
@@ -94,6 +97,7 @@ struct NodeProcess {
         }
         logger.info("stopping")
         setup.cancel()
+        renewal.cancel()
         adminSocket?.close()
         await clients.stopJobs()
         await node.stop()
@@ -102,20 +106,6 @@ struct NodeProcess {
         logger.info("stopped")
         _ = log.flush(within: .seconds(1))
         withExtendedLifetime(folder) {}
-    }
-
-    /// If the new certificate is unusable, the current one stays in use.
-    private func reloadCertificate(of clients: HTTPService, _ folder: DataFolder) async {
-        let logger = log.logger(for: "http")
-        do {
-            guard let certificate = try GatewaySettings.certificate(settings, folder) else {
-                return
-            }
-            await clients.replace(certificate: certificate)
-            logger.info("certificate reloaded")
-        } catch {
-            logger.error("certificate not reloaded", ["reason": .text("\(error)")])
-        }
     }
 
     private var nodeSettings: NodeServer.Settings {

@@ -71,10 +71,11 @@ package struct Health: Sendable {
                 "clock", .high,
                 "this machine's clock differs from most nodes'; synchronise it (timedatectl)")
         }
+        if let problem = look.httpsProblem { add("certificate", .high, problem) }
         if let left = look.certificateTime, left < .seconds(7 * 86_400) {
             let days = max(0, left.nanoseconds / 86_400_000_000_000)
             add(
-                "certificate", left < .seconds(86_400) ? .high : .warning,
+                "certificate", .high,
                 "the node's certificate expires in \(days) days, and is overdue for renewal; look "
                     + "for \"certificate\" in the node's log")
         }

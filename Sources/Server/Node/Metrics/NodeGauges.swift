@@ -39,6 +39,8 @@ package struct NodeMetricsSnapshot: Sendable {
     package var encryption: EncryptionReport?
     /// The time until the node's certificate expires. Nil if it can't be read.
     package var certificateTime: Duration?
+    package var httpsCertificateTime: Duration?
+    package var httpsProblem: String?
 
     package init(node: UInt64, obstacle: String? = nil) {
         self.node = node
@@ -125,8 +127,12 @@ struct GaugeList {
             $0.host.isClockOff ? 1 : 0
         }
         let certificate = registry.seconds(
-            "cairn_certificate_ttl_seconds", "Time until the node's certificate expires.")
-        set.append { look in if let time = look.certificateTime { certificate.set(time) } }
+            "cairn_certificate_ttl_seconds",
+            "Time until the first of the node's certificates expires, that for HTTPS included.")
+        set.append { look in
+            let times = [look.certificateTime, look.httpsCertificateTime].compactMap(\.self)
+            if let time = times.min() { certificate.set(time) }
+        }
         gauge("cairn_tasks_groups", "Groups that this node leads and has background tasks for.") {
             $0.tasks.groupCount
         }
