@@ -111,7 +111,10 @@ def test_an_unmounted_disk_is_not_written_to_and_administrators_are_told(start_c
     archive.mkdir()
     cluster.run("up", 1)
     eventually(lambda: "marker" in str(schedule(cluster)["last_error"]))
-    assert schedule(cluster)["state"] == "failing" and "the last backup failed" in cluster.admin("status")
+    assert schedule(cluster)["state"] == "failing" and not anna.api("GET", "admin/status")["healthy"]
+    status = cluster.attempt("status")
+    assert status.returncode == 1 and status.stdout.startswith("Degraded: backups are failing")
+    assert "the last backup failed" in status.stdout
 
     configure(cluster, grace_period="1s")
     wait_for_state(cluster, "overdue")

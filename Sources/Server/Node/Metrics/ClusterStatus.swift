@@ -42,7 +42,7 @@ extension NodeServer {
             let backups = await backupHealth()
             let regional = await backupHealth(of: regions)
             let hasAlarm = ([backups] + regional.map(\.health)).contains {
-                $0?.needsOperator == true
+                $0?.alarm != nil
             }
             let regionBackups = object(regional.map { ($0.name, $0.health?.json.content ?? .null) })
             let isWell = areNodesWell && !nodes.isEmpty && summary.state == .healthy

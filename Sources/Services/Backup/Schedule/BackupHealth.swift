@@ -25,7 +25,8 @@ package struct BackupHealth: Sendable {
     package init(_ schedule: BackupScheduleAnswer, at now: UInt64) {
         row = schedule.row
         let (history, policy) = (row.history, schedule.policy)
-        func elapsed(_ time: UInt64) -> UInt64 { now - min(now, time) }
+        // A backup that a wrong clock has dated far ahead must not count as new until then.
+        func elapsed(_ time: UInt64) -> UInt64 { max(now, time) - min(now, time) }
         age = history.backup.map { elapsed($0.time) }
         guard let destination = row.destination else {
             (state, problems) = (.off, [])
@@ -62,6 +63,16 @@ package struct BackupHealth: Sendable {
 
     /// Whether a restore might disappoint. One failed attempt isn't enough for that.
     package var needsOperator: Bool { state == .overdue || state == .unverified }
+
+    /// Why the cluster isn't healthy, if backups are the reason.
+    package var alarm: String? {
+        switch state {
+        case .off, .starting, .healthy: nil
+        case .failing: "backups are failing"
+        case .unverified: "a backup has failed its verification"
+        case .overdue: "backups are overdue"
+        }
+    }
 
     package var json: JSONValue {
         func json(_ outcome: BackupOutcome?, as name: String) -> JSONValue.Content {

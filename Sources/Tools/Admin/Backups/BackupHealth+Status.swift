@@ -21,12 +21,6 @@ extension BackupHealth {
             + (backup.map { "last good backup \(BackupTime.text(of: $0.time))" } ?? "none yet")
             + (verification.map { ", last verified \(BackupTime.text(of: $0.time))" } ?? "")
     }
-
-    /// Why the cluster isn't healthy, if backups are the reason.
-    var alarm: String? {
-        guard needsOperator else { return nil }
-        return state == .overdue ? "backups are overdue" : "a backup has failed its verification"
-    }
 }
 
 extension ClusterConnection {

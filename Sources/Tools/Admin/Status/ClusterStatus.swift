@@ -269,9 +269,9 @@ struct ClusterStatus: Sendable {
 
     var isWell: Bool { isServing && storage.state == .healthy && readOnlyReason.isEmpty }
 
-    /// Overdue backups need an operator, but are no reason to refuse or delay other work.
+    /// Failing backups need an operator, but are no reason to refuse or delay other work.
     var isHealthy: Bool {
-        isWell && backups?.needsOperator != true && regionAlarm == nil && coldAlarm == nil
+        isWell && backups?.alarm == nil && regionAlarm == nil && coldAlarm == nil
     }
 
     private var isAwaitingReplicaCheck: Bool { isServing && storage.state == .unknown }
@@ -419,6 +419,14 @@ struct ClusterStatus: Sendable {
         return isServing ? "some chunks are not fully replicated" : "a voter is far behind"
     }
 
+    private var singleCopyWarning: String? {
+        guard layout.placements.contains(where: { $0.count == 1 }), backups?.state == .off else {
+            return nil
+        }
+        return "each file has one copy, and no backup. Schedule backups to another disk: `cairn "
+            + "admin backup schedule set --backups FOLDER --new`"
+    }
+
     var text: String {
         let halt = groups.first(where: \.isHalted).map { "Group \($0.name) is halted." }
         let fence = readOnlyReason.isEmpty ? nil : "Read-only: \(Terminal.escaped(readOnlyReason))"
@@ -429,8 +437,10 @@ struct ClusterStatus: Sendable {
             isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
         let regionLines = layout.regions.map { $0.summary(groups) }
         let backupLines = (backups.map { [$0.summary] } ?? []) + regionLines
+        var head = [isHealthy ? "Healthy" : caveat ?? halt ?? fence ?? trouble]
+        if let singleCopyWarning { head.append("Warning: \(singleCopyWarning)") }
         let lines =
-            [isHealthy ? "Healthy" : caveat ?? halt ?? fence ?? trouble, "", nodeTable, ""]
+            head + ["", nodeTable, ""]
             + toleranceLines + shardLines + encryptionLines + backupLines + groupLines
             + (advice.isEmpty ? [] : ["", "Next:"] + advice.map { "  " + $0 })
         return lines.joined(separator: "\n")
@@ -438,7 +448,8 @@ struct ClusterStatus: Sendable {
 
     var json: JSONValue {
         object([
-            ("healthy", .boolean(isHealthy)), ("warning", caveat.map { .string($0) } ?? .null),
+            ("healthy", .boolean(isHealthy)),
+            ("warning", (caveat ?? singleCopyWarning).map { .string($0) } ?? .null),
             ("read_only", readOnlyReason.isEmpty ? .null : .string(readOnlyReason)),
             ("nodes", array(nodes.map(\.json))),
             ("groups", array(groups.map(\.json))), ("storage", storage.json.content),

@@ -2,7 +2,11 @@
 // where `level` is "ok", "unknown", "warning" or "error".
 import { countText, durationText, timeText } from "../base/format.js";
 
-const backupAlarms = { overdue: "are overdue", unverified: "failed verification" };
+const backupAlarms = {
+    failing: "are failing",
+    overdue: "are overdue",
+    unverified: "failed verification",
+};
 
 // Returns the nodes that aren't drained. A drained node has no work, so it may be switched off.
 function nodesInService({ nodes }) {
@@ -26,7 +30,7 @@ export function overallHealth(status) {
         return result("warning", `Degraded: problems on ${countText(troubledCount, "node")}`);
     }
     for (const { backups, suffix } of backupSchedules(status)) {
-        if (!backups?.needs_operator) continue;
+        if (!backupAlarms[backups?.state]) continue;
         return result("warning", `Degraded: backups${suffix} ${backupAlarms[backups.state]}`);
     }
     return status.healthy ? result("ok", "Healthy") : result("unknown", "Checking replicas");
