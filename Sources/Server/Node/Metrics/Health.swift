@@ -71,6 +71,15 @@ package struct Health: Sendable {
                 "clock", .high,
                 "this machine's clock differs from most nodes'; synchronise it (timedatectl)")
         }
+        if look.host.isTimeAhead {
+            let minutes = look.host.timeAhead.components.seconds / 60
+            add(
+                "clock", .high,
+                "the cluster's time is \(minutes < 120 ? "\(minutes) minutes" : "\(minutes / 60) hours") "
+                    + "ahead of the clock, and dates, links and rewind follow it. If the clock is "
+                    + "wrong, set it (timedatectl). If it was ahead earlier, the difference shrinks "
+                    + "by three hours a day")
+        }
         if let problem = look.httpsProblem { add("certificate", .high, problem) }
         if let left = look.certificateTime, left < .seconds(7 * 86_400) {
             let days = max(0, left.nanoseconds / 86_400_000_000_000)

@@ -123,8 +123,9 @@ struct GaugeList {
         gauge("cairn_data_free_bytes", "Free space on the file system with the data folder.") {
             $0.room?.byteCountFree
         }
-        gauge("cairn_clock_skewed", "1 while this machine's clock differs from most nodes'.") {
-            $0.host.isClockOff ? 1 : 0
+        gauge("cairn_clock_skewed", "1 while this machine's clock differs from the cluster's time.")
+        {
+            $0.host.isClockOff || $0.host.isTimeAhead ? 1 : 0
         }
         let certificate = registry.seconds(
             "cairn_certificate_ttl_seconds",

@@ -77,8 +77,8 @@ extension ReplicaHost {
     package func mark(
         _ group: UInt64, after time: UInt64, ticket: UInt64, client: any ResponseReceiver
     ) {
-        let bound = UInt64(max(0, date?.nanosecondsSince1970 ?? 0)) &+ 60_000_000_000
-        guard time <= max(bound, timeSeen) else {
+        // Backups must also work while the groups' time is ahead of the date.
+        guard time <= timeAgreed &+ 60_000_000_000 else {
             return client.answered(
                 ticket,
                 .refused(

@@ -38,6 +38,9 @@ package struct HostStatistics: Sendable {
     package var checkedGroupCount = 0
     package var disk = DiskState.well
     package var isClockOff = false
+    /// How far the groups' time is ahead of the nodes' clocks.
+    package var timeAhead = Duration.zero
+    package var isTimeAhead: Bool { timeAhead > .seconds(300) }
     /// The cluster's format version, as far as the node knows.
     package var clusterVersion: UInt32 = 0
     package var isStopping = false
@@ -73,6 +76,10 @@ extension ReplicaHost {
         statistics.checkedGroupCount = checkedCount
         statistics.disk = disk.reported
         statistics.isClockOff = clockDiffers
+        if let date {
+            let now = UInt64(max(0, date.nanosecondsSince1970))
+            statistics.timeAhead = .nanoseconds(timeSeen - min(now, timeSeen))
+        }
         statistics.clusterVersion = clusterVersion
         statistics.isStopping = isStopping
         return statistics
