@@ -150,7 +150,10 @@ package actor NodeMaintenance {
                 reconciler?.map?.shards[$0.key]?.state != .starting
             }
             let statuses = home.keys.compactMap { host.status(of: $0) }
-            let obstacle = Readiness.obstacle(statuses, in: home, through: before)
+            let obstacle =
+                host.isDiskHanging
+                ? "the disk of the data folder doesn't respond; check it (dmesg)"
+                : Readiness.obstacle(statuses, in: home, through: before)
             let committed = Dictionary(uniqueKeysWithValues: statuses.map { ($0.group, $0.commit) })
             for group in host.localGroups {
                 guard let status = host.status(of: group) else { continue }

@@ -95,6 +95,9 @@ extension ReplicaHost {
         return busyTicks >= settings.raft.diskStallTicks
     }
 
+    /// Whether the journal has been stalled for so long that requests time out.
+    package var isDiskHanging: Bool { logQueue.busyTicks(at: tick) ?? 0 >= settings.requestTicks }
+
     /// Updates and reports the disk's state. Called on every tick.
     func checkDisk() -> DiskHealth {
         if disk.update(isStalled: isDiskStalled, isFull: !takesWrites, at: tick) {
