@@ -51,10 +51,16 @@ extension StorageMaintenance {
         var deleted: [PieceKind: (count: UInt64, byteCount: UInt64)] = [:]
         /// The time since the last search.
         var rested = Duration.zero
+        /// The number of searches since the node has started.
+        var searchCount = 0
     }
 
     /// The maximum number of garbage candidates that are tracked. This many take 50 MB of memory.
     private static let suspectedCountMax = 1_000_000
+
+    /// Garbage needs two searches by one process, so the first two come early. Otherwise a server
+    /// that is switched off at night would never collect any.
+    private static let pausesAfterStart: [Duration] = [.seconds(300), .seconds(1_800)]
 
     var garbageCheckInterval: Duration { min(settings.garbageCollectionInterval, .seconds(10)) }
     var deletionInterval: Duration {
@@ -64,7 +70,9 @@ extension StorageMaintenance {
     /// Searches when the interval has passed, or earlier if the disk is nearly full.
     func searchForGarbage() async -> Next {
         garbage.rested += garbageCheckInterval
-        guard await report().isNearlyFull || garbage.rested >= settings.garbageCollectionInterval
+        let early = Self.pausesAfterStart.dropFirst(garbage.searchCount).first
+        let interval = settings.garbageCollectionInterval
+        guard await report().isNearlyFull || garbage.rested >= min(interval, early ?? interval)
         else { return .after(garbageCheckInterval) }
         garbage.rested = .zero
         guard !isStopped, let view = await client.view else { return .after(garbageCheckInterval) }
@@ -75,6 +83,7 @@ extension StorageMaintenance {
         await condemnFragments(view)
         await condemnGarbage(view)
         garbage.suspected = garbage.found
+        garbage.searchCount += 1
         return .after(garbageCheckInterval)
     }
 
