@@ -82,7 +82,9 @@ final class TierDisk: FileSystem, @unchecked Sendable {
             base.machine.contentOffset + place.range.lowerBound + RecordLocation.headerByteCount
             + place.byteCount
         guard damaged[kind, default: []].insert(place).inserted else { return }
-        base.machine.disk.flipBit(8 * end - 1, of: path)
+        // Encryption garbles a block of 16 bytes. If the record has only one of them, it may survive.
+        let padding = base.machine.contentOffset > 0 ? end % 16 : 0
+        base.machine.disk.flipBit(8 * (end - padding) - 1, of: path)
     }
 
     func isDamaged(_ place: RecordLocation, _ kind: PieceKind) -> Bool {

@@ -179,6 +179,7 @@ final class EncryptedFile: File, @unchecked Sendable {
         case .damaged: throw damage("read")
         case .encrypted(let cipher):
             let size = try byteCount(cipher.header.mode)
+            guard offset < size else { return }
             let end = offset + buffer.byteCountFree
             guard offset % Self.page == 0, end % Self.sector == 0,
                 end <= size || size % Self.sector == 0

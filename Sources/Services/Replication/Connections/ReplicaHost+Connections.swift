@@ -522,7 +522,7 @@ extension ReplicaHost {
             else { return }
             if case .propose(let id, var commands) = message.body {
                 peers[node]?.forwardedTick = tick
-                stamp(&commands, of: group)
+                if date != nil { stamp(&commands, of: group) }
                 message = Raft.Message(
                     from: message.from, to: message.to, incarnation: message.incarnation,
                     term: message.term, body: .propose(id, commands))

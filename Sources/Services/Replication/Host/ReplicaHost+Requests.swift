@@ -223,6 +223,12 @@ extension ReplicaHost {
         var commands = slot.requests.commands
         slot.requests.commands = []
         slot.requests.commandWaiters = []
+        // Without a date the commands would get an old time, and their stored answers would expire
+        // with the next stamp. A group with other voters needs a peer anyway, which sends its date.
+        if date == nil, !slot.core.membership.isOnlyCopy(at: identity.node) {
+            for waiter in waiters { answer(slot, waiter, .refused(noLeader(of: group))) }
+            return
+        }
         // Stamp the commands before they are shared, so that writing the time doesn't copy them.
         stamp(&commands, of: group)
         var first = 0
