@@ -1,5 +1,6 @@
 internal import Backup
 internal import Cluster
+internal import Control
 package import JSON
 internal import Placement
 internal import Raft
@@ -45,9 +46,16 @@ extension NodeServer {
                 $0?.alarm != nil
             }
             let regionBackups = object(regional.map { ($0.name, $0.health?.json.content ?? .null) })
+            let settings = try? await LocalControlClient(replicas).queryLocal(
+                .settings(SettingsQuery()))
+            var readOnlyReason = ""
+            if case .settings(let values)? = settings {
+                readOnlyReason = values[.readOnlyReason].text ?? ""
+            }
             let isWell = areNodesWell && !nodes.isEmpty && summary.state == .healthy
             return object([
-                ("healthy", .boolean(isWell && !hasAlarm)),
+                ("healthy", .boolean(isWell && !hasAlarm && readOnlyReason.isEmpty)),
+                ("read_only", readOnlyReason.isEmpty ? .null : .string(readOnlyReason)),
                 ("failure_tolerance", number(spareCounts.min() ?? 0)),
                 ("file_data_failure_tolerance", number(summary.failureTolerance(of: placements))),
                 ("nodes", array(nodes.map { Self.json(of: $0, problems[$0.node]) })),

@@ -23,6 +23,7 @@ export function overallHealth(status) {
     } unreachable`;
     if (mayFail < 0) return result("error", `Unavailable: ${unreachable}`);
     if (storage.chunks_lost > 0) return result("error", "Critical: some file data is unreadable");
+    if (status.read_only) return result("warning", `Read-only: ${status.read_only}`);
     if (downCount > 0) return result("warning", `Degraded: ${unreachable}`);
     if (storage.state === "degraded") return result("warning", "Degraded: replicas are missing");
     const troubledCount = nodes.filter((node) => node.problems.length > 0).length;
