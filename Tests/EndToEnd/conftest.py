@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 from xdist.scheduler import LoadScopeScheduling
 
-pytest.register_assert_rewrite("harness.accounts", "harness.computers", "search.searcher", "teams.members")
+pytest.register_assert_rewrite(
+    "harness.accounts", "harness.computers", "search.searcher", "survival.servers", "teams.members")
 
 from harness.cluster import Cluster, cluster
 from harness.machine import FOLDER, ROOT, TRUSTED_CERTIFICATES, mounts_below, require, temporary_folder

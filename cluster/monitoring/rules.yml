@@ -223,7 +223,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: its certificate expires in {{ $value | humanizeDuration }}"
-          action: It should have been renewed automatically; the node's log says why it was not.
+          action: Renew your own HTTPS certificate. Others are renewed automatically, and the node's log says why not.
       - alert: CairnMemory
         expr: cairn_raft_entries_bytes / cairn_raft_entries_max_bytes > 0.9
         for: 5m

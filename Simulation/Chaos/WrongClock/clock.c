@@ -1,5 +1,7 @@
-/* Preloaded into a process: shifts its wall clock by CLOCK_OFF_SECONDS, and nothing else. The
+/* Preloaded into a process: shifts its wall clock by CLOCK_OFF_SECONDS, and nothing else. With
+ * CLOCK_OFF_FILE, the seconds are in that file, and may change while the process runs. The
  * usual tool, libfaketime, always shifts timers of the monotonic clock too. */
+#include <fcntl.h>
 #include <stdlib.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
@@ -8,7 +10,13 @@
 
 static long offset(void) {
     const char *text = getenv("CLOCK_OFF_SECONDS");
-    return text ? atol(text) : 0;
+    const char *path = getenv("CLOCK_OFF_FILE");
+    if (!path) return text ? atol(text) : 0;
+    char content[32] = {0};
+    int file = open(path, O_RDONLY | O_CLOEXEC);
+    ssize_t count = read(file, content, sizeof content - 1);
+    close(file);
+    return count > 0 ? atol(content) : 0;
 }
 
 int clock_gettime(clockid_t clock, struct timespec *now) {

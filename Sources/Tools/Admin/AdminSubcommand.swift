@@ -83,8 +83,9 @@ package enum AdminSubcommand: Sendable {
         case .upgradeStatus, .upgradeFinish:
             try await UpgradeCommands(admin: AdminCommands(settings)).run(self)
         case .backupCreate, .backupList, .backupVerify, .backupRemove, .backupRestore,
-            .backupExport, .backupUnfence:
+            .backupUnfence:
             try await BackupCommands(settings, folders).run(self)
+        case .backupExport: try await BackupCommands.export(settings, folders)
         case .backupScheduleSet, .backupScheduleShow, .backupScheduleRun, .backupScheduleOff:
             try await BackupScheduleCommands(admin: AdminCommands(settings)).run(self)
         case .backupKeyList, .backupKeyAdd, .backupKeyRemove:

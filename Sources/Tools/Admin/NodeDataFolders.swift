@@ -31,6 +31,12 @@ package protocol NodeDataFolders: Sendable {
         _ archive: BackupArchive, _ manifest: BackupManifest, at time: UInt64, to folder: String,
         account: String?, path: String
     ) async throws -> ExportedFiles
+
+    /// The same from the data folder of a stopped node. `key` is called if that is encrypted.
+    func export(
+        node data: String, key: () throws -> UnlockKey?, to folder: String, account: String?,
+        path: String
+    ) async throws -> ExportedFiles
 }
 
 package struct ExportedFiles: Sendable {

@@ -41,9 +41,24 @@ struct LocalNodes: NodeDataFolders {
         _ archive: BackupArchive, _ manifest: BackupManifest, at time: UInt64, to folder: String,
         account: String?, path: String
     ) async throws -> ExportedFiles {
-        let counts = try await BackupExport.run(
-            archive, manifest, at: time, to: folder, account: account, path: path)
-        return ExportedFiles(
+        ExportedFiles(
+            try await FileExport.run(
+                archive, manifest, at: time, to: folder, account: account, path: path))
+    }
+
+    func export(
+        node data: String, key: () throws -> UnlockKey?, to folder: String, account: String?,
+        path: String
+    ) async throws -> ExportedFiles {
+        ExportedFiles(
+            try await FileExport.run(
+                fromNode: data, key: key, to: folder, account: account, path: path))
+    }
+}
+
+extension ExportedFiles {
+    fileprivate init(_ counts: FileExport.Counts) {
+        self.init(
             count: counts.fileCount, byteCount: counts.byteCount,
             skippedCount: counts.skippedCount, failures: counts.failures)
     }

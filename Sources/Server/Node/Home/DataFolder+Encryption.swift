@@ -114,7 +114,13 @@ extension DataFolder {
         return try files(at: disk.path + "/volumes") { plain.contains($0) }
     }
 
-    private func files(
+    /// The volumes of a disk, whether or not a conversion has reached them.
+    func anyVolumes(on disk: ChunkDisk) throws(FileError) -> any FileSystem {
+        let isConverting = Self.hasMarker(path)
+        return try files(at: disk.path + "/volumes") { _ in isConverting }
+    }
+
+    func files(
         at root: String, mayBePlain: @escaping @Sendable (String) -> Bool = { _ in false }
     ) throws(FileError) -> any FileSystem {
         let base = try OSFileSystem(root: root)

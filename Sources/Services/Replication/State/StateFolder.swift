@@ -45,7 +45,7 @@ struct StateFolder: Sendable {
         do throws(StoreError) {
             let reason = try damageReason()
             if let reason, maySetAside { throw StoreError(.corrupt, reason) }
-            if reason != nil { try? remove("\(Self.name)/\(Self.damageMarkerName)") }
+            if reason != nil { removeDamageMark() }
             return OpenedStore(
                 store: try openStore(), notice: isMissing ? .storeMissing : nil,
                 isLost: isMissing || names.contains(Self.lossName), isDamaged: reason != nil)
@@ -93,6 +93,9 @@ struct StateFolder: Sendable {
             return true
         } catch { return false }
     }
+
+    /// If the mark stays, the next start checks again whether it can do without the store.
+    func removeDamageMark() { try? remove("\(Self.name)/\(Self.damageMarkerName)") }
 
     /// The reason why the store was marked as damaged, or nil if it wasn't.
     private func damageReason() throws(StoreError) -> String? {

@@ -5,10 +5,10 @@ internal import Platform
 
 /// The options that say where an archive of backups is, and how to open it.
 package enum ArchiveFlags {
+    private static let backupsHelp =
+        "The archive: a folder, ideally on another machine's disk, or s3://BUCKET/PREFIX."
     package static let backups = Key(
-        required: "backups", .path,
-        help: "The archive: a folder, ideally on another machine's disk, or s3://BUCKET/PREFIX.",
-        reach: .outsideFile)
+        required: "backups", .path, help: backupsHelp, reach: .outsideFile)
     package static let endpoint = Key(
         optional: "endpoint", .string, help: "The URL of the S3 store.", reach: .outsideFile)
     package static let region = Key(
@@ -27,6 +27,12 @@ package enum ArchiveFlags {
 
     package static let section = HelpSection(
         "Archive", [backups, endpoint, region, credentials, timeout] + unlock.keys)
+
+    static let optionalBackups = Key(
+        optional: "backups", .path, help: backupsHelp, reach: .outsideFile)
+    /// For a command that can do without an archive.
+    static let optionalSection = HelpSection(
+        "Archive", [optionalBackups, endpoint, region, credentials, timeout] + unlock.keys)
 
     package static func location(_ settings: Settings, timeout fixed: Duration? = nil) throws
         -> ArchiveLocation

@@ -141,12 +141,17 @@ struct BackupCommands {
     private static let path = Key(
         "path", .string, default: "/", help: "Export only this folder or file.", reach: .flag)
 
+    private static let exportedNode = Key(
+        optional: "data", .path,
+        help: "The data folder of a stopped node, instead of --backups. It may be damaged, and is "
+            + "left unchanged. --key-file is then the node's key.", reach: .flag)
+
     static let export = AdminCLICommand(
-        "export", summary: "Export plain files from a backup.",
+        "export", summary: "Export plain files from a backup, or from a stopped node.",
         discussion:
             "The cluster doesn't need to be running. Existing files are skipped, so repeating the "
-            + "command resumes an interrupted export. To export the current state, run "
-            + "`cairn admin backup create` first.",
+            + "command resumes an interrupted export. Files that can't be read are listed, and "
+            + "the exit code is then 1.",
         examples: [
             Example(
                 "cairn admin export --backups /mnt/backups --to /mnt/files",
@@ -155,9 +160,13 @@ struct BackupCommands {
                 "cairn admin export --backups /mnt/backups --to . --user anna --path Photos "
                     + "--at 2026-11-21T20:15:00Z",
                 "Export a folder as it was at that time, even if it has been deleted since."),
+            Example(
+                "cairn admin export --data /var/lib/cairn/data --to /mnt/files",
+                "Export the files of a server that no longer starts."),
         ],
         sections: [
-            ArchiveFlags.section, HelpSection("Backup", [at, to, user, path, Terminal.json]),
+            HelpSection("Options", [exportedNode, at, to, user, path, Terminal.json]),
+            ArchiveFlags.optionalSection,
         ],
         action: .backupExport)
 
@@ -177,7 +186,6 @@ struct BackupCommands {
         case .backupList: try list()
         case .backupVerify: try await verify()
         case .backupRemove: try await remove()
-        case .backupExport: try await export()
         case .backupUnfence: try await unfence()
         default: try await restore()
         }
@@ -449,6 +457,26 @@ struct BackupCommands {
             ? (try archive.backup(for: time), time) : try archive.backup(forSecond: time)
     }
 
+    static func export(_ settings: Settings, _ folders: any NodeDataFolders) async throws {
+        guard let data = settings[exportedNode] else {
+            guard settings[ArchiveFlags.optionalBackups] != nil else {
+                throw UsageError(description: "specify --backups or --data")
+            }
+            return try await BackupCommands(settings, folders).export()
+        }
+        if case .flag = settings.source(of: ArchiveFlags.optionalBackups) {
+            throw UsageError(description: "specify only one of --backups and --data")
+        }
+        guard settings[at] == nil else {
+            throw UsageError(
+                description: "--at needs --backups, because a node has only the present")
+        }
+        let files = try await folders.export(
+            node: data, key: { try ArchiveFlags.key(settings) }, to: settings[to],
+            account: settings[user], path: settings[path])
+        if !report(files, at: nil, settings) { Terminal.exit(.failed) }
+    }
+
     private func export() async throws {
         let archive = try archive()
         let lock = try await storage.waitForLock()
@@ -456,25 +484,30 @@ struct BackupCommands {
         let (backup, moment) = try chosen(in: archive)
         // A damaged backup may still have the wanted files.
         try? await checkRegions(of: backup.manifest, in: archive)
-        let folder = settings[Self.to]
         let files = try await nodeFolders.export(
-            archive, backup.manifest, at: moment, to: folder, account: settings[Self.user],
-            path: settings[Self.path])
+            archive, backup.manifest, at: moment, to: settings[Self.to],
+            account: settings[Self.user], path: settings[Self.path])
+        if !Self.report(files, at: moment, settings) { fail(releasing: lock) }
+    }
+
+    /// Returns whether the export is complete.
+    private static func report(_ files: ExportedFiles, at moment: UInt64?, _ settings: Settings)
+        -> Bool
+    {
         var text =
-            "Exported \(files.count) files (\(shortByteCount(files.byteCount))) to \(folder), as "
-            + "of \(BackupTime.text(of: moment))"
+            "Exported \(files.count) files (\(shortByteCount(files.byteCount))) to \(settings[to])"
+        if let moment { text += ", as of \(BackupTime.text(of: moment))" }
         if files.skippedCount > 0 { text += "; skipped \(files.skippedCount) existing files" }
-        say(
+        settings.say(
             text,
             object([
                 ("files", number(files.count)), ("bytes", number(files.byteCount)),
                 ("skipped", number(files.skippedCount)),
                 ("failures", array(files.failures.map { JSONValue(.string($0)) })),
-                ("at", .string(BackupTime.name(of: moment))),
+                ("at", moment.map { .string(BackupTime.name(of: $0)) } ?? .null),
             ]))
-        guard !files.failures.isEmpty else { return }
         for failure in files.failures { Terminal.say(Terminal.escaped(failure) + "\n") }
-        fail(releasing: lock)
+        return files.failures.isEmpty
     }
 
     private func restore() async throws {

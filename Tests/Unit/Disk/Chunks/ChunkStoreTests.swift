@@ -127,6 +127,29 @@ import World
         #expect(try open().reader().content(of: id(of: Self.first)) == nil)
     }
 
+    @Test func `a damaged chunk counts as missing, also after a crash, until it is written again`()
+        throws
+    {
+        let disk = InMemoryDisk()
+        let id = id(of: Self.first)
+        var store = try open(MemoryStore(on: disk))
+        try store.write([chunk(Self.first)], at: 0)
+        try damageVolume { $0[200] ^= 4 }
+        try store.markDamaged(id)
+        try store.recheck(id)
+        for isRestarted in [false, true] {
+            if isRestarted { store = try open(MemoryStore(on: disk)) }
+            #expect(store.damaged == [id])
+            #expect(store.inventory.byteCounts(of: [id], at: 0) == [nil])
+            #expect(try store.reader().byteCounts(of: [id], at: 0) == [nil])
+            #expect(try !store.isDurable(id, at: 0))
+        }
+        try store.write([chunk(Self.first)], at: 0)
+        #expect(store.damaged.isEmpty)
+        #expect(store.inventory.byteCounts(of: [id], at: 0) == [Self.first.count])
+        #expect(try store.reader().content(of: id) == Self.first)
+    }
+
     @Test(arguments: [false, true], [false, true])
     func `a truncated or zeroed volume is noticed, and its chunks can be replaced`(
         isTruncated: Bool, isRestarted: Bool

@@ -24,6 +24,15 @@ import World
         }
     }
 
+    @Test func `a file that ends within its first sector reads as empty`() throws {
+        let host = Host()
+        try host.files().put(text(2_000), in: "file")
+        try host.disk.open("file", OpenMode(.mustExist)).truncate(byteCount: 4_096 + 100)
+        let file = try host.files().open("file", OpenMode(.mustExist))
+        #expect(try file.byteCount() == 0)
+        #expect(try file.read(4_096, at: 0) == [])
+    }
+
     @Test(arguments: 0..<10 as Range<UInt64>)
     func `an encrypted file behaves like a plain one`(seed: UInt64) throws {
         var random = SeededRandom(seed: seed)

@@ -29,6 +29,14 @@ import World
         #expect(health.problems.first?.message.contains("this node's disk") == true)
     }
 
+    @Test func `metadata without a usable second copy is more than a warning`() {
+        var look = NodeMetricsSnapshot(node: 1)
+        (look.host.beyondRepair, look.host.fenced, look.host.withoutSecondCopy) = ([1], [1], [2])
+        let problems = Health(look).problems
+        #expect(problems.map(\.part) == ["state", "state"])
+        #expect(problems.allSatisfy { $0.severity == .high })
+    }
+
     @Test func `fenced replicas, a wrong clock and an expiring certificate degrade health`() {
         var look = NodeMetricsSnapshot(node: 1)
         look.host.fenced = [7]

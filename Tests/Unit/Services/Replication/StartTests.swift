@@ -2,6 +2,8 @@ import Journal
 import KeyValue
 import Raft
 @testable import Replication
+import Schema
+import Synchronization
 import Testing
 import VirtualWorld
 import World
@@ -88,6 +90,22 @@ import World
             simulator.run(for: .seconds(12))
         }
 
+        func logBase() throws -> LogIndex {
+            let base = Mutex<LogIndex?>(nil)
+            host?.enter { host in
+                let index = host.groups[StartTests.group]?.core.baseIndex
+                base.withLock { $0 = index }
+            }
+            simulator.run(for: .seconds(1))
+            return try #require(base.withLock { $0 })
+        }
+
+        /// The digest of the state in the store.
+        func digest() throws -> StateDigest {
+            let row = try MemoryStore(on: device).read(GroupKeys(group: StartTests.group).applied)
+            return StateDigest(try AppliedState(decoding: try #require(row)).digest)
+        }
+
         func answered(_ ticket: UInt64, _ answer: Answer) { answers.append(answer) }
 
         func isNoticed(_ isIt: (NodeEvent) -> Bool) -> Bool { notices.contains(where: isIt) }
@@ -133,6 +151,46 @@ import World
         #expect(subject.startCount == 2)
     }
 
+    private static let copy = "\(Node.snapshotFolder)/\(group).copy"
+
+    @Test(arguments: ["silent", "applied row", "whole store"])
+    func `a damaged state is rebuilt from its second copy and the log`(_ damage: String) throws {
+        let subject = Subject(keepsLog: false)
+        try subject.boot(isNew: true)
+        subject.openSessions(100)
+        // These are too few for a new copy.
+        subject.openSessions(3)
+        let (before, keys) = (try subject.digest(), GroupKeys(group: Self.group))
+        #expect(try subject.logBase() > .zero)
+        switch damage {
+        case "silent":
+            #expect(subject.device.damage(.silent, in: keys.state) { _ in 0 } != nil)
+            subject.openSessions(0)
+            #expect(subject.failures.map(\.kind) == [.damagedStore])
+        case "applied row":
+            let row = KeyRange(from: keys.applied, to: keys.applied + [0])
+            #expect(subject.device.damage(.unreadable, in: row) { _ in 0 } != nil)
+        default: try subject.machine.disk.remove(Node.stateFolder)
+        }
+        try subject.boot()
+        #expect(subject.isNoticed { if case .rebuiltFromCopy = $0 { true } else { false } })
+        #expect(subject.startCount == 2)
+        #expect(try subject.digest() == before)
+    }
+
+    @Test func `a damaged second copy is found and written again`() throws {
+        let subject = Subject(keepsLog: false)
+        try subject.boot(isNew: true)
+        subject.openSessions(100)
+        let (intact, digest) = (subject.machine.disk.content(of: Self.copy), try subject.digest())
+        subject.machine.disk.flipBit(8 * (try #require(intact).count - 1), of: Self.copy)
+        subject.openSessions(0)
+        #expect(subject.isNoticed { if case .secondCopyDamaged = $0 { true } else { false } })
+        try subject.machine.disk.remove(Node.stateFolder)
+        try subject.boot()
+        #expect(try subject.digest() == digest)
+    }
+
     @Test func `the last copy of a state is not discarded because of damage`() throws {
         let subject = Subject(keepsLog: false)
         try subject.boot(isNew: true)
@@ -142,6 +200,9 @@ import World
         // No command hits this damage, so the group stays in service.
         let keys = GroupKeys(group: Self.group)
         #expect(subject.device.damage(.silent, in: keys.state) { _ in 0 } != nil)
+        subject.machine.kill()
+        try subject.machine.disk.remove(Self.copy)
+        try subject.boot()
         subject.openSessions(1)
         #expect(
             subject.isNoticed {
@@ -164,13 +225,13 @@ import World
         #expect(subject.device.damage(.unreadable, in: row) { _ in 0 } != nil)
         for count in 1...2 {
             try subject.boot()
-            #expect(subject.startCount == 1)
+            #expect(subject.startCount == 2)
             #expect(subject.failures.count == count)
             #expect(subject.failures.last?.description.contains("no other node") == true)
         }
         subject.device.restore(image)
         try subject.boot()
-        #expect(subject.startCount == 2)
+        #expect(subject.startCount == 3)
         subject.openSessions(1)
         guard case .opened? = subject.answers.last else {
             Issue.record("\(String(describing: subject.answers.last))")

@@ -10,11 +10,11 @@ package import Schema
 internal import Storage
 internal import World
 
-/// Writes the files of a backup as plain files, a folder for each account. It needs no cluster.
+/// Writes the files of a backup or a stopped node as plain files, a folder for each account.
 ///
 /// Existing files are left unchanged, so an interrupted export resumes. An existing file with a
 /// different length or time is reported.
-package struct BackupExport {
+package struct FileExport {
     package struct Counts: Sendable {
         package var fileCount = 0
         package var byteCount = 0
@@ -23,13 +23,21 @@ package struct BackupExport {
         package var failures: [String] = []
     }
 
-    private let archive: BackupArchive
-    private let time: UInt64
+    /// The drives to export, and their contents.
+    struct Source {
+        let applier: Applier
+        let time: UInt64
+        /// Passes the bytes of these chunks to the function, in order.
+        let read: ([Digest], ([UInt8]) throws -> Void) throws -> Void
+        /// The reasons why the drives may be incomplete.
+        var gaps: [String] = []
+    }
+
+    private let source: Source
     private let folder: String
     private let files: OSFileSystem
     private var counts = Counts()
-
-    /// A folder inside the target, for the restored state and the file being written.
+    /// A folder inside the target, for the metadata and the file being written.
     private static let scratch = ".cairn-export"
 
     /// Exports the files of all accounts, or of one account, as of `time`. `path` selects a folder.
@@ -37,38 +45,49 @@ package struct BackupExport {
         _ archive: BackupArchive, _ manifest: BackupManifest, at time: UInt64, to folder: String,
         account: String?, path: String
     ) async throws -> Counts {
+        try await run(to: folder, account: account, path: path) { scratch, lane in
+            let applier = ClusterRestore.applier(
+                on: try RocksStore(in: scratch), try OSFileSystem(root: scratch), folder: ".", lane)
+            try applier.assumeIsolated { applier in
+                for group in manifest.groups where group.group != StateMachineFactory.map {
+                    try archive.restore(group, at: time, into: applier)
+                }
+            }
+            return Source(applier: applier, time: time) { ids, take in
+                for chunk in archive.blobs(ids.map(\.array)) { try take(chunk.bytes.get()) }
+            }
+        }
+    }
+
+    /// `open` gets the path of an empty folder, and runs on the lane that it gets.
+    static func run(
+        to folder: String, account: String?, path: String,
+        open: @escaping @Sendable (_ scratch: String, EventLoop) throws -> Source
+    ) async throws -> Counts {
         try SmallFile.makeFolder(folder, isWorldReadable: true)
         let files = try OSFileSystem(root: folder)
         let lane = try EventLoop(name: "export", mayBlock: true)
         defer { lane.stop() }
         return try await onLane(lane) {
-            var export = BackupExport(archive: archive, time: time, folder: folder, files: files)
-            try export.removeScratch()
+            if try files.list(".").contains(scratch) {
+                try DataFolder.removeTree(scratch, in: files)
+            }
             try files.makeFolder(scratch)
-            defer { try? export.removeScratch() }
-            let applier = ClusterRestore.applier(
-                on: try RocksStore(in: "\(folder)/\(scratch)"), files, folder: scratch, lane)
-            return try applier.assumeIsolated { applier in
-                for group in manifest.groups where group.group != StateMachineFactory.map {
-                    try archive.restore(group, at: time, into: applier)
-                }
+            defer { try? DataFolder.removeTree(scratch, in: files) }
+            let source = try open("\(folder)/\(scratch)", lane)
+            var export = FileExport(source: source, folder: folder, files: files)
+            export.counts.failures = source.gaps
+            return try source.applier.assumeIsolated { applier in
                 try export.export(account: account, path: path, from: applier)
                 return export.counts
             }
         }
     }
 
-    private init(archive: BackupArchive, time: UInt64, folder: String, files: OSFileSystem) {
-        self.archive = archive
-        self.time = time
+    private init(source: Source, folder: String, files: OSFileSystem) {
+        self.source = source
         self.folder = folder
         self.files = files
-    }
-
-    private func removeScratch() throws {
-        guard try files.list(".").contains(Self.scratch) else { return }
-        for name in try files.list(Self.scratch) { try files.remove("\(Self.scratch)/\(name)") }
-        try files.remove(Self.scratch)
     }
 
     // MARK: Drives
@@ -76,7 +95,7 @@ package struct BackupExport {
     private mutating func export(
         account name: String?, path: String, from applier: isolated Applier
     ) throws {
-        let drives = try RestoredUserDriveReader.all(at: time, in: applier).filter {
+        let drives = try RestoredUserDriveReader.all(at: source.time, in: applier).filter {
             name == nil || $0.ownerName == name
         }
         guard !drives.isEmpty else { throw RestoreError.refused("it has no account \(name ?? "")") }
@@ -147,8 +166,8 @@ package struct BackupExport {
                 break
             }
             if let data = answer.data { try write(data, to: file, &offset) }
-            for chunk in archive.blobs(ChunkList.decoded(answer.chunks).map { $0.id.array }) {
-                try write(chunk.bytes.get(), to: file, &offset)
+            try source.read(ChunkList.decoded(answer.chunks).map(\.id)) {
+                try write($0, to: file, &offset)
             }
             page += 1
             if page >= answer.pageCount { break }

@@ -1,0 +1,111 @@
+"""A single server survives damage to its chunks, their index and their disk."""
+
+import pytest
+
+from harness.waiting import eventually
+from survival.servers import damage_content, flip_bit
+
+
+@pytest.mark.smoke
+def test_damage_outlasts_a_restart_and_an_upload_of_the_same_bytes_heals_it(server):
+    user, film = server.user, server.user.home / "film"
+    film.write_bytes(server.put("film", 6 << 20))
+    user.cairn("put", film, "original")
+    server.files["original"] = server.files["copy"] = server.files.pop("film")
+    user.cairn("rm", "--permanent", "--yes", "film")
+    damage_content(server.data / "chunks/volumes", server.files["copy"])
+    scrub = server.cluster.attempt("storage", "scrub")
+    assert scrub.returncode == 1 and "no intact replica" in scrub.stdout
+
+    server.cluster.run("kill", 1)
+    assert not server.start()
+    assert server.status().returncode == 1 and server.lost() == ["/original"]
+    user.cairn("put", film, "copy")
+    assert server.is_readable("copy") and server.is_readable("original")
+    assert server.lost() == []
+
+
+@pytest.mark.parametrize("command", ["put", "append", "sync"])
+def test_an_upload_does_not_rely_on_an_only_replica_that_nobody_has_found_damaged(server, command):
+    user, folder = server.user, server.user.home / "folder"
+    folder.mkdir()
+    content = server.put("scratch", 9 << 20)
+    (folder / "film").write_bytes(content)
+    user.cairn("put", folder / "film", "first")
+    damage_content(server.data / "chunks/volumes", content)
+    if command == "sync":
+        user.cairn("sync", folder, "--remote", "/synced", "--once")
+    else:
+        content += b"more" * (command == "append")
+        (folder / "film").write_bytes(content)
+        user.cairn("put", folder / "film", "second")
+    user.cairn("get", "synced/film" if command == "sync" else "second", "back")
+    assert (user.home / "back").read_bytes() == content
+
+
+def test_a_chunk_that_can_be_read_again_is_no_longer_lost(server):
+    content = server.put("photo", 300_000)
+    volume = next((server.data / "chunks/volumes").iterdir())
+    offset = volume.read_bytes().index(content[1000:1064])
+    flip_bit(volume, offset)
+    assert not server.is_readable("photo") and server.lost() == ["/photo"]
+    flip_bit(volume, offset)
+    server.cluster.admin("storage", "scrub")
+    assert server.is_readable("photo") and server.lost() == []
+
+
+@pytest.mark.smoke
+def test_scheduled_backups_bring_lost_chunks_back_and_newer_files_are_named(server, tmp_path):
+    earlier = server.put("report", 200_000)
+    server.put("report", 200_000)
+    server.cluster.admin("settings", "set", "backup.interval", "1h")
+    server.schedule_backups(tmp_path / "archive")
+    for content in earlier, server.files["report"], server.put("newer", 200_000):
+        damage_content(server.data / "chunks/volumes", content)
+    server.cluster.attempt("storage", "scrub")
+    eventually(lambda: server.lost() == ["/newer"])
+    assert server.is_readable("report")
+    assert server.user.api("GET", f"files/{server.ids['report']}/download?version=1") == earlier
+
+
+def test_scheduled_backups_refill_a_replaced_disk(server, tmp_path):
+    # A node reports at most a hundred lost chunks.
+    for number in range(250):
+        server.put(f"photo-{number}", 20_000)
+    server.schedule_backups(tmp_path / "archive")
+    server.cluster.run("down")
+    server.cluster.replace_chunk_disk()
+    assert not server.start()
+    eventually(lambda: server.status().returncode == 0)
+    assert all(map(server.is_readable, server.files))
+
+
+def test_the_runbook_for_lost_chunks_works_with_a_backup_that_was_made_by_hand(server, tmp_path):
+    user, content = server.user, server.put("film", 6 << 20)
+    server.cluster.back_up(tmp_path / "archive")
+    damage_content(server.data / "chunks/volumes", content)
+    assert not server.is_readable("film") and server.lost() == ["/film"]
+    server.cluster.admin("export", "--backups", tmp_path / "archive", "--to", user.home, "--user", user.name)
+    user.cairn("put", "--force", f"{user.name}/film")
+    assert server.is_readable("film")
+
+
+@pytest.mark.parametrize("pattern", ["*.sst", "MANIFEST-*"])
+def test_a_damaged_index_is_rebuilt(server, pattern):
+    server.put("photo", 300_000)
+    server.cluster.run("down")
+    for path in (server.data / "chunks/index").glob(pattern):
+        flip_bit(path, 20)
+    assert not server.start()
+    assert server.is_readable("photo") and "the chunk index is damaged, and is rebuilt" in server.log()
+
+
+def test_a_node_does_not_write_into_the_mount_point_of_its_only_disk(server, tmp_path):
+    server.put("photo", 300_000)
+    server.cluster.run("down")
+    chunks = server.data / "chunks"
+    chunks.rename(tmp_path / "disk")
+    chunks.mkdir()
+    assert "cairn disk remove" in server.start() and not list(chunks.iterdir())
+    (tmp_path / "disk").rename(chunks)
+    assert not server.start() and server.is_readable("photo")

@@ -1,0 +1,52 @@
+"""A used server with a backup gets one fault in each kind of file that holds its metadata or its chunks.
+
+TRIALS=8 repeats each case at that many random places.
+"""
+
+import os
+import random
+import subprocess
+
+import pytest
+
+from harness.cluster import Cluster
+from harness.machine import temporary_folder
+from survival.servers import Server, flip_bit
+
+KINDS = [
+    "replicas/state/*.sst", "replicas/state/*.blob", "replicas/state/MANIFEST-*", "replicas/state/CURRENT",
+    "replicas/snapshots/*.copy", "replicas/identity", "chunks/volumes/*", "chunks/index/*.sst",
+    "chunks/index/MANIFEST-*", "chunks/cairn-disk"]
+
+
+@pytest.fixture(scope="module")
+def used():
+    with temporary_folder() as folder, Cluster(folder / "cluster") as cluster:
+        cluster.run("up", 1)
+        server = Server(cluster, folder / "home")
+        server.outgrow_the_log()
+        for number in range(8):
+            server.put(f"photo-{number}", 500_000)
+        cluster.admin("settings", "set", "backup.interval", "1h")
+        server.schedule_backups(folder / "archive")
+        server.put("after the backup", 5_000)
+        cluster.run("down")
+        subprocess.run(["cp", "-a", server.data, folder / "intact"], check=True)
+        yield server, folder / "intact"
+
+
+@pytest.mark.parametrize("trial", range(int(os.environ.get("TRIALS", 1))))
+@pytest.mark.parametrize("fault", ["bit", "truncation", "deletion"])
+@pytest.mark.parametrize("kind", KINDS)
+def test_all_files_come_back_without_a_command(used, kind, fault, trial):
+    server, intact = used
+    server.cluster.run("down")
+    subprocess.run(["rm", "-r", server.data], check=True)
+    subprocess.run(["cp", "-a", intact, server.data], check=True)
+    path = random.choice(sorted(server.data.glob(kind)))
+    # Preallocated space has nothing to damage.
+    offset = random.randrange(len(path.read_bytes().rstrip(b"\0")))
+    print(f"{fault} at {offset} of {path}")
+    {"bit": lambda: flip_bit(path, offset), "truncation": lambda: os.truncate(path, offset), "deletion": path.unlink}[fault]()
+    assert not server.start()
+    server.wait_for_all_files()
