@@ -229,6 +229,7 @@ final class NodeObserver: ReplicaObserver, @unchecked Sendable {
         case .reopened: note(.reopened)
         case .healed: note(.healed)
         case .clockDiffers, .clockAgrees, .identityRestored, .storeMissing, .inconsistent: break
+        case .rebuiltFromCopy, .secondCopyDamaged: break
         case .core(_, let notice): look(at: notice)
         case .diskIs(let state): record.disk(of: node, is: state)
         case .waitsForRoom, .linkRefused, .versionsDiffer, .done, .halted, .resumed: break

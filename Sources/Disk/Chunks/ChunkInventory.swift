@@ -75,6 +75,10 @@ package final class ChunkInventory: Sendable {
         buckets.withLock { $0[PartitionDigests.partition(of: id)].search(id).isFound }
     }
 
+    package func isDamaged(_ id: Digest) -> Bool {
+        buckets.withLock { $0[PartitionDigests.partition(of: id)].condemnations[id] == .damaged }
+    }
+
     func put(_ id: Digest, byteCount: UInt32, _ condemnation: DeletionMark? = nil) {
         change(id) { bucket in
             bucket.condemnations[id] = condemnation

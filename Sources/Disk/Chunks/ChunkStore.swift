@@ -506,8 +506,7 @@ package final class ChunkStore {
     /// Updates a stored chunk in the inventory.
     private func remember(_ id: Digest, _ entry: ChunkIndex.Entry) {
         guard settings.kind == .replica else { return }
-        // A deletion mark without an end makes a damaged chunk count as missing.
-        let mark = damaged.contains(id) ? DeletionMark(number: 0, end: .max) : entry.condemnation
+        let mark = damaged.contains(id) ? .damaged : entry.condemnation
         inventory.put(id, byteCount: UInt32(entry.byteCount), mark)
     }
 

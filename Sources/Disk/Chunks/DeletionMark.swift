@@ -14,6 +14,9 @@ package struct DeletionMark: Equatable, Sendable {
         self.end = end
     }
 
+    /// Stands for damage in `ChunkInventory`, where the chunk then counts as missing without an end.
+    static let damaged = DeletionMark(number: 0, end: .max)
+
     package func isActive(at time: UInt64) -> Bool { time < end }
 }
 

@@ -415,7 +415,7 @@ def test_a_disk_that_is_away_during_a_conversion_stays_readable(start_cluster, t
         with server.running("--key-file", key):
             eventually(lambda: server.has_logged('"ready"') and not keys_of(data, key)["older_data_keys"])
         cairn("key", "renew", "--data", data, "--key-file", key)
-    shutil.rmtree(data / "chunks")
+    cluster.replace_chunk_disk()
     (tmp_path / "unmounted").rename(data / "chunks")
     with server.running("--key-file", key):
         eventually(lambda: server.has_logged('"ready"') and states(cluster) == ["encrypted"])

@@ -1,5 +1,7 @@
 """A single server survives damage to its chunks, their index and their disk."""
 
+import shutil
+
 import pytest
 
 from harness.waiting import eventually
@@ -107,5 +109,9 @@ def test_a_node_does_not_write_into_the_mount_point_of_its_only_disk(server, tmp
     chunks.rename(tmp_path / "disk")
     chunks.mkdir()
     assert "cairn disk remove" in server.start() and not list(chunks.iterdir())
+    shutil.copytree(tmp_path / "disk", chunks, dirs_exist_ok=True)
+    (chunks / "cairn-disk").write_text("cluster 0123\nnode 1\ndisk 4567\n")
+    assert "another node or cluster" in server.start()
+    shutil.rmtree(chunks)
     (tmp_path / "disk").rename(chunks)
     assert not server.start() and server.is_readable("photo")

@@ -6,10 +6,6 @@ from harness.waiting import eventually
 from survival.servers import Server, contents, damage_content, fingerprint, flip_bit
 
 
-def largest(folder, pattern):
-    return max(folder.glob(pattern), key=lambda path: path.stat().st_size)
-
-
 @pytest.mark.smoke
 def test_a_running_server_rebuilds_damaged_metadata_and_loses_nothing(server):
     server.outgrow_the_log()

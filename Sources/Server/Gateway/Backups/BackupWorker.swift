@@ -86,11 +86,11 @@ struct BackupWorker: Sendable {
                     try await place().open(until: stop)
                 }.value
                 let count = try await node.restoreLostChunks(reported: lost) { id in
-                    try await Task.detached(executorPreference: lane) {
+                    try await Task.detached(executorPreference: lane) { () throws -> [UInt8]? in
                         do throws(BackupError) { return try archive.blob(id.array) } catch {
                             // The chunk is newer than the last backup, or damaged there too.
                             guard case .damaged = error else { throw error }
-                            return [UInt8]?.none
+                            return nil
                         }
                     }.value
                 }

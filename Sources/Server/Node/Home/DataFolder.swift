@@ -46,6 +46,18 @@ package struct DataFolder: Sendable {
         encryption = try Self.unlock(path, with: key)
     }
 
+    /// Like `init(_:key:)`, for reading from a disk that may accept no writes, and so no lock.
+    init(salvaging path: String, key: UnlockKey?) throws {
+        try Self.requireFormat(of: path, among: .program)
+        self.path = path
+        var lock: FolderLock?
+        do throws(FileError) { lock = try FolderLock(folder: path) } catch {
+            if FolderLock.isTaken(error) { throw error }
+        }
+        self.lock = lock
+        encryption = try Self.unlock(path, with: key)
+    }
+
     /// Opens the folder without a lock, to read immutable files while the node may be running.
     init(reading path: String) {
         self.path = path

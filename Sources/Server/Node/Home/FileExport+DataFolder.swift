@@ -17,7 +17,7 @@ extension FileExport {
         path: String
     ) async throws -> Counts {
         let record = try DataFolder(reading: data).readRecord()
-        let data = try DataFolder(data, key: record.isEncrypted ? key() : nil)
+        let data = try DataFolder(salvaging: data, key: record.isEncrypted ? key() : nil)
         return try await run(to: folder, account: account, path: path) { scratch, lane in
             let (applier, logGaps) = try metadata(of: data, record, in: scratch, on: lane)
             var gaps = logGaps

@@ -105,9 +105,10 @@ package struct Health: Sendable {
         if !look.host.beyondRepair.isEmpty {
             add(
                 "state", .high,
-                "the metadata of groups \(look.host.beyondRepair) is damaged, and has no other copy; "
-                    + "stop the node, save the files with `cairn admin export --data FOLDER`, and "
-                    + "restore a backup on a good disk")
+                "the metadata of groups \(look.host.beyondRepair) is damaged, and can't be rebuilt; "
+                    + "if the disk is nearly full, free up space and restart the node. Otherwise stop "
+                    + "it, save the files with `cairn admin export --data FOLDER`, and restore a "
+                    + "backup on a good disk")
         }
         if !look.host.withoutSecondCopy.isEmpty {
             add(

@@ -188,14 +188,15 @@ extension Files {
         var seen: Set<Digest> = []
         let distinct = chunks.filter { seen.insert($0).inserted }
         let question = KnownChunksQuery(chunks: distinct.flatMap(\.array), upload: id.number)
-        var missing = try await unknown(distinct, question, in: id.drive, caller)
+        var missing = try await unknown(distinct, question, in: id.drive, caller, isReliedOn: true)
         return chunks.map { missing.remove($0) == nil ? 0 : 1 }
     }
 
     /// Returns the chunks that the drive doesn't have, or that all nodes have lost. If storage nodes
     /// don't answer, no chunk counts as lost, and completing the upload checks again.
     func unknown(
-        _ chunks: [Digest], _ question: KnownChunksQuery, in drive: DriveID, _ caller: Caller
+        _ chunks: [Digest], _ question: KnownChunksQuery, in drive: DriveID, _ caller: Caller,
+        isReliedOn: Bool = false
     ) async throws -> Set<Digest> {
         guard
             case .knownChunks(let known) = try await query(
@@ -203,9 +204,12 @@ extension Files {
             known.areKnown.count == chunks.count
         else { throw ServiceError.unexpectedAnswer }
         let saved = zip(chunks, known.areKnown).filter { $1 == 1 }.map(\.0)
-        let byteCounts =
-            (try? await storage(of: drive).verifiedByteCounts(
-                of: saved, until: deadline, readingFor: settings.chunkTime / 3)) ?? []
+        var byteCounts =
+            (try? await storage(of: drive).storedByteCounts(of: saved, until: deadline)) ?? []
+        if isReliedOn {
+            byteCounts = await storage(of: drive).verify(
+                byteCounts, of: saved, within: settings.chunkTime / 3)
+        }
         return Set(zip(chunks, known.areKnown).filter { $1 == 0 }.map(\.0))
             .union(zip(saved, byteCounts).filter { $1 == nil }.map(\.0))
     }

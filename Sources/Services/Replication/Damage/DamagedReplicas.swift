@@ -35,6 +35,9 @@ struct DamagedReplicas {
     @discardableResult
     mutating func noteOnlyCopy(_ group: UInt64) -> Bool { onlyCopies.insert(group).inserted }
 
+    /// Call this when the damaged state is deleted.
+    mutating func forgetOnlyCopy(_ group: UInt64) { onlyCopies.remove(group) }
+
     func isInconsistent(_ group: UInt64) -> Bool { inconsistencies[group] != nil }
 
     /// Records why a group's rows contradict each other. Returns whether the reason differs from

@@ -27,6 +27,12 @@ extension Node {
         } else {
             stateFolder.removeDamageMark()
         }
+        // A copy is better than an older state, even if the log doesn't continue it.
+        for group in snapshots.groupsWithCopies {
+            guard let copy = snapshots.describeCopy(group) else { continue }
+            known[group, default: RecoveredGroupRecord()].source = RebuildSource(
+                logFrom: copy.id.index, copy: copy)
+        }
         let applier = Applier(
             store: try stateFolder.open(isNew: false) { true }.store, machine: machine,
             files: world.files, folder: snapshotFolder,

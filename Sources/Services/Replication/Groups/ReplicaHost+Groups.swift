@@ -101,6 +101,7 @@ extension ReplicaHost {
         case (_, .lost): preconditionFailure("only a note needs the log")
         case (.note(let group, _, _, _), .done):
             guard let retirement = damaged.retiring.removeValue(forKey: group) else { break }
+            if retirement.isWiped { damaged.forgetOnlyCopy(group) }
             enqueue(.retire(group, isWiped: retirement.isWiped))
         case (.create(let group, _, _), .refused(let error)):
             changing.removeValue(forKey: group)?(.noRoom(reason: "\(error)"))
@@ -125,6 +126,7 @@ extension ReplicaHost {
 
     func isRemoved(_ group: UInt64) {
         gates[group] = nil
+        damaged.forgetOnlyCopy(group)
         if rebuilding.remove(group) != nil {
             let incarnation = Incarnation(world.random.next() | 1)
             return hand(.create(group, .founding(.empty), incarnation))

@@ -53,7 +53,7 @@ extension ReplicaHost {
         var statistics = HostStatistics()
         statistics.groups = groupNumbers.compactMap(status)
         statistics.fenced = damaged.fenced.sorted()
-        statistics.beyondRepair = damaged.onlyCopies.sorted()
+        statistics.beyondRepair = groupsBeyondRepair
         statistics.withoutSecondCopy = groupsWithoutCopy
         statistics.installing = snapshotQueue.installing.sorted()
         statistics.peers = peers.sorted { $0.key < $1.key }.map { node, peer in

@@ -72,6 +72,8 @@ struct RecoveredGroupRecord: Sendable {
     /// Nil if another voter has the group's data.
     var source: RebuildSource?
 
+    init() {}
+
     init(_ log: RecoveredGroup) throws(LogOpenError) {
         guard let kept = decoded(GroupHardState.self, log.hardState.opaque),
             let start = LogBase(kept.start)

@@ -9,6 +9,8 @@ struct SecondCopy {
     var isBeingWritten = false
     /// When to try again, after a copy could not be written.
     var retryTick: Int?
+    /// Whether the last attempt has left no copy that the log continues.
+    var hasFailed = false
     /// The log has lost entries up to this index, at the most.
     var logDamagedThrough = LogIndex.zero
     /// The index through which the state is durable.
@@ -33,6 +35,7 @@ struct SecondCopy {
 ///    copy's size, or by the group's share of the journal.
 /// 2. A copy replaces the previous one after it was read back. Each check of the state reads it again.
 /// 3. If the disk has no space for a copy, the log is compacted all the same, and health says so.
+///    That never happens while the store is damaged, because the copy may be the last intact one.
 /// 4. After damage the node restarts, sets the whole store aside, and rebuilds it (`StateFolder`).
 ///    Rebuilding one group in place would leave the damaged file to a later compaction.
 extension ReplicaHost {
@@ -49,7 +52,11 @@ extension ReplicaHost {
         var index = index
         if isOnlyCopy(slot) {
             beginCopyIfDue(group, slot)
-            if takesWrites, slot.copy.retryTick == nil { index = min(index, slot.copy.index) }
+            let isDamaged = isDamagedStoreKept || damaged.isOnlyCopy(group)
+            let isCopyNeeded = isDamaged && slot.copy.reaches(slot.core.baseIndex)
+            if isCopyNeeded || takesWrites && slot.copy.retryTick == nil {
+                index = min(index, slot.copy.index)
+            }
         } else if slot.copy.stored.take() != nil {
             enqueue(.removeCopy(group))
         }
@@ -85,6 +92,7 @@ extension ReplicaHost {
         guard let slot = groups[group], slot.copy.isBeingWritten else { return }
         slot.copy.isBeingWritten = false
         slot.copy.stored = description ?? slot.copy.stored
+        slot.copy.hasFailed = description == nil || !slot.copy.reaches(slot.core.baseIndex)
         // A failed attempt may fill the disk, so it isn't repeated soon.
         slot.copy.retryTick = description == nil ? tick + 10 * settings.checkTicks : nil
         stateIsDurable(group, through: slot.copy.flushed)
@@ -116,9 +124,14 @@ extension ReplicaHost {
     /// The groups that have no second copy, because it could not be written (invariant 3).
     var groupsWithoutCopy: [UInt64] {
         groupNumbers.filter { group in
-            guard let slot = groups[group], slot.copy.retryTick != nil else { return false }
+            guard let slot = groups[group], slot.copy.hasFailed else { return false }
             return isOnlyCopy(slot) && !slot.copy.reaches(slot.core.baseIndex)
         }
+    }
+
+    /// The groups whose only copy is damaged.
+    var groupsBeyondRepair: [UInt64] {
+        damaged.onlyCopies.filter { groups[$0].map(isOnlyCopy) ?? true }.sorted()
     }
 
     /// Invariant 4. Returns false if the group can't be rebuilt.

@@ -70,6 +70,11 @@ extension SnapshotFolder {
     func copy(_ group: UInt64) -> String { "\(path)/\(group).copy" }
     func copyDraft(_ group: UInt64) -> String { copy(group) + ".new" }
 
+    var groupsWithCopies: [UInt64] {
+        ((try? files.list(path)) ?? []).filter { $0.hasSuffix(".copy") }
+            .compactMap { UInt64($0.prefix { $0 != "." }) }
+    }
+
     /// What the first block of a group's second copy says. Nil if that can't be read.
     func describeCopy(_ group: UInt64) -> SnapshotDescription? {
         guard let body = try? SnapshotFile.body(at: 0, of: copy(group), in: files),

@@ -75,7 +75,6 @@ extension StorageMaintenance {
         statistics.verifiedCount += 1
         do throws(StorageError) {
             try await node.scrub(id, kind)
-            if kind == .replica, unrepaired[id] != nil { await node.recheck(id, kind) }
         } catch {
             guard error.kind == .refused(.damaged), let view = await client.view else { return }
             statistics.damagedCount += 1

@@ -66,7 +66,10 @@ extension StorageNode {
             do throws(ChunkError) {
                 let chunk = try await disk.reader(of: kind, for: purpose)?
                     .read(id, pool, evenIfDeleted: evenIfDeleted, inSlices: inSlices)
-                if let chunk { return chunk }
+                guard let chunk else { continue }
+                // The piece may be marked as damaged, although the fault has passed.
+                if kind == .replica, disk.inventory.isDamaged(id) { await recheck(id, kind) }
+                return chunk
             } catch {
                 guard disksInService.contains(where: { $0 === disk }) else { continue }
                 if case .damaged = error { await markDamaged(id, kind, on: disk) }

@@ -217,7 +217,7 @@ import World
         }
         _ = subject.restart()
         subject.enter { log in
-            let known = try log.known([7, 11, 12, 13, RemovedGroups.recordNumber])
+            let known = try log.known([7, 11, 12, 13, RemovedGroups.recordNumber], hasPeers: true)
             #expect(known.keys.sorted() == [7, 12, 13])
             let removed = log.removed(among: known)
             #expect(removed.numbers.isEmpty && removed.through == 12)

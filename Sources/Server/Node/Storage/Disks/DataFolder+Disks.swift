@@ -62,8 +62,8 @@ extension DataFolder {
         if list.disks.count == 1, let disk = list.disks.first {
             do { try list.requireMounted(disk) } catch {
                 throw DiskError(
-                    "\(disk.path) can't be used: \(error) If a disk belongs there, mount it. If it "
-                        + "is lost, run `cairn disk remove \(disk.path) --dead --data \(path)`")
+                    "\(disk.path) can't be used (\(error)). If a disk belongs there, mount it. If "
+                        + "it is lost, run `cairn disk remove \(disk.path) --dead --data \(path)`")
             }
         }
         var (places, unavailable) = ([StorageNode.Disk](), [DiskReport]())

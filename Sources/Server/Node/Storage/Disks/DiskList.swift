@@ -141,17 +141,28 @@ package struct DiskList {
         return disk
     }
 
-    /// Marks and lists the folder `chunks` if the node has no disk yet. If that is the only disk and
-    /// has volumes, a lost or damaged marker is written again, because it would stop the node.
+    /// Marks and lists the folder `chunks` if the node has no disk yet. If that is the only disk, a
+    /// damaged marker is written again, because it would stop the node.
     mutating func markOwnDisk() throws {
         guard disks.count == 1, disks[0].path == ownPath else { return }
-        if disks[0].id != nil {
-            guard (try? requireMounted(disks[0])) == nil,
-                (try? SmallFile.names(in: ownPath))?.contains("volumes") == true
-            else { return }
+        if disks[0].id == nil {
+            disks[0].id = try markedID(of: disks[0])
+        } else if !hasDamagedMarker(disks[0]) {
+            return
         }
         disks[0] = try marked(disks[0])
         try save()
+    }
+
+    /// Whether the disk has volumes, and its marker is missing, truncated, or wrong in one byte. The
+    /// marker of another disk differs more, because it has another random ID.
+    private func hasDamagedMarker(_ disk: ChunkDisk) -> Bool {
+        guard (try? SmallFile.names(in: disk.path))?.contains("volumes") == true else {
+            return false
+        }
+        let expected = Array("\(markerPrefix)\(disk.id ?? "")\n".utf8)
+        let found = Array(((try? SmallFile.text(at: disk.markerPath)) ?? "").utf8)
+        return found != expected && zip(found, expected).count(where: !=) <= 1
     }
 
     // MARK: Changes

@@ -47,12 +47,12 @@ extension StorageClient {
         return byteCounts
     }
 
-    /// Like `storedByteCounts`, for an upload that is going to leave these chunks unsent. Where a
-    /// chunk has only one replica, that is read first, because nothing could repair it later.
-    package func verifiedByteCounts(
-        of ids: [Digest], until deadline: Instant, readingFor duration: Duration
-    ) async throws(StorageError) -> [Int?] {
-        var byteCounts = try await storedByteCounts(of: ids, until: deadline)
+    /// Checks a result of `storedByteCounts` before an upload leaves these chunks unsent. Where a
+    /// chunk has only one replica, that is read, because nothing could repair it later.
+    package func verify(
+        _ byteCounts: [Int?], of ids: [Digest], within duration: Duration
+    ) async -> [Int?] {
+        var byteCounts = byteCounts
         guard view?.current.copyCount == 1 else { return byteCounts }
         let end = now + duration
         for case (let place, let byteCount?) in byteCounts.enumerated() {
