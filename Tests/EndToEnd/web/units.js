@@ -72,6 +72,16 @@ Deno.test("folders come first, and 2 before 10", async () => {
     assertEqual(namesOf(listing), ["z", "2.txt", "10.txt", "a", "B"]);
 });
 
+Deno.test("a response from before an item was created doesn't remove it", async () => {
+    const listing = await listed([file("a")]);
+    const refreshed = listing.refresh();
+    listing.insert([file("b")]);
+    await refreshed;
+    assertEqual(namesOf(listing), ["a", "b"]);
+    await listing.refresh();
+    assertEqual(namesOf(listing), ["a"]);
+});
+
 Deno.test("a large folder loads the visible pages", async () => {
     const listing = await listed(Array.from({ length: 3500 }, (_, number) => file(`f${number}`)));
     assertEqual([listing.count, listing.items[2500]], [3500, undefined]);

@@ -20,6 +20,11 @@ export function compareItems({ by, isDescending, time }) {
     };
 }
 
+function merged(items, newer) {
+    const ids = new Set(newer.map((item) => item.file_id));
+    return items.filter((item) => !ids.has(item.file_id)).concat(newer);
+}
+
 export class Listing {
     items = [];
     isLoaded = false;
@@ -32,6 +37,7 @@ export class Listing {
     #pages = new Map(); // the requested pages by number; reset by a refresh
     #cursors = new Map(); // page number → its cursor
     #refreshCount = 0;
+    #inserted = new Map(); // the items that were created after the latest refresh began, by ID
     #pageSize;
     #visibleRange = null; // the rows to load next: [first, last]
     #isLoadingRange = false;
@@ -60,6 +66,7 @@ export class Listing {
     async refresh() {
         this.#refreshCount += 1;
         const refresh = this.#refreshCount;
+        this.#inserted.clear();
         let response;
         try {
             response = await this.load(this.#query());
@@ -81,7 +88,10 @@ export class Listing {
         this.#pages = new Map([[0, Promise.resolve()]]);
         this.#cursors = new Map([[1, response.cursor]]);
         if (this.#isComplete) {
-            this.items = this.order ? items.sort(compareItems(this.order)) : items;
+            // The server may have answered before these were created.
+            const all = this.#inserted.size > 0 ? merged(items, [...this.#inserted.values()]) : items;
+            if (all !== items) this.#text = "";
+            this.items = this.order ? all.sort(compareItems(this.order)) : all;
         } else {
             if (this.isLoaded) this.items = this.items.slice(); // keep showing the old rows meanwhile
             this.items.splice(0, items.length, ...items);
@@ -173,13 +183,14 @@ export class Listing {
         this.#text = "";
         if (!this.isLoaded) return;
         if (this.isLarge) return void this.refresh();
-        const ids = new Set(items.map((item) => item.file_id));
-        this.items = this.items.filter((item) => !ids.has(item.file_id)).concat(items);
+        for (const item of items) this.#inserted.set(item.file_id, item);
+        this.items = merged(this.items, items);
         if (this.order) this.items.sort(compareItems(this.order));
         this.onchange();
     }
 
     remove(ids) {
+        for (const id of ids) this.#inserted.delete(id);
         const isHere = (item) => ids.has(item?.file_id);
         if (!this.items.some(isHere)) return;
         this.#text = "";
@@ -199,6 +210,7 @@ export class Listing {
         if (index < 0) return;
         this.#text = "";
         this.items[index] = { ...this.items[index], ...fields };
+        if (this.#inserted.has(id)) this.#inserted.set(id, this.items[index]);
         if (this.#isComplete && this.order && "name" in fields) {
             this.items.sort(compareItems(this.order));
         }
