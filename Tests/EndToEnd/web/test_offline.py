@@ -63,6 +63,7 @@ def test_a_logout_clears_the_cache(open_page, anna, bob, folder):
     page.get_by_role("button", name="anna").click()
     page.get_by_role("menuitem", name="Log out").click()
     for one in (page, other):
+        expect(one.get_by_text("secret.txt")).to_have_count(0)
         expect(one.get_by_label("Password")).to_be_visible()
         assert "secret.txt" not in one.content()
     assert page.evaluate(CACHES) == []

@@ -61,14 +61,17 @@ async function deleteCaches(shouldDelete) {
 }
 
 export function watchAccount() {
+    let hadUser = false;
     watch(["user"], () => {
         if (!state.user) return;
+        hadUser = true;
         const account = state.user.user_id;
         savePreference("account", account);
         deleteCaches((name) => name !== cachePrefix + account);
     });
     // React to a logout in another tab, because each tab has the account's files in memory.
-    if (logoutChannel) logoutChannel.onmessage = () => state.user && location.assign("/drive");
+    // The server may have refused this tab's requests already, so `state.user` doesn't tell.
+    if (logoutChannel) logoutChannel.onmessage = () => hadUser && location.assign("/drive");
 }
 
 // Call this when a session ends, by logout or by expiry.
