@@ -153,6 +153,7 @@ def test_zip_bombs_are_stopped(anna):
     assert names(anna.find("boom")) == ["b.docx"]
 
 
+@pytest.mark.timing  # The reader has the lowest priority, and must use up its CPU time.
 @needs("bwrap", "pdftotext")
 def test_an_endless_pdf_is_stopped_while_transfers_continue(anna):
     forms = [f"/X{number + 1} Do ".encode() * 10 for number in range(15)] + [b"0 0 m 1 1 l S"]
