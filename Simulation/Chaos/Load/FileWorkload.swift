@@ -90,6 +90,8 @@ final class FileWorkload: Sendable {
         var nameLast = 0
         while !state.withLock({ $0.isOver }) {
             _ = usleep(100_000)
+            // The gateways that the user knows may all be replaced during the run.
+            if draws.chance(10) { client.fetchGateways() }
             let known = files.keys.sorted()
             if !known.isEmpty, draws.chance(40) {
                 let name = draws.pick(known)

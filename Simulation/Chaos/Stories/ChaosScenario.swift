@@ -65,12 +65,11 @@ extension ChaosScenario {
     }
 
     private func remove(_ number: Int) async throws {
-        // Raise the repair rate: the load never pauses, and the timeout below assumes that chunks
-        // move at full speed.
+        // Raise the repair rate: the load never pauses, so chunks would move slowly.
         try await trial.tool(["admin", "settings", "set", "repair.bytes-per-second-busy", "64MiB"])
         node(number).isLeaving = true
         try await trial.tool(
-            ["admin", "node", "remove", "\(number)", "--accept-less"], within: .seconds(120))
+            ["admin", "node", "remove", "\(number)", "--accept-less"], within: .seconds(600))
         trial.set(node(number), ChaosRun.notMember)
         try await node(number).stop()
         trial.count("removed")

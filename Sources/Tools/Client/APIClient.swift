@@ -72,7 +72,8 @@ package final class APIClient: @unchecked Sendable {
         if !folder.gateways(knownTo: login.gateway).isFresh { fetchGateways() }
     }
 
-    private func fetchGateways() {
+    /// Like `refreshGateways`, even if the known list is recent.
+    package func fetchGateways() {
         guard link == nil else { return }
         isLearning = true
         defer { isLearning = false }
