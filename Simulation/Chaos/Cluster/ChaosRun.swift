@@ -232,6 +232,9 @@ internal import World
         guard isChunkDiskSpare else { return }
         chunksEmptied = SystemClock.shared.now()
         try await command(["find", node.data + "/chunks", "-mindepth", "1", "-delete"])
+        try await tool([
+            "disk", "remove", node.data + "/chunks", "--dead", "--yes", "--data", node.data,
+        ])
         count("disk with chunks emptied")
     }
 
