@@ -38,7 +38,7 @@ extension ChaosScenario {
         for node in nodes {
             // `dd` ends with an error when the disk is full.
             _ = try await ExternalCommand(
-                ["dd", "if=/dev/zero", "of=\(ballast(node))", "bs=1M"],
+                ["dd", "if=/dev/zero", "of=\(ballast(node))", "bs=1M"], within: .seconds(600),
                 outputFile: trial.order.folder + "/dd")
         }
         trial.note("filled the disk of \(whose)")
