@@ -26,6 +26,8 @@ extension StoreError {
             if says("lock hold by current process", "While lock file") {
                 return (.failed, "; stop the other process that uses this folder")
             }
+            // The store refers to a file that is gone.
+            if says("No such file or directory"), says(".sst:", ".blob:") { return damaged }
             // A failed read means that the disk has lost a block. A failed write doesn't mean that
             // stored data is damaged.
             if says("Input/output error"), says("While pread", "While reading") { return damaged }

@@ -41,9 +41,10 @@ class Server:
 
     def outgrow_the_log(self):
         """Small files are metadata. With this many, the log no longer reaches back to its beginning."""
-        small = {f"small-{number}": random.randbytes(15_000) for number in range(1_400)}
-        self.user.put_many("root", small)
-        self.files |= small
+        for first in range(0, 1_500, 500):
+            small = {f"small-{number}": random.randbytes(15_000) for number in range(first, first + 500)}
+            self.user.put_many("root", small)
+            self.files |= small
         eventually(lambda: (self.data / "replicas/snapshots/1.copy").exists())
 
     def download(self, name):

@@ -1,5 +1,6 @@
 """A single server survives damage to its chunks, their index and their disk."""
 
+import random
 import shutil
 
 import pytest
@@ -11,10 +12,9 @@ from survival.servers import damage_content, flip_bit
 @pytest.mark.smoke
 def test_damage_outlasts_a_restart_and_an_upload_of_the_same_bytes_heals_it(server):
     user, film = server.user, server.user.home / "film"
-    film.write_bytes(server.put("film", 6 << 20))
+    server.files["original"] = server.files["copy"] = random.randbytes(6 << 20)
+    film.write_bytes(server.files["copy"])
     user.cairn("put", film, "original")
-    server.files["original"] = server.files["copy"] = server.files.pop("film")
-    user.cairn("rm", "--permanent", "--yes", "film")
     damage_content(server.data / "chunks/volumes", server.files["copy"])
     scrub = server.cluster.attempt("storage", "scrub")
     assert scrub.returncode == 1 and "no intact replica" in scrub.stdout

@@ -58,7 +58,7 @@ def test_an_export_reads_a_killed_node_and_leaves_it_unchanged(start_cluster, tm
     server.put("note", 100)
     # The node has all three once it can read them without the others.
     eventually(lambda: cluster.attempt("storage", "status").returncode == 0 and server.is_readable("note"))
-    assert "in use" in cluster.attempt("export", "--data", server.data, "--to", tmp_path / "out").stderr
+    assert "stop it" in cluster.attempt("export", "--data", server.data, "--to", tmp_path / "out").stderr
     cluster.run("kill", 1)
     flip_bit(min((server.data / "chunks/volumes").iterdir()), 100_000)
     (server.data / "chunks/index/CURRENT").unlink()

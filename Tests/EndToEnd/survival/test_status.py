@@ -43,7 +43,7 @@ def test_a_slow_node_is_not_taken_for_dead(start_cluster):
             assert status.returncode == 1 and status.stdout.startswith("Unknown: nodes [2] didn't answer in time")
             assert "--dead" not in status.stdout and "recover-quorum" not in status.stdout
             assert "may only be slow" in cluster.attempt("node", "remove", "2", "--dead", "--timeout", "3s").stderr
-        assert "unknown" not in patient.result().stdout and "unreachable" not in patient.result().stdout
+        assert "unknown" not in patient.result().stdout and "unreachable" not in patient.result().stdout, patient.result().stdout
 
     cluster.run("pause", 2)
     eventually(lambda: "node 2 (node-2) is unreachable" in cluster.attempt("status").stdout)

@@ -46,16 +46,8 @@ struct NodeProcess {
         try await firstStart?.createClusterIfNeeded()
         let loops = try makeLoops()
         try await joinIfRequested(folder, on: loops[0])
-        let (log, logger, restart) = (log, logger, SelfRestart())
-        let node = try await NodeServer(
-            folder, nodeSettings, on: loops[0], log: log, registry: registry,
-            whenReady: { logger.info("ready") },
-            whenFailed: { failure in
-                logger.error("the node ends", ["reason": .text("\(failure)")])
-                _ = log.flush(within: .seconds(1))
-                if failure.kind == .damagedStore { restart.replaceProcess() }
-                Terminal.exit(.failed)
-            })
+        let logger = logger
+        let node = try await startNode(in: folder, on: loops[0])
         let certificate = try HTTPSCertificate(settings, folder, logger: log.logger(for: "http"))
         let clients = try await HTTPService(
             GatewaySettings(settings, certificate: certificate?.first), folder, node: node,
@@ -106,6 +98,21 @@ struct NodeProcess {
         logger.info("stopped")
         _ = log.flush(within: .seconds(1))
         withExtendedLifetime(folder) {}
+    }
+
+    private func startNode(in folder: DataFolder, on loop: EventLoop) async throws -> NodeServer {
+        let (log, logger, restart) = (log, logger, SelfRestart())
+        @Sendable func end(_ failure: NodeFailure) -> Never {
+            logger.error("the node ends", ["reason": .text("\(failure)")])
+            _ = log.flush(within: .seconds(1))
+            if failure.kind == .damagedStore { restart.replaceProcess() }
+            Terminal.exit(.failed)
+        }
+        do {
+            return try await NodeServer(
+                folder, nodeSettings, on: loop, log: log, registry: registry,
+                whenReady: { logger.info("ready") }, whenFailed: { end($0) })
+        } catch let failure as NodeFailure where failure.kind == .damagedStore { end(failure) }
     }
 
     private var nodeSettings: NodeServer.Settings {

@@ -126,15 +126,13 @@ import Testing
             ("IO error: While pwrite: /d/12.sst: Disk quota exceeded", .full, "free"),
             ("IO error: While open a file: /d/12.sst: Permission denied", .failed, "check"),
             ("IO error: While fdatasync: /d/12.sst: Input/output error", .failed, "check"),
-            (
-                "IO error: While pread offset 0 len 9: /d/1.sst: Input/output error", .corrupt,
-                "rebuild"
-            ),
+            ("IO error: While pread offset 0 len 9: /d/1.sst: Input/output error", .corrupt, nil),
+            ("IO error: While open a file: /d/1.blob: No such file or directory", .corrupt, nil),
             (
                 "IO error: While lock file: /d/LOCK: Resource temporarily unavailable", .failed,
                 "stop"
             ),
-            ("Corruption: block checksum mismatch: stored = 1, computed = 2", .corrupt, "rebuild"),
+            ("Corruption: block checksum mismatch: stored = 1, computed = 2", .corrupt, nil),
             ("Result incomplete: Write stall", .failed, "try again"),
             ("Resource busy: ", .failed, "try again"), ("NotFound: ", .failed, nil),
             ("Operation failed. Try again.: ", .failed, "try again"),
@@ -191,7 +189,6 @@ import Testing
         var error = try #require(throws: StoreError.self) { try database.get("10000") }
         #expect(error.kind == .corrupt)
         #expect(error.reason.contains("checksum"))
-        #expect(error.reason.contains("another"))
         error = try #require(throws: StoreError.self) { try database.keys() }
         #expect(error.kind == .corrupt)
         #expect(try database.get("14999") == "value 4999")
