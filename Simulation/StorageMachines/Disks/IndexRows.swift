@@ -77,6 +77,8 @@ struct IndexRows {
         for time in [time, .max] {
             for (id, found) in zip(ids, inventory.byteCounts(of: ids, at: time))
             where found != (kind == .replica ? byteCount(of: id, at: time) : nil) {
+                // A damaged chunk counts as missing, even if a full disk has refused its mark.
+                if found == nil, inventory.isDamaged(id) { continue }
                 return "the inventory and the index disagree about chunk \(id)"
             }
         }

@@ -113,7 +113,9 @@ extension StorageNodeSimulation {
                 fail("a read of \(range) of chunk \(content.id) returns wrong bytes")
             }
             let checksum = unsafe CRC32C.checksum(of: bytes.span.bytes)
-            let needsChecksum = range == content.bytes.indices && chunk.phases == [.stored]
+            let needsChecksum =
+                range == content.bytes.indices && chunk.phases == [.stored]
+                && !isMarkedDamaged(chunk)
             if piece.checksum != checksum, piece.checksum != nil || needsChecksum {
                 fail("a read of chunk \(content.id) lacks the right checksum")
             }
@@ -133,6 +135,7 @@ extension StorageNodeSimulation {
             for (place, chunk) in some.enumerated() {
                 let byteCount = unsafe lengths.byteCounts.span.bytes.number(at: 4 * place)
                 let isStored = byteCount == chunk.content.bytes.count
+                if !isStored, isMarkedDamaged(chunk) { continue }
                 observe(
                     chunk, in: isStored ? [.stored] : [.absent, .condemned, .deleted], by: "stat")
             }

@@ -290,6 +290,11 @@ final class StorageNodeSimulation: @unchecked Sendable {
         request.handle(nil, [])
     }
 
+    /// Whether the node has a reason to count a stored chunk as missing.
+    func isMarkedDamaged(_ chunk: Chunk) -> Bool {
+        disk.hasSeenErrors && running?.node.inventory.isDamaged(chunk.content.id) == true
+    }
+
     /// Checks invariant 3 for a reply that confirms a replica at this moment.
     func checkConfirmation(under epoch: UInt64) {
         // A few jobs may run between the node's last check and its reply. A sync takes longer.

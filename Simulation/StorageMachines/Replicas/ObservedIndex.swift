@@ -6,7 +6,7 @@ internal import KeyValue
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class ObservedIndex: Store, @unchecked Sendable {
     enum Change {
-        case stored, condemned, deleted, dropped, purged
+        case stored, damaged, condemned, deleted, dropped, purged
     }
 
     /// Nil during recovery, which only repeats earlier changes.
@@ -16,7 +16,7 @@ final class ObservedIndex: Store, @unchecked Sendable {
 
     private static let storedPrefix: UInt8 = 1
     private static let deletedPrefix: UInt8 = 4
-    /// The length of an entry without a deletion mark.
+    /// The length of an entry without a deletion mark. A damage mark adds one byte.
     private static let unmarkedByteCount = 20
 
     init(_ base: any Store) {
@@ -58,6 +58,7 @@ final class ObservedIndex: Store, @unchecked Sendable {
         else { return nil }
         switch (unsafe key.unsafeLoad(as: UInt8.self), kind) {
         case (storedPrefix, .put):
+            if value.byteCount == unmarkedByteCount + 1 { return (id, .damaged) }
             return (id, value.byteCount > unmarkedByteCount ? .condemned : .stored)
         case (storedPrefix, .remove): return (id, .dropped)
         case (deletedPrefix, .put): return (id, .deleted)

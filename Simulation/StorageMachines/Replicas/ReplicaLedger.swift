@@ -166,7 +166,7 @@ final class ReplicaLedger: @unchecked Sendable {
         }
         var replica = self[id][node]
         switch change {
-        case .stored: (replica.condemnedAt, replica.isProtected) = (nil, false)
+        case .stored, .damaged: (replica.condemnedAt, replica.isProtected) = (nil, false)
         case .condemned: replica.condemnedAt = replica.condemnedAt ?? now
         case .dropped: replica.condemnedAt = nil
         case .purged: (replica.isRetained, replica.isProtected) = (false, false)
@@ -179,7 +179,7 @@ final class ReplicaLedger: @unchecked Sendable {
             if hasShrunk { self[id].isExcused = true }
         }
         if change != .purged {
-            replica.held.set(change == .stored || change == .condemned, at: now)
+            replica.held.set([.stored, .damaged, .condemned].contains(change), at: now)
             replica.live.set(change == .stored, at: now)
         }
         self[id][node] = replica
@@ -203,7 +203,7 @@ final class ReplicaLedger: @unchecked Sendable {
     {
         let (chunk, replica) = (self[id], self[id][node])
         switch change {
-        case .stored: return nil
+        case .stored, .damaged: return nil
         case .condemned:
             // Tests condemn and delete chunks without any shards.
             return chunk.unreferencedCount >= 2 || machines.references == nil

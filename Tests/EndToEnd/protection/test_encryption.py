@@ -25,7 +25,9 @@ from harness.waiting import SECONDS_MAX, eventually
 
 HEADER = b"CAIRNENC"
 # The files of an encrypted node that have no header. None holds a secret, or anything about users.
-PLAIN = {"node.json", "node.json.new", "keyring", "admin-address", "tls/authority.crt", "tls/node.crt"}
+PLAIN = {
+    "node.json", "node.json.new", "keyring", "admin-address", "tls/authority.crt", "tls/node.crt",
+    "disks.json", "chunks/cairn-disk"}
 # The scan ignores letter case, and a marker's ending, which the search index stems.
 MARKER = re.compile(rb"zebrafinch([a-z]+?)marker")
 SECRETS = b"private key", b"cairn-admin-", b"cairn-key-1-"

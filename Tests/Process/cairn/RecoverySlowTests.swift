@@ -91,10 +91,19 @@ import Testing
     @Test func `the only node resumes with the readable part of a damaged log`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(1, in: folder)
+            let (state, files) = (
+                cluster.servers[0].folder + "/data/replicas/state", FileManager.default
+            )
+            cluster.kill(0)
+            try files.copyItem(atPath: state, toPath: folder + "/state")
+            try cluster.restart(0)
             for value in ["before", "needle", "after"] {
                 #expect(try cluster.cairn("kv", "put", "a", value).code == 0)
             }
             cluster.kill(0)
+            // The log is needed only if the node stops before it has flushed its state.
+            try files.removeItem(atPath: state)
+            try files.moveItem(atPath: folder + "/state", toPath: state)
             try Self.damage("needle", in: cluster.servers[0].folder + "/data/replicas/journal")
             try cluster.restart(0, awaiting: #""message":"started""#)
 

@@ -89,7 +89,9 @@ export class Listing {
         this.#cursors = new Map([[1, response.cursor]]);
         if (this.#isComplete) {
             // The server may have answered before these were created.
-            const all = this.#inserted.size > 0 ? merged(items, [...this.#inserted.values()]) : items;
+            const all = this.#inserted.size > 0
+                ? merged(items, [...this.#inserted.values()])
+                : items;
             if (all !== items) this.#text = "";
             this.items = this.order ? all.sort(compareItems(this.order)) : all;
         } else {
