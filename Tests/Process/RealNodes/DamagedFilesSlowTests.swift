@@ -458,6 +458,17 @@ struct NodeFolder {
         try FileManager.default.setAttributes(attributes, ofItemAtPath: path)
     }
 
+    /// Lets a test that doesn't run as root into forbidden folders. Returns the previous modes.
+    private func unlock() throws -> [(path: String, mode: mode_t)] {
+        func unlock(_ path: String) -> (path: String, mode: mode_t) {
+            var status = stat()
+            _ = unsafe stat(path, &status)
+            _ = unsafe chmod(path, status.st_mode | 0o700)
+            return (path, status.st_mode)
+        }
+        return try [unlock(path)] + names(".").map { unlock(url($0).path) }
+    }
+
     func copy(to copy: String) throws {
         try? FileManager.default.removeItem(atPath: copy)
         try FileManager.default.copyItem(atPath: path, toPath: copy)
@@ -466,6 +477,7 @@ struct NodeFolder {
     /// Restores the folder from a copy, with the files' original owner.
     func takeBack(_ copy: String) throws {
         let owner = try FileManager.default.attributesOfItem(atPath: path)[.ownerAccountID]
+        _ = try unlock()
         try FileManager.default.removeItem(atPath: path)
         try FileManager.default.moveItem(atPath: copy, toPath: path)
         for name in try [""] + FileManager.default.subpathsOfDirectory(atPath: path) {
@@ -478,7 +490,9 @@ struct NodeFolder {
     /// The names and sizes of the files that a node must not touch when it refuses to start.
     /// RocksDB's own files are excluded, and so are unfinished segments, which hold no data.
     func fingerprint() throws -> [String] {
-        try FileManager.default.subpathsOfDirectory(atPath: path).sorted()
+        let modes = try unlock()
+        defer { for (path, mode) in modes.reversed() { _ = unsafe chmod(path, mode) } }
+        return try FileManager.default.subpathsOfDirectory(atPath: path).sorted()
             .filter { !$0.hasPrefix("state/") && !$0.hasPrefix("journal/new-") }
             .map { name in
                 let size = try FileManager.default.attributesOfItem(atPath: "\(path)/\(name)")
