@@ -43,8 +43,8 @@ def test_all_files_come_back_without_a_command(used, kind, fault, trial):
     server.cluster.run("down")
     subprocess.run(["rm", "-r", server.data], check=True)
     subprocess.run(["cp", "-a", intact, server.data], check=True)
-    path = random.choice(sorted(server.data.glob(kind)))
-    # Preallocated space has nothing to damage.
+    # Preallocated space has nothing to damage, and neither has a table that RocksDB has only created.
+    path = random.choice([path for path in server.data.glob(kind) if any(path.read_bytes())])
     offset = random.randrange(len(path.read_bytes().rstrip(b"\0")))
     print(f"{fault} at {offset} of {path}")
     {"bit": lambda: flip_bit(path, offset), "truncation": lambda: os.truncate(path, offset), "deletion": path.unlink}[fault]()
