@@ -31,7 +31,7 @@ def test_damage_outlasts_a_restart_and_an_upload_of_the_same_bytes_heals_it(serv
 def test_an_upload_does_not_rely_on_an_only_replica_that_nobody_has_found_damaged(server, command):
     user, folder = server.user, server.user.home / "folder"
     folder.mkdir()
-    content = server.put("scratch", 9 << 20)
+    content = random.randbytes(9 << 20)
     (folder / "film").write_bytes(content)
     user.cairn("put", folder / "film", "first")
     damage_content(server.data / "chunks/volumes", content)
