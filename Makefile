@@ -66,6 +66,7 @@ test test-all:
 ifdef MODULE
 	@test -d Tests/Unit/*/$(MODULE) || { echo 'Tests/Unit has no module $(MODULE).' >&2; exit 64; }
 	@$(INSTALL)
+	ulimit -n $$(ulimit -Hn); \
 	CAIRN_TESTED_MODULE=$(MODULE) swift test $(SWIFT_FLAGS) --scratch-path .build/module --disable-xctest --skip Slow
 else
 	@$(INSTALL) $(PACKAGES)
