@@ -25,6 +25,12 @@ package struct Control: Sendable {
         self.limits = limits
     }
 
+    package func with(_ context: DateContext) -> Control {
+        var limits = limits
+        limits.dateContext = context
+        return Control(limits: limits)
+    }
+
     /// Takes an encoded `ControlCommand`, and answers with an encoded `ControlAnswer`.
     package func apply(
         _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some StateMachineRows

@@ -1,3 +1,5 @@
+package import Schema
+
 /// Every limit of the control group, with the error for exceeding it. Limits of single fields are
 /// in the schema, and their error is `malformed`. Values that operators may change are in
 /// `Settings`.
@@ -109,6 +111,9 @@ package struct ControlLimits: Sendable {
     package var sweptAuditCount: UInt64 = 500
 
     static let hour: UInt64 = 3_600 * 1_000_000_000
+
+    /// Differs from the default only after a step of the clocks.
+    package var dateContext = DateContext()
 
     package init() {}
 }

@@ -26,6 +26,12 @@ package struct Drive: Sendable {
         self.limits = limits
     }
 
+    package func with(_ context: DateContext) -> Drive {
+        var limits = limits
+        limits.dateContext = context
+        return Drive(limits: limits)
+    }
+
     /// Takes an encoded `DriveCommand`, and answers with an encoded `DriveAnswer`.
     package func apply(
         _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some StateMachineRows,
@@ -169,6 +175,7 @@ package struct Drive: Sendable {
             throw refusal(.driveExists)
         }
         transaction.drive.retention = create.rewindTime.map { DriveRetention(time: $0) }
+        try transaction.noteClockReset()
         try transaction.createWellKnownItems()
         try transaction.acceptEarlyDeliveries()
         return (DriveAnswer(), try transaction.finish())
@@ -191,7 +198,9 @@ package struct Drive: Sendable {
     private func sweep(
         time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes?) {
-        guard let (due, drive) = try nextSweep(in: state), due <= time else {
+        guard let (due, drive) = try nextSweep(in: state),
+            due <= time - min(time, limits.dateContext.unprovenTime)
+        else {
             return (DriveAnswer(), nil)
         }
         let transaction = try Transaction(
@@ -408,7 +417,7 @@ extension Transaction {
                         code: .transactionTooLarge, limit: UInt64(limits.changedRowCountMax))
                     for later in (place + 1)..<operations.count { refusals[later] = tooLarge }
                 }
-                discardChanges()
+                try discardChanges()
                 results = []
             }
         }

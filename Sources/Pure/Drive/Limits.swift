@@ -1,4 +1,5 @@
 internal import Names
+package import Schema
 
 /// Every limit of a drive, with the error for exceeding it. Limits of single fields are in the
 /// schema, and their error is `malformed`.
@@ -300,6 +301,9 @@ package struct Limits: Sendable {
     package var auditTime: UInt64 = 365 * 24 * Limits.hour
     /// The number of notifications that a drive keeps, read or unread.
     package var noticeCountMax: UInt64 = 1_000
+
+    /// Differs from the default only after a step of the clocks.
+    package var dateContext = DateContext()
 
     package init() {}
 }

@@ -10,17 +10,20 @@ extension BackupArchive {
         of cluster: FixedBytes<16>, _ groups: [UInt64], groupNext: UInt64, isLogOnly: Bool,
         made: UInt64, region: UInt32? = nil
     ) throws -> BackupRun {
-        var run = try next(of: cluster, groups, isLogOnly: isLogOnly, made: made, region)
+        let last = try lastReadable()
+        var run = try next(
+            of: cluster, groups, after: last, isLogOnly: isLogOnly, made: made, region)
+        run.lastClock = last.map { ($0.clockOffset, $0.clockResetCount) }
         run.groupNext = groupNext
         run.region = region
         return run
     }
 
     private func next(
-        of cluster: FixedBytes<16>, _ groups: [UInt64], isLogOnly: Bool, made: UInt64,
+        of cluster: FixedBytes<16>, _ groups: [UInt64], after last: BackupManifest?,
+        isLogOnly: Bool, made: UInt64,
         _ region: UInt32?
     ) throws -> BackupRun {
-        let last = try lastReadable()
         if let last, last.cluster != cluster {
             throw BackupError.otherCluster("\(last.cluster)")
         }

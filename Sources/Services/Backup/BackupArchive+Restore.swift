@@ -2,21 +2,21 @@ package import Replication
 package import Schema
 
 extension BackupArchive {
-    /// The first backup that can restore `time`: its point in time (its cut) isn't earlier than
+    /// The first backup that can restore the date `time`: its point in time (its cut) isn't earlier than
     /// `time`, and its states aren't later.
     package func backup(for time: UInt64) throws(BackupError) -> Entry {
         let backups = try list().backups
-        let fit = backups.first { backup in
-            backup.manifest.time >= time && backup.manifest.earliest <= time
-        }
-        if let fit { return fit }
+        let fit = backups.filter { $0.manifest.date >= time && $0.manifest.earliestDate <= time }
+        // After the date was set back, older backups may claim the same date.
+        let offset = fit.last?.manifest.clockOffset
+        if let first = fit.first(where: { $0.manifest.clockOffset == offset }) { return first }
         // A day has over a thousand log-only backups, whose ranges overlap.
         var ranges: [(start: UInt64, end: UInt64)] = []
-        for manifest in backups.map(\.manifest).sorted(by: { $0.earliest < $1.earliest }) {
-            if let last = ranges.last, manifest.earliest <= last.end {
-                ranges[ranges.count - 1].end = max(last.end, manifest.time)
+        for manifest in backups.map(\.manifest).sorted(by: { $0.earliestDate < $1.earliestDate }) {
+            if let last = ranges.last, manifest.earliestDate <= last.end {
+                ranges[ranges.count - 1].end = max(last.end, manifest.date)
             } else {
-                ranges.append((manifest.earliest, manifest.time))
+                ranges.append((manifest.earliestDate, manifest.date))
             }
         }
         throw .notCovered(
@@ -34,11 +34,11 @@ extension BackupArchive {
     package func backup(forSecond start: UInt64) throws(BackupError) -> (Entry, time: UInt64) {
         let end = start + 999_999_999
         let backups = try list().backups
-        let covers = backups.contains { $0.manifest.earliest <= end && $0.manifest.time >= end }
-        guard !covers, let last = backups.last(where: { start...end ~= $0.manifest.time }) else {
+        let covers = backups.contains { $0.manifest.earliestDate <= end && $0.manifest.date >= end }
+        guard !covers, let last = backups.last(where: { start...end ~= $0.manifest.date }) else {
             return (try backup(for: end), end)
         }
-        return (last, last.manifest.time)
+        return (last, last.manifest.date)
     }
 
     /// Restores a group's state as it was at `time`. Runs on the store's lane.
@@ -61,6 +61,11 @@ extension BackupArchive {
 }
 
 extension BackupManifest {
+    /// The groups' time minus the date. A full backup follows each change of it.
+    package var clockOffset: UInt64 { groups.compactMap(\.state.clock?.offset).max() ?? 0 }
+    package var date: UInt64 { time - min(time, clockOffset) }
+    package var earliestDate: UInt64 { earliest - min(earliest, clockOffset) }
+
     /// The earliest time that can be restored. Any later time up to the backup's own point in time
     /// can be restored too.
     package var earliest: UInt64 { groups.map(\.state.time).max() ?? time }

@@ -102,7 +102,7 @@ package struct BackupArchive: Sendable {
         _ manifest: BackupManifest, isFallback: Bool = false
     ) throws(BackupError) -> String {
         let content = encoded(manifest)
-        let name = BackupTime.name(of: manifest.time) + (isFallback ? Self.fallback : "")
+        let name = BackupTime.name(ofBackup: manifest) + (isFallback ? Self.fallback : "")
         try stored { () throws(FileError) in
             try store.sync()
             try store.write("\(Self.backups)/\(name)", sum(of: content) + content)

@@ -103,7 +103,8 @@ package struct BackupRun: Sendable {
             switch self {
             case .needsStates(let group):
                 "the last backup can't be continued: the log of group \(group) no longer reaches "
-                    + "back to it, or it has lost a part of that group; create a full backup "
+                    + "back to it, it has lost a part of that group, or the date was set back; "
+                    + "create a full backup "
                     + "(`cairn admin backup create`), and then back up the log more often"
             case .otherShards:
                 "shards were added or removed since the last backup; create a full backup"
@@ -151,6 +152,8 @@ package struct BackupRun: Sendable {
     /// The number that the next new group would have got when the backup began.
     var groupNext: UInt64 = 0
     var region: UInt32?
+    /// From the archive's previous backup.
+    var lastClock: (offset: UInt64, resetCount: UInt32?)?
 
     /// The limit for the known blocks that one page request lists.
     private static let knownCountMax = 512
@@ -234,6 +237,9 @@ package struct BackupRun: Sendable {
     ) {
         switch phase {
         case .marking:
+            if isLogOnly, mark.clock?.offset ?? 0 > lastClock?.offset ?? 0 {
+                return end(.needsStates(group: group), &effects)
+            }
             parts[group]?.time = mark.time
             let times = parts.values.compactMap(\.time)
             guard times.count == parts.count, let latest = times.max() else { return }
@@ -434,6 +440,9 @@ package struct BackupRun: Sendable {
         effects.manifest = BackupManifest(
             version: FormatVersion.current, cluster: cluster, time: cut, made: made,
             groups: groups.compactMap { parts[$0]?.record }, region: region)
+        guard let (offset, count) = lastClock else { return }
+        let isReset = effects.manifest?.clockOffset != offset
+        effects.manifest?.clockResetCount = isReset ? (count ?? 0) + 1 : count
     }
 
     private mutating func end(_ failure: Failure, _ effects: inout Effects) {

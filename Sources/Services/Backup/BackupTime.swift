@@ -1,3 +1,5 @@
+internal import Schema
+
 /// Converts between group times, in nanoseconds since 1970, and readable text.
 package enum BackupTime {
     /// A backup's name, such as `20261121T201503.123456789Z`. Names sort in the order of their
@@ -8,6 +10,13 @@ package enum BackupTime {
             + digits(clock / 3600, 2) + digits(clock / 60 % 60, 2) + digits(clock % 60, 2) + "."
             + digits(Int(time % 1_000_000_000), 9) + "Z"
     }
+
+    /// After the date was set back, names get a prefix such as `r001_`, and so still sort last.
+    static func name(ofBackup manifest: BackupManifest) -> String {
+        (manifest.clockResetCount.map { "r\(digits(Int($0), 3))_" } ?? "") + name(of: manifest.date)
+    }
+
+    static func withoutPrefix(_ name: String) -> Substring { name.split(separator: "_").last ?? "" }
 
     /// The time in whole seconds, such as `2026-11-21T20:15:03Z`.
     package static func text(of time: UInt64) -> String {
@@ -20,7 +29,8 @@ package enum BackupTime {
     /// Parses the output of `name` or `text`, with or without a fraction of a second.
     package static func parse(_ text: String) -> UInt64? {
         guard text.last == "Z" else { return nil }
-        let halves = text.dropLast().split(separator: ".", omittingEmptySubsequences: false)
+        let halves = withoutPrefix(text).dropLast().split(
+            separator: ".", omittingEmptySubsequences: false)
         guard let head = halves.first, halves.count <= 2 else { return nil }
         let numbers = head.filter { $0 != "-" && $0 != ":" }
         guard numbers.utf8.count == 15, numbers.utf8.dropFirst(8).first == UInt8(ascii: "T") else {

@@ -2,6 +2,7 @@ package import Control
 package import Drive
 package import KeyValue
 package import Replication
+internal import Schema
 
 /// Chooses each group's state machine. The control group has the cluster's tables, and a shard has
 /// the drives of its slots. One more group, numbered above all shards, has the engine's own map.
@@ -47,12 +48,14 @@ package struct StateMachineFactory: StateMachine {
         to state: inout MutableStateMachineView
     ) throws(StoreError) -> [UInt8] {
         switch state.group {
-        case Self.control: return try control.apply(operation, time: time, to: &state)
+        case Self.control:
+            return try control.with(state.dateContext).apply(operation, time: time, to: &state)
         case Self.map: return try orderedMap.apply(operation, index: index, time: time, to: &state)
         default:
             let ancestors = state.memory as? AncestorCache ?? makeCache()
             state.memory = ancestors
-            let answer = try drive.apply(operation, time: time, to: &state, ancestors)
+            let answer = try drive.with(state.dateContext).apply(
+                operation, time: time, to: &state, ancestors)
             if let changed = ancestors.takeChangedDrive() {
                 watch?.changed(changed, in: state.group)
             }

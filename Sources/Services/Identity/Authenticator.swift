@@ -73,7 +73,8 @@ package final class Authenticator: Sendable {
     }
 
     var deadline: Instant { clock.now() + .seconds(10) }
-    var now: UInt64 { clock.wallTime().stored }
+    /// Setting the clock back revives no credential.
+    var now: UInt64 { max(clock.wallTime().stored, groups.dateReached) }
 
     /// The time that the groups have agreed on.
     package func clusterTime() async -> WallTime { WallTime(stored: await groups.timeAgreed()) }

@@ -6,7 +6,7 @@ typealias AdminCLICommand = Command<AdminSubcommand>
 /// The action that an administrator's command performs.
 package enum AdminSubcommand: Sendable {
     case tokenCreate, tokenList, tokenRevoke
-    case status, watch, doctor, audit
+    case status, watch, doctor, audit, confirmClock
     case nodeList, nodeDescribe, nodeAdd, nodeSet, nodeRemove, nodeForget, nodeReplace
     case nodeDrain, nodeUndrain
     case regionAdd, regionList
@@ -51,6 +51,7 @@ package enum AdminSubcommand: Sendable {
         case .status: try await StatusCommands(admin: AdminCommands(settings)).status()
         case .watch: try await StatusCommands(admin: AdminCommands(settings)).watch()
         case .doctor: try await DoctorCommand(admin: AdminCommands(settings)).run()
+        case .confirmClock: try await ConfirmClockCommand(admin: AdminCommands(settings)).run()
         case .audit: try await AuditCommand(admin: AdminCommands(settings)).run()
         case .nodeList, .nodeDescribe, .nodeAdd, .nodeSet, .nodeRemove, .nodeForget, .nodeReplace,
             .nodeDrain, .nodeUndrain:

@@ -326,7 +326,7 @@ final class ClusterConnection: ControlCommandClient {
     func time() async throws -> UInt64 {
         let mark = ClientRequestBody.mark(ClientMark(group: StateMachineFactory.control, after: 0))
         guard case .done(let done) = try await client.ask(mark) else { return 0 }
-        return try ClientMarked(decoding: done.answer).time
+        return try ClientMarked(decoding: done.answer).date
     }
 
     func moves() async throws -> [SlotMoveInfo] {

@@ -142,7 +142,7 @@ extension Transaction {
             guard let expires = reader.fixed(), let account = reader.fixed(),
                 let token = reader.fixed()
             else { throw damaged("an expiry", Array(rest)) }
-            guard expires <= time, expired.count < countMax else { return false }
+            guard expires <= provenTime, expired.count < countMax else { return false }
             expired.append((account, token))
             return true
         }

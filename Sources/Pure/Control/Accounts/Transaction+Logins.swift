@@ -193,6 +193,20 @@ extension Transaction {
         try row(at: ControlKeys.login(account)) ?? LoginRow(failureCount: 0, failed: 0)
     }
 
+    /// Ends the locks that a wrong clock has put in the future.
+    func forgetFutureFailures(of account: UInt64) throws(Failure) {
+        let before = try login(of: account)
+        var login = before
+        let latest = try time + number(of: .lockTime)
+        if login.failed > time || login.lockedUntil ?? 0 > latest {
+            (login.failureCount, login.lockedUntil) = (0, nil)
+        }
+        login.networks = login.networks.compactMap {
+            $0.failed <= time ? $0 : $0.isKnown ? .known($0.name) : nil
+        }
+        if login != before { try put(login, of: account) }
+    }
+
     private func put(_ login: LoginRow, of account: UInt64) throws(Failure) {
         let key = ControlKeys.login(account)
         var login = login

@@ -62,7 +62,7 @@ extension Transaction {
 
     /// Refuses any change of a team's status but its permanent deletion (invariant 3).
     func requireExpiredTeam(_ team: AccountRow, _ set: SetAccountStatus) throws(Failure) {
-        let age = time - min(time, team.team?.changed ?? time)
+        let age = provenTime - min(provenTime, team.team?.changed ?? time)
         guard team.status != .active, set.status == .deleted,
             try age >= number(of: .teamRestoreTime)
         else { throw refusal(.isTeam, set.account, name: team.name) }

@@ -116,6 +116,7 @@ package final class ControlConsistencyChecker {
         var last: UInt64 = 0
         try forEachNumbered(.audit, below: rows.cluster.changeNext) {
             (sequence, row: AuditRow) throws(Failure) in
+            let row = rows.corrected(row, sequence)
             expect(row.time >= last, "the trail goes back in time at \(sequence)")
             let mark = ControlKeys.selfService(sequence)
             if try rows.bytes(at: mark) != nil { try expect([Pair(key: mark, value: [])]) }

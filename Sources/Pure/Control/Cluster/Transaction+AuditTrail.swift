@@ -19,7 +19,7 @@ extension Transaction {
         let keptTime = try number(of: .auditTime)
         for _ in 0..<countMax where cluster.changeFirst < cluster.changeNext {
             var sequence = cluster.changeFirst
-            if try auditTime(sequence) + keptTime > time {
+            if try auditTime(sequence) + keptTime > provenTime {
                 guard auditRowCount > keptCount else { return }
                 if cluster.selfServiceCount ?? 0 > keptCount / 2 {
                     sequence = try firstSequence(in: .selfService) ?? sequence
@@ -32,7 +32,7 @@ extension Transaction {
     func auditTime(_ sequence: UInt64) throws(Failure) -> UInt64 {
         let key = ControlKeys.audit(sequence)
         guard let audit = try row(AuditRow.self, at: key) else { throw damaged("a record", key) }
-        return audit.time
+        return corrected(audit, sequence).time
     }
 
     private func removeAuditRow(_ sequence: UInt64) throws(Failure) {

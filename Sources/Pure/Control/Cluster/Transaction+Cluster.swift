@@ -109,7 +109,9 @@ extension Transaction {
             guard let expires = reader.fixed(), let token = reader.fixed() else {
                 throw damaged("an expiry", Array(rest))
             }
-            guard expires <= time, expired.count < limits.sweptTokenCount else { return false }
+            guard expires <= provenTime, expired.count < limits.sweptTokenCount else {
+                return false
+            }
             expired.append(token)
             return true
         }

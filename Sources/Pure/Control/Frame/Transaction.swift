@@ -50,6 +50,10 @@ final class Transaction: TypedRows {
         }
         self.cluster = cluster
         clusterBefore = cluster
+        guard limits.dateContext.offset > cluster.clockResets.offset else { return }
+        hasBudget = false
+        try noteClockReset()
+        (hasBudget, readRowCount) = (true, 0)
     }
 
     /// Starts the transaction that creates the cluster.

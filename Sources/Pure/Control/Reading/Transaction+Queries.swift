@@ -16,7 +16,7 @@ extension Transaction {
     func audit(_ query: AuditQuery) throws(Failure) -> AuditAnswer {
         let page = try numberedPage(
             of: .audit, after: query.before, countMax: query.countMax, descending: true
-        ) { AuditRowInfo(sequence: $0, row: $1) }
+        ) { AuditRowInfo(sequence: $0, row: corrected($1, $0)) }
         return AuditAnswer(changes: page.items, hasMore: page.hasMore)
     }
 

@@ -77,6 +77,7 @@ extension Transaction {
     }
 
     private func removeExpiredRows(of table: ControlKeys.Table) throws(Failure) {
+        let today = ClusterUsageRow.day(at: provenTime)
         guard today >= ClusterUsageRow.dayCountMax else { return }
         let prefix = ControlKeys.table(table)
         var expired: [[UInt8]] = []

@@ -67,7 +67,7 @@ extension Transaction {
         // two rows.
         if time + uploadTime > mark.expires + uploadTime / 24 { mark.expires = time + uploadTime }
         let isAhead = mark.byteCountReserved > mark.byteCountStored ?? .max
-        mark.lapses = isAhead ? time + limits.reservationTime : nil
+        mark.lapses = isAhead ? provenTime + limits.reservationTime : nil
         if !isOwningAccount {
             let uploader = Actor(
                 user: actor.user, groups: actor.groups, domain: actor.domain, link: actor.link)

@@ -207,7 +207,7 @@ extension Transaction {
     func requestUploadCheck() {
         guard drive.uploadCount > 0 else { return }
         drive.uploadCheck = []
-        requestSweep(at: time)
+        requestSweep(at: provenTime)
     }
 
     /// Checks the next few uploads, and ends those whose uploader has lost the right to add to them.
@@ -292,7 +292,7 @@ extension Transaction {
 
     private func doom(manifest number: UInt64, of maker: VersionCreator?) throws(Failure) {
         try put(bytes: maker.map { [$0.rawValue] } ?? [], at: keys.doomed(number))
-        requestSweep(at: time)
+        requestSweep(at: provenTime)
     }
 
     func manifest(_ number: UInt64) throws(Failure) -> ManifestRow {

@@ -248,7 +248,7 @@ extension Transaction {
     private func isAgingKnown(_ entry: inout EntryRow) throws(Failure) -> Bool {
         let current = entry.version ?? 0
         guard current <= limits.versionCount else { return false }
-        if let aging = entry.aging { return aging > time }
+        if let aging = entry.aging { return aging > provenTime }
         guard current > 1 else { return true }
         let before = current - 1
         guard try bytes(at: keys.kept(entry.item, before)) == nil else { return true }
@@ -290,7 +290,7 @@ extension Transaction {
                     replaced + 1
                     + (isCounted
                         ? versionTime : min(limits.versionAge, versionTime))
-                guard due <= time, old.count < countMax else {
+                guard due <= provenTime, old.count < countMax else {
                     next = due
                     return false
                 }

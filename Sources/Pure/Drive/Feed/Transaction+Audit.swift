@@ -35,11 +35,8 @@ extension Transaction {
         _ sequence: UInt64, in trail: AuditTrail
     ) throws(Failure) -> Bool {
         if drive[trail].next - sequence > limits.auditCountMax { return true }
-        let key = keys.audit(sequence, in: trail.table)
-        guard let row = try row(DriveAuditRow.self, at: key) else {
-            throw damaged("an audit row", key)
-        }
-        return time > limits.auditTime && row.time < time - limits.auditTime
+        let row = try auditRow(sequence, in: trail.table)
+        return provenTime > limits.auditTime && row.time < provenTime - limits.auditTime
     }
 
     func audit(_ query: DriveAuditQuery) throws(Failure) -> DriveAuditAnswer {
@@ -54,10 +51,7 @@ extension Transaction {
         }
         while next > first, answer.items.count < countMax {
             next -= 1
-            let key = keys.audit(next, in: trail.table)
-            guard let row = try row(DriveAuditRow.self, at: key) else {
-                throw damaged("an audit row", key)
-            }
+            let row = try auditRow(next, in: trail.table)
             answer.items.append(DriveAuditRowInfo(sequence: next, row: row))
         }
         answer.hasMore = next > first

@@ -26,18 +26,15 @@ extension Transaction {
         in table: DriveKeys.Table, _ sequences: Range<UInt64>, _ filter: AuditFilter,
         _ countMax: Int
     ) throws(Failure) -> DriveAuditAnswer {
-        func event(_ sequence: UInt64) throws(Failure) -> DriveAuditRow {
-            let key = keys.audit(sequence, in: table)
-            guard let row = try row(DriveAuditRow.self, at: key) else {
-                throw damaged("an audit row", key)
-            }
-            return row
-        }
         // A binary search finds the first row that is too new.
         var (low, next) = (sequences.lowerBound, sequences.upperBound)
         while low < next, filter.until != .max {
             let middle = low + (next - low) / 2
-            if try event(middle).time > filter.until { next = middle } else { low = middle + 1 }
+            if try auditRow(middle, in: table).time > filter.until {
+                next = middle
+            } else {
+                low = middle + 1
+            }
         }
         var answer = DriveAuditAnswer(hasMore: false)
         var examinedCount = 0
@@ -47,7 +44,7 @@ extension Transaction {
                 break
             }
             (next, examinedCount) = (next - 1, examinedCount + 1)
-            let row = try event(next)
+            let row = try auditRow(next, in: table)
             guard row.time >= filter.since else { break }
             if filter.admits(row) {
                 answer.items.append(DriveAuditRowInfo(sequence: next, row: row))

@@ -145,7 +145,7 @@ extension Transaction {
         var (low, high) = (drive.changeFirst, drive.changeNext)
         while low < high {
             let middle = low + (high - low) / 2
-            if try timeOfChange(middle) ?? 0 < time { low = middle + 1 } else { high = middle }
+            if try dateOfChange(middle) ?? 0 < time { low = middle + 1 } else { high = middle }
         }
         return low
     }

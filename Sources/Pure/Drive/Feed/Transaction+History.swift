@@ -24,10 +24,13 @@ extension Transaction {
             guard found == seen else { throw refusal(.rewound) }
             return
         }
+        // Pauses prove nothing about the changes before the date was set back.
+        guard position.sequence >= drive.clockResets.last?.changeNext ?? 0 else { return }
         let latest = min(drive.trimmedTime ?? .max, try timeOfChange(drive.changeFirst) ?? 0)
-        let fits = try pauses().allSatisfy {
-            position.sequence < $0.sequence ? seen <= $0.start : seen >= $0.end
-        }
+        let fits = try pauses().filter { $0.sequence > drive.clockResets.last?.changeNext ?? 0 }
+            .allSatisfy {
+                position.sequence < $0.sequence ? seen <= $0.start : seen >= $0.end
+            }
         guard seen <= latest, fits else { throw refusal(.rewound) }
     }
 

@@ -101,6 +101,7 @@ final class Transaction: TypedRows {
         // Reading the drive's row doesn't count against the read budget, because the row may have
         // been cached.
         readRowCount = 0
+        try noteClockReset()
     }
 
     /// Starts a transaction that creates the drive.
@@ -124,7 +125,7 @@ final class Transaction: TypedRows {
 
     /// Returns to the state before the first operation. Reads stay counted, so their budget also
     /// bounds the work that is repeated.
-    func discardChanges() {
+    func discardChanges() throws(Failure) {
         workspace.clear()
         if let driveBefore { drive = driveBefore }
         (made, changedKeys) = ([], [])
@@ -133,6 +134,7 @@ final class Transaction: TypedRows {
         knownDigests = [:]
         knownLocks = [:]
         knownRights = [:]
+        try noteClockReset()
     }
 
     /// Returns all changes, to be put into the state. The caller must release the transaction

@@ -33,7 +33,7 @@ extension Transaction {
         let before = (trash: trashTime, versions: versionTime)
         change()
         if versionTime != before.versions { drive.agingCheck = [] }
-        if (trashTime, versionTime) != before { requestSweep(at: time) }
+        if (trashTime, versionTime) != before { requestSweep(at: provenTime) }
     }
 
     /// Recomputes the expiry of the next few files with old versions (invariant 2). A file whose

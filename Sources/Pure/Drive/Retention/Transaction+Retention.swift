@@ -32,13 +32,18 @@ extension Transaction {
         if let hold = set.hold, hold.changed > retention.holdChanged {
             (retention.isOnHold, retention.holdChanged) = (hold.isOnHold, hold.changed)
         }
-        if let purged = set.purged { retention.purged = max(retention.purged ?? 0, purged) }
+        if let purged = set.purged, purged != retention.purged,
+            purged > retention.purgedThrough ?? 0
+        {
+            retention.purged = purged
+            retention.purgedCorrected = purged > time + ClockState.tolerance ? time : nil
+        }
         if let evicted = set.evicted, !retention.isOnHold {
             retention.evicted = max(retention.evicted ?? 0, min(evicted, time))
         }
         drive.retention = retention
         if let account = set.erased { try beginErasure(of: account) }
-        if try nextErasure() != nil { requestSweep(at: time) }
+        if try nextErasure() != nil { requestSweep(at: provenTime) }
     }
 
     // MARK: Retaining
@@ -178,15 +183,15 @@ extension Transaction {
         guard let retention = drive.retention, let oldest = retention.oldest, !isOnHold else {
             return nil
         }
-        return dropReason(deleted: oldest) == nil ? oldest + retention.time : time
+        return dropReason(deleted: oldest) == nil ? oldest + retention.time : provenTime
     }
 
     private enum DropReason { case expired, purged, overQuota, diskFull }
 
     private func dropReason(deleted: UInt64) -> DropReason? {
         guard let retention = drive.retention, !retention.isOnHold else { return nil }
-        if drive.deleted != nil || deleted + retention.time <= time { return .expired }
-        if let purged = retention.purged, deleted <= purged { return .purged }
+        if drive.deleted != nil || deleted + retention.time <= provenTime { return .expired }
+        if let purged = retention.purgedThrough, deleted <= purged { return .purged }
         // The limit leaves space for everything that a full drive can contain.
         let quota = min(drive.byteCountMax, Limits.driveByteCountMax)
         let byteCount = retention.byteCount - min(retention.byteCount, replacedSaveByteCount)
@@ -197,7 +202,9 @@ extension Transaction {
 
     /// Drops a batch of the oldest retained rows (invariant 2).
     func sweepRetained() throws(Failure) {
-        guard let due = retentionDue, due <= time, drive.retention?.revival == nil else { return }
+        guard let due = retentionDue, due <= provenTime, drive.retention?.revival == nil else {
+            return
+        }
         var evictedByteCount: UInt64?
         let batch = try rows(
             behind: keys.table(.retainedOrder), countMax: limits.sweptItemCount + 1)

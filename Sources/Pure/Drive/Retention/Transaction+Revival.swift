@@ -38,7 +38,7 @@ extension Transaction {
             top = above
         }
         try relink(top, isTop: true)
-        requestSweep(at: time)
+        requestSweep(at: provenTime)
         try continueRevival()
         return try isLive() ? .done : .pending
     }

@@ -51,7 +51,7 @@ final class Rewinder {
         } catch {
             // An action was refused halfway. The next step repeats this one without the item.
             guard case .refused(let reason) = error else { throw error }
-            rows.discardChanges()
+            try rows.discardChanges()
             (rewind, rows.drive, keptFolders) = (before.rewind, before.drive, [])
             if let current, let row = try item(current), row.isPending {
                 try skip(row, because: RewindSkipReason(reason))

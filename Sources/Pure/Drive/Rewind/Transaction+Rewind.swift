@@ -22,8 +22,8 @@ extension Transaction {
             if rewind.isRunning || rewind.phase == .ready { rewind.phase = .cancelled }
         }
         try put(rewind, at: keys.rewind(rewind.number))
-        drive.rewindDue = time
-        requestSweep(at: time)
+        drive.rewindDue = provenTime
+        requestSweep(at: provenTime)
         return DriveResult(rewind: rewind)
     }
 
@@ -87,7 +87,7 @@ extension Transaction {
         let rewinds = try storedRewinds()
         if let running = rewinds.first(where: \.isRunning) {
             try Rewinder(running, in: self).advance()
-        } else if let expired = rewinds.first(where: { dueTime(of: $0) <= time }) {
+        } else if let expired = rewinds.first(where: { dueTime(of: $0) <= provenTime }) {
             try removeRows(of: expired)
         }
         drive.rewindDue = try storedRewinds().map(dueTime).min()
@@ -95,7 +95,8 @@ extension Transaction {
 
     private func dueTime(of rewind: RewindRow) -> UInt64 {
         rewind.isRunning || rewind.phase == .expired
-            ? time : max(time, (rewind.started ?? rewind.created) + limits.rewind.keptTime)
+            ? provenTime
+            : max(provenTime, (rewind.started ?? rewind.created) + limits.rewind.keptTime)
     }
 
     private func removeRows(of rewind: RewindRow) throws(Failure) {

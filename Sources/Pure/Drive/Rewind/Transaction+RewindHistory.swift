@@ -28,7 +28,8 @@ extension Transaction {
 
     /// The earliest time to which the drive can be rewound.
     var earliestRewindTime: UInt64 {
-        max(drive.trimmedTime ?? 0, time - min(time, rewindTime))
+        let trimmed = corrected(drive.trimmedTime ?? 0, ofChange: drive.changeFirst &- 1)
+        return max(trimmed, provenTime - min(provenTime, rewindTime))
     }
 
     /// Whether the feed's oldest change stays, although sync clients don't need it (invariant 2).
@@ -46,7 +47,7 @@ extension Transaction {
         let (key, window) = (keys.recentChanges(of: actor.user), limits.rewind.alertTime)
         let length = window / 5 + 1
         var periods = try row(RecentChangesRow.self, at: key)?.periods ?? []
-        periods.removeAll { time - min(time, $0.start) >= window + length }
+        periods.removeAll { max(time, $0.start) - min(time, $0.start) >= window + length }
         if entry.user == actor.user, entry.revision >= periods.first?.sequence ?? .max { return }
         if periods.last.map({ time - min(time, $0.start) >= length }) ?? true {
             var start = max(drive.busySince ?? time, time - min(time, window))

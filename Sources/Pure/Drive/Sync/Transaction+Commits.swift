@@ -106,7 +106,7 @@ extension Transaction {
         _ part: CommitPart, applying groups: [ArraySlice<CommitChange>],
         after earlier: [DriveResult]
     ) throws(Failure) {
-        discardChanges()
+        try discardChanges()
         hasBudget = false
         try endReservation(of: part, isSaved: true)
         var results = earlier

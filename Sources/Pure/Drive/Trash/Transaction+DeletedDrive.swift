@@ -14,7 +14,7 @@ extension Transaction {
         drive.deleted = time
         drive.retention?.revival = nil
         drive.jobQueues = []
-        requestSweep(at: time)
+        requestSweep(at: provenTime)
     }
 
     func sweepDeletedDrive() throws(Failure) {
@@ -29,13 +29,13 @@ extension Transaction {
         try sweepRetained()
         try sweepManifests()
         sweepWanted = nil
-        guard try !hasContents() else { return try setSweepDue(time) }
+        guard try !hasContents() else { return try setSweepDue(provenTime) }
         guard drive.deliveryCount == nil else {
             return try setSweepDue(time + 1_000_000_000)  // Invariant 3: wait for deliveries.
         }
         let left = try firstRows(countMax: limits.sweptRowCount)
         for key in left { try remove(key) }
-        guard left.isEmpty else { return try setSweepDue(time) }
+        guard left.isEmpty else { return try setSweepDue(provenTime) }
         try setSweepDue(nil)
         try remove(keys.drive)
         isDriveGone = true

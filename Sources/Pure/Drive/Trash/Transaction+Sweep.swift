@@ -10,15 +10,16 @@ internal import Schema
 extension Transaction {
     func sweep() throws(Failure) {
         try sweepRewinds()
-        try sweepUploads(expiredBefore: time)
+        try sweepWrongDates()
+        try sweepUploads(expiredBefore: provenTime)
         let aging = try timed(
-            keys.table(.aging), countMax: limits.sweptFileCount, before: time + 1)
+            keys.table(.aging), countMax: limits.sweptFileCount, before: provenTime + 1)
         // Check the read budget too, because recomputing the quota charges of large versions reads
         // much more than it writes.
         for (_, file) in aging where hasSweepBudget && hasPageBudget { try pruneVersions(of: file) }
-        if time > trashTime {
+        if provenTime > trashTime {
             let old = try oldestInTrash(
-                countMax: limits.trashBatchCount, before: time - trashTime)
+                countMax: limits.trashBatchCount, before: provenTime - trashTime)
             for number in old where hasSweepBudget { _ = try doom(walk(from: number)) }
         }
         try sweepRevokedUploads()
@@ -57,6 +58,7 @@ extension Transaction {
     /// finds nothing and computes the next due time.
     func updateSweepDue() throws(Failure) {
         if let due = retentionDue { requestSweep(at: due) }
+        if drive.isRescheduling == true, drive.deleted == nil { requestSweep(at: provenTime) }
         if let wanted = sweepWanted, wanted < drive.sweepDue ?? .max { try setSweepDue(wanted) }
     }
 
@@ -78,8 +80,10 @@ extension Transaction {
         }
         // Work remains, so the next sweep is due now. That queues it behind drives that have waited
         // longer.
-        guard !isAnyDoomed, drive.uploadCheck == nil, drive.agingCheck == nil else { return time }
-        guard try nextErasure() == nil else { return time }
+        guard !isAnyDoomed, drive.uploadCheck == nil, drive.agingCheck == nil else {
+            return provenTime
+        }
+        guard try nextErasure() == nil else { return provenTime }
         var due: UInt64?
         try scan(keys.entries(of: WellKnownItem.trash)) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)
@@ -93,7 +97,7 @@ extension Transaction {
         for (time, _) in try timed(keys.table(.aging), countMax: 1, before: .max) {
             due = min(due ?? .max, time)
         }
-        if let expiry = drive.lockExpiry { due = min(due ?? .max, max(expiry, time)) }
+        if let expiry = drive.lockExpiry { due = min(due ?? .max, max(expiry, provenTime)) }
         return due
     }
 

@@ -129,7 +129,7 @@ extension Transaction {
         try relink(walk.number, walk.item, entry, as: item, moved)
         switch item.parent {
         case WellKnownItem.trash: requestSweep(at: time + trashTime + 1)
-        case WellKnownItem.doomed: requestSweep(at: time)
+        case WellKnownItem.doomed: requestSweep(at: provenTime)
         default: break
         }
         return result(walk.number, item.name, moved)

@@ -204,7 +204,8 @@ package final class NativeService: Sendable {
 
     private func isGood(_ token: AccountTokenRow) -> Bool {
         let now = SystemClock.shared.wallTime().nanosecondsSince1970
-        return token.expires.map { $0 > UInt64(clamping: now) } ?? true
+        return token.expires.map { $0 > max(UInt64(clamping: now), replicas.client.dateReached) }
+            ?? true
     }
 
     /// The reason why this node can't query the control group, even a healthy one. Nil if the node

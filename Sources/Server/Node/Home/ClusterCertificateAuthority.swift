@@ -9,6 +9,8 @@ package struct ClusterCertificateAuthority: Sendable {
     /// The lifetime of the CA certificate. It is longer than any cluster lives, because every node
     /// and every token trusts this certificate.
     private static let authorityDays: Int64 = 20 * 365
+    /// January 2027. The CA must be valid even if it was created before the clock was set.
+    private static let earliestDate: Int64 = 1_800_000_000_000_000_000
     package static let nodeLife: Duration = .seconds(365 * 86_400)
     /// Certificates are backdated by this much, because clocks differ.
     fileprivate static let leeway: Duration = .seconds(86_400)
@@ -31,7 +33,11 @@ package struct ClusterCertificateAuthority: Sendable {
         let key = try PrivateKey.generate(.p256)
         let signer = try CertificateAuthority.create(
             commonName: "authority of cluster \(cluster.hex)",
-            validity: validity(.seconds(authorityDays * 86_400), from: now), key: key)
+            validity: ValidityPeriod(
+                from: WallTime(nanosecondsSince1970: 0),
+                to: WallTime(
+                    nanosecondsSince1970: max(now.nanosecondsSince1970, earliestDate)
+                        + authorityDays * 86_400_000_000_000)), key: key)
         return (ClusterCertificateAuthority(signer: signer, cluster: cluster), try text(of: key))
     }
 

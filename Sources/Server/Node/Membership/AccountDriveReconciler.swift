@@ -26,6 +26,7 @@ actor AccountDriveReconciler {
     private var checkedIndex: UInt64?
     /// The cluster's times for the trash and old versions, as of the last check of all accounts.
     private var retentionTimes = DrivePolicy()
+    private var clockOffset: UInt64 = 0
     private var lastFullCheck = SystemClock.shared.now()
 
     init(_ replicas: Replicas) {
@@ -55,6 +56,12 @@ actor AccountDriveReconciler {
     private var now: Instant { SystemClock.shared.now() }
 
     private func lookIfChanged() async throws {
+        let offset = await replicas.look { $0.clockState.offset }
+        if offset != clockOffset {
+            // The control group and all drives have to notice that the date was set back.
+            try await control.command(.sweep(SweepControl()))
+            (seen, clockOffset) = (nil, offset)
+        }
         let index = await replicas.controlIndex
         guard seen == nil || index != checkedIndex || now - lastFullCheck >= Self.intervalOfAll
         else { return }

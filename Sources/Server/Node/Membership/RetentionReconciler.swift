@@ -1,6 +1,7 @@
 internal import Cluster
 internal import Control
 internal import Platform
+internal import Replication
 internal import Schema
 internal import World
 
@@ -17,9 +18,13 @@ struct RetentionReconciler {
         if account.row.erasure?.examined != nil { try await erase(account.account) }
         let id = SharedWithMeDrives.drive(ofAccount: account.account)
         if let drive = try await drive(of: account.account) {
+            // Any command makes a drive notice that the date was set back.
+            let offset = await replicas.look { $0.clockState.offset }
             if let known = drive.retention, known.time == rewindTime,
+                drive.clockResets.offset >= offset,
                 known.holdChanged >= account.row.holds?.changed ?? 0,
-                known.purged ?? 0 >= account.row.purged ?? 0
+                known.purged == account.row.purged
+                    || known.purgedThrough ?? 0 >= account.row.purged ?? 0
             {
                 return
             }
@@ -68,7 +73,10 @@ struct RetentionReconciler {
 
     private func evict(keeping share: Double) async throws {
         let rewindTime = try await control.number(of: .rewindTime)
-        let now = await replicas.client.timeAgreed()
+        let now = await replicas.look { host in
+            // A full disk can't wait for proof, but must not drop more because of a wrong clock.
+            share == 0 ? host.timeAgreed : host.clockState.proven
+        }
         let cut = now - min(now, UInt64(Double(rewindTime) * share))
         for shard in try await control.shards() where shard.row.slotCount > 0 {
             var next: UInt64? = 0

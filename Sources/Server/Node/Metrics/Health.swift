@@ -71,15 +71,7 @@ package struct Health: Sendable {
                 "clock", .high,
                 "this machine's clock differs from most nodes'; synchronise it (timedatectl)")
         }
-        if look.host.isTimeAhead {
-            let minutes = look.host.timeAhead.components.seconds / 60
-            add(
-                "clock", .high,
-                "the cluster's time is \(minutes < 120 ? "\(minutes) minutes" : "\(minutes / 60) hours") "
-                    + "ahead of the clock, and dates, links and rewind follow it. If the clock is "
-                    + "wrong, set it (timedatectl). If it was ahead earlier, the difference shrinks "
-                    + "by three hours a day")
-        }
+        checkDate(look.host)
         if let problem = look.httpsProblem { add("certificate", .high, problem) }
         if let left = look.certificateTime, left < .seconds(7 * 86_400) {
             let days = max(0, left.nanoseconds / 86_400_000_000_000)
@@ -97,6 +89,30 @@ package struct Health: Sendable {
                     + "bytes; new commands are refused until some are applied everywhere")
         }
     }
+
+    private mutating func checkDate(_ host: HostStatistics) {
+        func text(_ time: Duration) -> String {
+            let minutes = (time.components.seconds + 30) / 60
+            if minutes < 120 { return "\(minutes) minutes" }
+            return minutes < 2_880 ? "\(minutes / 60) hours" : "\((minutes + 720) / 1_440) days"
+        }
+        let advice =
+            "If the clock is wrong, set it (timedatectl). If it is right, run `cairn admin confirm-clock`"
+        if host.isTimeAhead {
+            add(
+                "clock", .high,
+                "the cluster's date is \(text(host.timeAhead)) ahead of the clock, and new files, "
+                    + "logins, links and rewind follow it. \(advice)")
+        } else if host.unprovenTime > Self.downtimeMax {
+            add(
+                "clock", .high,
+                "the clock has jumped ahead by \(text(host.unprovenTime)), or the cluster was off for "
+                    + "that long. That time doesn't count for deleting old data yet. \(advice)")
+        }
+    }
+
+    /// Shorter jumps of the clock are normal on a server that is switched off at times.
+    private static let downtimeMax = Duration.seconds(30 * 86_400)
 
     /// The start of the message about a halted replica. Other nodes recognise a halt by it.
     static func haltPrefix(of group: UInt64) -> String { "group \(group) is halted" }

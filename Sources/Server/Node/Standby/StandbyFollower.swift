@@ -69,7 +69,7 @@ package final class StandbyFollower {
                 throw StandbyError.otherCluster(own: "\(own.cluster)", found: "\(manifest.cluster)")
             }
             guard own.time <= manifest.time else {
-                throw StandbyError.archiveBehind(own: own.time, found: manifest.time)
+                throw StandbyError.archiveBehind(own: own.date, found: manifest.date)
             }
         }
         do {
@@ -83,7 +83,7 @@ package final class StandbyFollower {
         let missing = try mirror.wanted.subtracting(mirror.copy.absentChunks(of: manifest))
         if !missing.isEmpty { _ = try archive.manifest(name) }
         if try mirror.commit(manifest) { isPruneDue = true }
-        (copiedName, status.cut, status.missingCount) = (name, manifest.time, missing.count)
+        (copiedName, status.cut, status.missingCount) = (name, manifest.date, missing.count)
         return name
     }
 

@@ -94,7 +94,7 @@ package final class NodeStorage: Sendable {
             return try? await shards.areReferenced(
                 ids, isOfFiles: isOfFiles, in: regions.own, until: clock.now() + .seconds(30))
         }
-        let asked = StorageMaintenance.Groups(
+        var asked = StorageMaintenance.Groups(
             confirm: { epoch, partitions in
                 let confirm = try? ConfirmPartitions(
                     epoch: epoch, node: node, partitions: partitions, region: regions.own)
@@ -111,6 +111,15 @@ package final class NodeStorage: Sendable {
                 )?.map { Digest(array: $0) }
             },
             areInFiles: { await areReferenced($0, isOfFiles: true) })
+        asked.unprovenTime = {
+            await replicas.look { host in
+                // Chunks are dated by this machine's clock, even if the other nodes outvote it.
+                let date = max(
+                    host.timeAgreed, UInt64(clamping: clock.wallTime().nanosecondsSince1970))
+                let state = host.clockState
+                return .nanoseconds(state.proven == 0 ? date : state.unprovenTime(at: date))
+            }
+        }
         let maintenance = StorageMaintenance(of: disk, maintenanceClient, asked)
         let storage = NodeStorage(
             client, regions, listening, disk, maintenance, control, asked, node, members, cluster)

@@ -35,7 +35,9 @@ package struct BackupRetention: Sendable {
         for (count, length) in periods {
             var seen: Set<Substring> = []
             for name in chains.reversed().compactMap(\.first) where seen.count < count {
-                if seen.insert(name.prefix(length)).inserted { kept.insert(name) }
+                if seen.insert(BackupTime.withoutPrefix(name).prefix(length)).inserted {
+                    kept.insert(name)
+                }
             }
         }
         return chains.joined().filter { !kept.contains($0) }

@@ -74,6 +74,9 @@ extension LocalClient {
         }
     }
 
+    /// A date that the cluster has reached, even if this machine's clock was set back since.
+    package var dateReached: UInt64 { host.dateReached }
+
     /// Sends a command to the control group. `account` is 0 for the cluster itself. `origin` says
     /// where the request came from.
     package func command(

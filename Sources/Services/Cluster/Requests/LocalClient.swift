@@ -78,14 +78,14 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
         _ = try await time(of: group, until: deadline)
     }
 
-    /// The group's clock, in nanoseconds since 1970.
+    /// The group's date, in nanoseconds since 1970.
     package func time(of group: UInt64, until deadline: Instant) async throws(Failure) -> UInt64 {
         let mark = ClientRequestBody.mark(ClientMark(group: group, after: 0))
         let bytes = try await bytes(ask(.group(group), until: deadline) { _ in .other(mark) })
         guard let marked = decoded(ClientMarked.self, bytes) else {
             throw .unknown(.malformed, "the response does not match the request")
         }
-        return marked.time
+        return marked.date
     }
 
     func bytes(_ answer: ClientAnswerBody) throws(Failure) -> [UInt8] {

@@ -35,8 +35,7 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
 
     private var tick: Int { host.assumeIsolated { $0.tick } }
 
-    /// Tasks use the group's own time, not the date. After clocks that were ahead are corrected,
-    /// the date may lag behind the group's time for hours.
+    /// Sweeps are due by the group's proven date, which may differ from the clocks'.
     func time(of group: UInt64) -> UInt64 { host.assumeIsolated { $0.time(of: group) } }
 
     private func begin() {

@@ -1,6 +1,7 @@
 internal import Accounts
 internal import Control
 internal import Schema
+internal import World
 
 // Two-factor authentication: logins need a one-time code besides the password. API tokens don't.
 //
@@ -100,7 +101,7 @@ extension Authenticator {
         .forbidden, "code_required",
         "send the code that the authenticator app shows, or a recovery code, as `code`")
 
-    private var seconds: UInt64 { now / 1_000_000_000 }
+    private var seconds: UInt64 { clock.wallTime().stored / 1_000_000_000 }
 
     /// Removes the separators that users type for readability.
     private static func plain(_ code: String) -> String {

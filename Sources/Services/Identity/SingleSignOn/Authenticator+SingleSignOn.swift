@@ -4,6 +4,7 @@ internal import Control
 internal import Crypto
 internal import JSON
 internal import Schema
+internal import World
 
 /// Where the browser logs in, and the ticket that it keeps until it has returned.
 package struct ProviderRedirect: Sendable {
@@ -229,7 +230,7 @@ extension Authenticator {
         return (derive("state"), derive("nonce"), derive("verifier"))
     }
 
-    private var secondsNow: Int { Int(now / 1_000_000_000) }
+    private var secondsNow: Int { Int(clock.wallTime().stored / 1_000_000_000) }
 }
 
 extension SiteAddress {

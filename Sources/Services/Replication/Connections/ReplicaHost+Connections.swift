@@ -1,4 +1,5 @@
 internal import Coding
+internal import KeyValue
 package import Raft
 package import Schema
 internal import World
@@ -255,11 +256,13 @@ extension ReplicaHost {
                 }
                 for message in round.messages { take(message, from: node) }
             case .date:
-                guard let (node, _) = sender(on: link), body.byteCount == 8 else { return }
+                guard let (node, _) = sender(on: link), body.byteCount == 8 + ClockState.byteCount
+                else { return }
                 let date = WallTime(
                     nanosecondsSince1970: unsafe Int64(
                         littleEndian: body.unsafeLoadUnaligned(as: Int64.self)))
                 clusterClock.hear(date, from: node, at: world.clock.now())
+                noteClock(ClockState([UInt8](copying: body), at: 8))
             case .relay:
                 guard let (node, _) = sender(on: link) else { return }
                 carryOut(try coder.decode(RelayRequest.self, from: body), for: node)
@@ -395,6 +398,7 @@ extension ReplicaHost {
         var bytes = [FrameKind.date.rawValue]
         bytes.append(
             littleEndian: UInt64(bitPattern: world.clock.wallTime().nanosecondsSince1970))
+        bytes.append(clockState)
         _ = unsafe link.send(bytes.span.bytes, [UInt8]().span.bytes)
     }
 

@@ -1,4 +1,5 @@
 package import Raft
+internal import Schema
 package import World
 
 /// The cluster's date: the latest date that a majority of the nodes' clocks have reached. A single
@@ -76,5 +77,22 @@ package struct GroupClock: Sendable {
     private func least(at now: Instant) -> UInt64 {
         guard time > 0 else { return 0 }
         return time + UInt64(max(0, (now - at).nanoseconds)) / 8 * 7
+    }
+}
+
+/// A node's `ClockState`, which advances with its monotonic clock.
+struct ProvenClock: Sendable {
+    private(set) var state = ClockState.unknown
+    private var at = Instant(nanoseconds: 0)
+
+    func reading(date: WallTime?, at now: Instant) -> ClockState {
+        state.advanced(
+            by: UInt64(max(0, (now - at).nanoseconds)),
+            clock: date.map { UInt64(clamping: $0.nanosecondsSince1970) })
+    }
+
+    mutating func note(_ other: ClockState, at now: Instant) {
+        guard other.isLater(than: reading(date: nil, at: now)) else { return }
+        (state, at) = (other, now)
     }
 }

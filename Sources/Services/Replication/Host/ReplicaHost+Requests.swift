@@ -78,7 +78,7 @@ extension ReplicaHost {
         _ group: UInt64, after time: UInt64, ticket: UInt64, client: any ResponseReceiver
     ) {
         // Backups must also work while the groups' time is ahead of the date.
-        guard time <= timeAgreed &+ 60_000_000_000 else {
+        guard time <= max(timeSeen, clusterTime.time) &+ 60_000_000_000 else {
             return client.answered(
                 ticket,
                 .refused(
@@ -251,9 +251,10 @@ extension ReplicaHost {
     /// Writes the group's time into commands. The leader also replaces the timestamp of a command
     /// that a follower forwards.
     func stamp(_ commands: inout [[UInt8]], of group: UInt64) {
-        let (date, now) = (date, world.clock.now())
+        let ((least, clock), now) = (clusterTime, world.clock.now())
+        let date = WallTime(nanosecondsSince1970: Int64(clamping: least))
         guard let time = groups[group]?.clock.stamp(date: date, at: now) else { return }
-        for place in commands.indices { Command.stamp(&commands[place], time: time) }
+        for place in commands.indices { Command.stamp(&commands[place], time: time, clock: clock) }
     }
 
     // MARK: Responses

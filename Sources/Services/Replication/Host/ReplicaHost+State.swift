@@ -31,6 +31,7 @@ extension ReplicaHost {
         stateStatistics = outcome.statistics
         meter?.stateWorked(outcome.work(in: time))
         timeSeen = max(timeSeen, outcome.timeLatest)
+        noteClock(outcome.clockLatest)
         let unfinished = outcome.left.filter { $0.group.map(mayWrite) ?? true }
         stateQueue.hold(unfinished)
         for report in outcome.reports where !hasFailed {

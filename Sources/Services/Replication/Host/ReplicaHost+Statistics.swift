@@ -1,5 +1,6 @@
 package import Journal
 package import Raft
+internal import Schema
 internal import World
 
 /// The current statistics of a node's replicas, for metrics and status requests.
@@ -38,9 +39,11 @@ package struct HostStatistics: Sendable {
     package var checkedGroupCount = 0
     package var disk = DiskState.well
     package var isClockOff = false
-    /// How far the groups' time is ahead of the nodes' clocks.
+    /// How far the cluster's date is ahead of the nodes' clocks.
     package var timeAhead = Duration.zero
-    package var isTimeAhead: Bool { timeAhead > .seconds(300) }
+    package var isTimeAhead: Bool { timeAhead > .nanoseconds(ClockState.tolerance) }
+    /// How far the nodes' clocks are ahead of the proven date.
+    package var unprovenTime = Duration.zero
     /// The cluster's format version, as far as the node knows.
     package var clusterVersion: UInt32 = 0
     package var isStopping = false
@@ -78,7 +81,8 @@ extension ReplicaHost {
         statistics.isClockOff = clockDiffers
         if let date {
             let now = UInt64(max(0, date.nanosecondsSince1970))
-            statistics.timeAhead = .nanoseconds(timeSeen - min(now, timeSeen))
+            statistics.timeAhead = .nanoseconds(max(now, timeAgreed) - now)
+            statistics.unprovenTime = .nanoseconds(clockState.unprovenTime(at: now))
         }
         statistics.clusterVersion = clusterVersion
         statistics.isStopping = isStopping

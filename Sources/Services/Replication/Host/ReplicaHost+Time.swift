@@ -1,4 +1,6 @@
 internal import Raft
+package import Schema
+internal import Synchronization
 package import World
 
 /// The host's timer: it ticks groups that are awake, and pauses for longer while all are quiet.
@@ -114,16 +116,57 @@ extension ReplicaHost {
     /// The cluster's date in nanoseconds since 1970, but no earlier than any group time that this
     /// node has seen.
     package var timeAgreed: UInt64 {
-        max(timeSeen, UInt64(max(0, date?.nanosecondsSince1970 ?? 0)))
+        let (time, clock) = clusterTime
+        return clock.date(at: max(timeSeen, time))
     }
 
-    /// The time that a command of the group would get now, in nanoseconds since 1970; 0 while
+    /// A date that the cluster has reached, for any thread. It is a few seconds old at most.
+    package nonisolated var dateReached: UInt64 { sharedDate.load(ordering: .relaxed) }
+
+    /// The time below which no group's next command is stamped, or 0 while it is unknown.
+    var clusterTime: (time: UInt64, clock: ClockState) {
+        let (date, now) = (date, world.clock.now())
+        let clock = provenClock.reading(date: date, at: now)
+        let shown = max(clock.proven, UInt64(clamping: date?.nanosecondsSince1970 ?? 0))
+        let time = min(shown + clock.offset, .max / 2)
+        // A clock that was ahead may have reached only some groups, but they must share one date.
+        let latest = latestClock.reading(date: nil, at: now)
+        return (latest > time + ClockState.tolerance ? latest : time, clock)
+    }
+
+    package var clockState: ClockState { clusterTime.clock }
+
+    func noteClock(_ state: ClockState) {
+        let now = world.clock.now()
+        provenClock.note(state, at: now)
+        latestClock.note(timeSeen, at: now)
+        let clock = provenClock.state
+        let latest = clock.date(at: latestClock.reading(date: nil, at: now))
+        sharedDate.store(max(clock.proven, latest), ordering: .relaxed)
+    }
+
+    /// Takes an administrator's word that the clocks are right. Returns false if they show another date.
+    package func confirmClock(_ confirmation: ClockConfirmation) -> Bool {
+        guard let shown = date.map({ UInt64(clamping: $0.nanosecondsSince1970) }),
+            max(shown, confirmation.date) - min(shown, confirmation.date) < ClockState.tolerance
+        else { return false }
+        let (time, clock) = clusterTime
+        noteClock(clock.confirming(shown, at: max(time, timeSeen), isForced: confirmation.isForced))
+        sendDate()
+        return true
+    }
+
+    /// The proven date that a command of the group would get now, in nanoseconds since 1970; 0 while
     /// unknown.
     package func time(of group: UInt64) -> UInt64 {
-        groups[group]?.clock.reading(date: date, at: world.clock.now()) ?? 0
+        let (time, clock) = clusterTime
+        let own = groups[group]?.clock.reading(date: nil, at: world.clock.now()) ?? 0
+        let date = clock.date(at: max(own, time))
+        return date - clock.unprovenTime(at: date)
     }
 
     private func tickClock() {
+        noteClock(clockState)
         sendDate()
         guard let date else { return }
         let own = world.clock.wallTime().nanosecondsSince1970

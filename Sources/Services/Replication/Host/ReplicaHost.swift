@@ -2,6 +2,7 @@ internal import Journal
 internal import KeyValue
 package import Raft
 package import Schema
+internal import Synchronization
 package import World
 
 /// All replicas of a node: their Raft cores, and the lanes of their log and state.
@@ -58,6 +59,10 @@ package actor ReplicaHost {
     /// The number of groups that this node led when they were last counted.
     var ledCount = 0
     var clusterClock = ClusterClock()
+    var provenClock = ProvenClock()
+    /// Continues `timeSeen` while the clocks are behind it.
+    var latestClock = GroupClock()
+    nonisolated let sharedDate = Atomic<UInt64>(0)
     var clockDiffers = false
     /// Sends this node's date to its peers.
     var dateExchange = PeriodicTask()

@@ -106,7 +106,7 @@ extension Applier {
         try store.write(batch)
         try store.flush()
         groups[number] = group
-        timeLatest = max(timeLatest, group.time)
+        noteTime(of: group)
         installing[number] = nil
         removeIfReceived(step)
     }

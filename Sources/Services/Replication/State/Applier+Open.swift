@@ -106,7 +106,7 @@ extension Applier {
         do {
             if let group = try stored(number) {
                 groups[number] = group
-                timeLatest = max(timeLatest, group.time)
+                noteTime(of: group)
                 return (group.base, nil)
             }
             return (try wipe(number), nil)

@@ -129,6 +129,7 @@ package actor Applier {
     var groups: [UInt64: Group] = [:]
     /// The latest time of any group that was ever here.
     var timeLatest: UInt64 = 0
+    var clockLatest = ClockState.unknown
     /// The position and membership at which each group's log began, if known.
     var foundings: [UInt64: LogBase] = [:]
     private var batch = WriteBatch()
@@ -183,6 +184,7 @@ package actor Applier {
     struct Group {
         var base: LogBase
         var time: UInt64 = 0
+        var clock = ClockState.unknown
         var machine: MutableStateMachineView
         /// Whether the group has applied entries that aren't in the store yet.
         var isAhead = false
@@ -227,6 +229,7 @@ package actor Applier {
         /// The latest clock value of any group on this node. No result in this batch has a later
         /// time.
         package var timeLatest: UInt64 = 0
+        var clockLatest = ClockState.unknown
         /// Whether enough changes are pending to start a flush.
         package var isFlushDue = false
         package var statistics = Statistics()
@@ -280,7 +283,7 @@ package actor Applier {
         outcome.isFull = isFull
         outcome.statistics.byteCountPending = byteCountPending
         outcome.statistics.sessionCount = sessionCount
-        outcome.timeLatest = timeLatest
+        (outcome.timeLatest, outcome.clockLatest) = (timeLatest, clockLatest)
         return outcome
     }
 
@@ -384,6 +387,11 @@ package actor Applier {
         let index: LogIndex
     }
 
+    func noteTime(of group: Group) {
+        timeLatest = max(timeLatest, group.time)
+        if group.clock.isLater(than: clockLatest) { clockLatest = group.clock }
+    }
+
     private func apply(_ entries: Entries, to number: UInt64) throws {
         // The group is taken out of the table while it changes, to avoid a copy.
         guard var group = groups.removeValue(forKey: number) else {
@@ -395,7 +403,7 @@ package actor Applier {
             byteCountPending += group.machine.state.pending.byteCount - byteCountBefore
             sessionCount += group.machine.state.sessions.count - sessionCountBefore
             groups[number] = group
-            timeLatest = max(timeLatest, group.time)
+            noteTime(of: group)
             boundSessions()
         }
         var applied: [AppliedEntry] = []
@@ -454,6 +462,9 @@ package actor Applier {
     ) throws(StoreError) -> Sessions.Outcome {
         group.time = max(group.time, command.timeMin)
         let time = group.time
+        if command.clock.isLater(than: group.clock) { group.clock = command.clock }
+        // A new cluster has to believe its first date.
+        if group.clock.proven == 0 { group.clock.proven = group.clock.date(at: time) }
         try Sessions.expire(time: time, &group.machine.state)
         switch command.kind {
         case .renewSession:
@@ -462,7 +473,7 @@ package actor Applier {
             return try Sessions.open(
                 UInt64(group.base.term.epoch) << 48 | index, time: time, &group.machine.state)
         case .mark:
-            return .done(encoded(ClientMarked(index: index, time: time)))
+            return .done(encoded(ClientMarked(index: index, time: time, clock: group.clock)))
         case .skip: return .done([])
         case .skipped:
             return try SkippedEntries.apply(command, at: index, time: time, &group.machine.state)
@@ -498,9 +509,12 @@ package actor Applier {
     ) throws(StoreError) -> [UInt8]? {
         crashes?.willApply(LogIndex(index), of: group.machine.group)
         defer { crashes?.didApply() }
+        let date = group.clock.date(at: group.time)
+        group.machine.dateContext = DateContext(
+            offset: group.clock.offset, unprovenTime: group.clock.unprovenTime(at: date))
         do throws(StoreError) {
             return try machine.apply(
-                command.operation, index: index, time: group.time, to: &group.machine)
+                command.operation, index: index, time: date, to: &group.machine)
         } catch {
             guard error.kind == .inconsistent else { throw error }
             outcome.reports.append(
@@ -614,7 +628,7 @@ extension Applier.Group {
     var digest: StateDigest { machine.state.digest }
 
     var applied: AppliedState {
-        AppliedState(start: LogStart(base), time: time, digest: digest.bytes)
+        AppliedState(start: LogStart(base), time: time, digest: digest.bytes, clock: clock)
     }
 
     init(_ keys: GroupKeys, founding: LogBase, on store: any Store) {
@@ -625,6 +639,8 @@ extension Applier.Group {
     init?(_ keys: GroupKeys, _ applied: AppliedState, on store: any Store) {
         guard let base = LogBase(applied.start) else { return nil }
         let state = GroupState(keys, on: store, digest: StateDigest(applied.digest))
-        self.init(base: base, time: applied.time, machine: MutableStateMachineView(state: state))
+        self.init(
+            base: base, time: applied.time, clock: applied.clock ?? .unknown,
+            machine: MutableStateMachineView(state: state))
     }
 }

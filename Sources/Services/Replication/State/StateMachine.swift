@@ -1,7 +1,8 @@
 package import KeyValue
+package import Schema
 
 /// Applies a group's log. It must be deterministic across replicas and replays: `apply` may depend
-/// only on the operation, its index, the group's time and the state.
+/// only on the operation, its index, the date (`time` and `dateContext`) and the state.
 package protocol StateMachine: Sendable {
     /// Returns the answer for the caller. An invalid or impossible operation also gets an answer. A
     /// thrown error means that the store has failed.
@@ -28,6 +29,7 @@ package struct MutableStateMachineView: StateMachineRows {
     /// The state machine's cache of its rows. It is dropped when the group is reopened or its state
     /// is replaced.
     package var memory: AnyObject?
+    package internal(set) var dateContext = DateContext()
 
     package var group: UInt64 { state.keys.group }
 

@@ -12,11 +12,12 @@ package typealias CommandTrace = RequestTrace
 ///     10   8   session, little-endian; 0 where one is opened
 ///     18   8   number of the request within its session; for kinds 4 and 5, the
 ///              minimum to which the group's time advances
+///     26  32   the four fields of the leader's `ClockState`, little-endian
 ///
 /// then the optional trace of the request:
 ///
-///     26  16   the trace, big-endian
-///     42   8   the span that the request comes from, big-endian
+///     58  16   the trace, big-endian
+///     74   8   the span that the request comes from, big-endian
 ///
 /// and then the state machine's operation.
 ///
@@ -44,13 +45,15 @@ package struct Command: Equatable, Sendable {
     package var number: UInt64
     package var operation: ArraySlice<UInt8>
     package var trace: CommandTrace?
+    package var clock = ClockState.unknown
     /// The cluster's format version (`FormatVersions`).
     package var version: UInt8
 
-    package static let headerByteCount = 26
+    package static let headerByteCount = clockOffset + ClockState.byteCount
     private static let traceByteCount = 24
     private static let traceFlag: UInt8 = 128
     private static let timeOffset = 2
+    private static let clockOffset = 26
 
     package init(
         kind: Kind, time: UInt64 = 0, session: UInt64 = 0, number: UInt64 = 0,
@@ -81,6 +84,7 @@ package struct Command: Equatable, Sendable {
         bytes.append(littleEndian: time)
         bytes.append(littleEndian: session)
         bytes.append(littleEndian: number)
+        bytes.append(clock)
         if let trace {
             bytes.append(bigEndian: trace.high)
             bytes.append(bigEndian: trace.low)
@@ -111,18 +115,45 @@ package struct Command: Equatable, Sendable {
             kind: kind, time: bytes.littleEndian(at: Self.timeOffset),
             session: bytes.littleEndian(at: 10), number: bytes.littleEndian(at: 18),
             operation: bytes[start...], trace: trace, version: bytes[0])
+        clock = ClockState(bytes, at: Self.clockOffset)
     }
 
     /// Puts the leader's time into an encoded command.
-    package static func stamp(_ bytes: inout [UInt8], time: UInt64) {
+    package static func stamp(_ bytes: inout [UInt8], time: UInt64, clock: ClockState = .unknown) {
         guard bytes.count >= headerByteCount else { return }
-        for place in 0..<8 {
-            bytes[timeOffset + place] = UInt8(truncatingIfNeeded: time >> (8 * UInt64(place)))
+        func put(_ word: UInt64, at offset: Int) {
+            for place in 0..<8 {
+                bytes[offset + place] = UInt8(truncatingIfNeeded: word >> (8 * UInt64(place)))
+            }
         }
+        put(time, at: timeOffset)
+        put(clock.offset, at: clockOffset)
+        put(clock.proven, at: clockOffset + 8)
+        put(clock.step, at: clockOffset + 16)
+        put(clock.stepDue, at: clockOffset + 24)
+    }
+}
+
+extension ClockState {
+    static let byteCount = 32
+
+    /// Limits each number, so that no sum of two overflows.
+    init(_ bytes: [UInt8], at start: Int) {
+        func word(_ place: Int) -> UInt64 {
+            min(bytes.littleEndian(at: start + 8 * place), .max / 2)
+        }
+        self.init(offset: word(0), proven: word(1), step: word(2), stepDue: word(3))
     }
 }
 
 extension [UInt8] {
+    mutating func append(_ clock: ClockState) {
+        append(littleEndian: clock.offset)
+        append(littleEndian: clock.proven)
+        append(littleEndian: clock.step)
+        append(littleEndian: clock.stepDue)
+    }
+
     mutating func append(littleEndian number: some FixedWidthInteger & UnsignedInteger) {
         for shift in stride(from: 0, to: number.bitWidth, by: 8) {
             append(UInt8(truncatingIfNeeded: number >> shift))

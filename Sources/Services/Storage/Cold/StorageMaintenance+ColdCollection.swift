@@ -51,13 +51,14 @@ extension StorageMaintenance {
             let areReferenced = await groups.areReferenced(objects.map(\.id))
         else { throw Self.shardIsSilent }
         let wait = UInt64(max(settings.deletedTime, settings.condemnedTime).nanoseconds)
+        let unproven = UInt64(await groups.unprovenTime().nanoseconds)
         for (object, isReferenced) in zip(objects, areReferenced) {
             if isReferenced {
                 try await bucket.delete(object.marks.map(\.name))
             } else if object.marks.isEmpty {
                 // A full store refuses marks, and needs the other deletions all the more.
                 await attempt(.coldStore) { try await bucket.mark(object, at: times.upperBound) }
-            } else if object.marks.allSatisfy({ $0.time + wait <= times.lowerBound }) {
+            } else if object.marks.allSatisfy({ $0.time + wait + unproven <= times.lowerBound }) {
                 try await bucket.delete(object)
                 continue
             }

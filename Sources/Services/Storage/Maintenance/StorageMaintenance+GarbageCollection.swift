@@ -199,6 +199,13 @@ extension StorageMaintenance {
     /// 3 to 5).
     private func deleteGarbage() async {
         guard let times = await groups.times(), let view = await client.view else { return }
+        // If the date was set back, a later search marks these chunks again.
+        let latest =
+            times.upperBound + UInt64(settings.condemnedTime.nanoseconds) + ClockState.tolerance
+        for batch in garbage.condemned where batch.due > latest {
+            garbage.waiting.subtract(batch.chunks)
+        }
+        garbage.condemned.removeAll { $0.due > latest }
         let due = garbage.condemned.filter { $0.due <= times.lowerBound }
         garbage.condemned.removeAll { $0.due <= times.lowerBound }
         for condemned in due {
@@ -226,7 +233,8 @@ extension StorageMaintenance {
     /// Purges old deleted chunks. They are retained for point-in-time restores while there is
     /// space.
     func purgeOldChunks() async -> Next {
-        for age in [settings.deletedTime, .seconds(86_400), .seconds(3_600), .zero] {
+        let keptTime = await settings.deletedTime + groups.unprovenTime()
+        for age in [keptTime, .seconds(86_400), .seconds(3_600), .zero] {
             for kind in node.kinds { await purge(kind, olderThan: age) }
             guard await report().isNearlyFull, statistics.deletedCount > 0 else { break }
         }

@@ -67,6 +67,8 @@ package actor StorageMaintenance {
         let referencedChunks: @Sendable (_ after: Digest?) async -> [Digest]?
         /// Whether finished files refer to the chunks, and not only uploads. Nil if that isn't known.
         package let areInFiles: @Sendable ([Digest]) async -> [Bool]?
+        /// How much of the date no elapsed time bears out. Deleted chunks are kept that much longer.
+        package var unprovenTime: @Sendable () async -> Duration = { .zero }
 
         package init(
             confirm: @escaping @Sendable (_ epoch: UInt64, _ partitions: [UInt8]) async -> Bool,

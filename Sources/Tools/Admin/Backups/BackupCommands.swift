@@ -262,7 +262,7 @@ struct BackupCommands {
         return
             "\nChunks left out because no node had them: \(absentCount). They belong to "
             + "unfinished uploads, or to files that were deleted after "
-            + "\(BackupTime.text(of: manifest.earliest)). A restore to a time before the deletion "
+            + "\(BackupTime.text(of: manifest.earliestDate)). A restore to a time before the deletion "
             + "lists such files as lost."
     }
 
@@ -336,7 +336,7 @@ struct BackupCommands {
         for (name, manifest) in backups {
             table.add([
                 name, "\(manifest.byteCount)", "\(manifest.groups.count)",
-                BackupTime.text(of: manifest.earliest),
+                BackupTime.text(of: manifest.earliestDate),
             ])
         }
         for name in damaged { table.add([name, "damaged", "", ""]) }
@@ -344,7 +344,7 @@ struct BackupCommands {
             object([
                 ("backup", .string(name)), ("bytes", number(manifest.byteCount)),
                 ("groups", number(manifest.groups.count)),
-                ("earliest", .string(BackupTime.name(of: manifest.earliest))),
+                ("earliest", .string(BackupTime.name(of: manifest.earliestDate))),
                 ("cluster", .string("\(manifest.cluster)")), ("is_damaged", .boolean(false)),
             ])
         }
@@ -444,7 +444,7 @@ struct BackupCommands {
     ) throws -> (BackupArchive.Entry, time: UInt64) {
         guard let text = settings[Self.at] else {
             let newest = try archive.newest()
-            return (newest, newest.manifest.time)
+            return (newest, newest.manifest.date)
         }
         let typed = TimeArgument(text)?.past(from: SystemClock.shared.wallTime())
         guard let time = BackupTime.parse(text) ?? typed.map({ UInt64($0.nanosecondsSince1970) })
@@ -485,7 +485,8 @@ struct BackupCommands {
         // A damaged backup may still have the wanted files.
         try? await checkRegions(of: backup.manifest, in: archive)
         let files = try await nodeFolders.export(
-            archive, backup.manifest, at: moment, to: settings[Self.to],
+            archive, backup.manifest, at: moment + backup.manifest.clockOffset,
+            to: settings[Self.to],
             account: settings[Self.user], path: settings[Self.path])
         if !Self.report(files, at: moment, settings) { fail(releasing: lock) }
     }
@@ -530,7 +531,8 @@ struct BackupCommands {
             Terminal.say("The new node won't be encrypted, because --node-key-file is not given.\n")
         }
         let made = try await nodeFolders.restore(
-            archive, backup.manifest, at: moment, to: path, naming: settings[InitFlags.name],
+            archive, backup.manifest, at: moment + backup.manifest.clockOffset, to: path,
+            naming: settings[InitFlags.name],
             key: key)
         let fingerprint = Digest(array: made.token.authority).hex
         say(

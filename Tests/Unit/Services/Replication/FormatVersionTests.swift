@@ -37,11 +37,11 @@ import World
         traced.trace = RequestTrace(
             high: 0x0102_0304_0506_0708, low: 0x090a_0b0c_0d0e_0f10, span: 0x1112_1314_1516_1718)
         let bytes = traced.bytes
-        #expect(Array(bytes[26..<50]) == Array(1...24))
+        #expect(Array(bytes[58..<82]) == Array(1...24))
         #expect(bytes[1] == 128 + plain.bytes[1])
         #expect(Command(bytes) == traced)
         #expect(Command(plain.bytes) == plain)
-        #expect(Command(Array(bytes[..<49])) == nil, "a trace cut short")
+        #expect(Command(Array(bytes[..<81])) == nil, "a trace cut short")
     }
 
     // MARK: A node

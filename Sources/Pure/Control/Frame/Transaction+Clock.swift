@@ -1,0 +1,61 @@
+internal import KeyValue
+internal import Schema
+
+// Surviving a wrong clock (`ClockState`).
+extension Transaction {
+    /// Rows are removed for their age by this date.
+    var provenTime: UInt64 { time - min(time, limits.dateContext.unprovenTime) }
+
+    /// Records that the date was set back since the last command, and removes the rows whose future
+    /// dates would do harm. This is rare, and has no budget.
+    func noteClockReset() throws(Failure) {
+        let offset = limits.dateContext.offset
+        cluster.clockResets.add(
+            ClockReset(
+                time: time, offset: offset, step: offset - cluster.clockResets.offset,
+                auditNext: cluster.changeNext))
+        cluster.created = min(cluster.created, time)
+        // A session from the future would last too long, and always count as a recent login.
+        for key in try keys(of: .accountTokenExpiry, from: time) {
+            let (account, number) = try (Self.number(key[8..<16]), Self.number(key[16...]))
+            let token = try row(
+                AccountTokenRow.self, at: ControlKeys.accountToken(number, of: account))
+            if let token, token.kind == .session, token.created > time {
+                try removeAccountToken(number, of: account)
+            }
+        }
+        for key in try keys(of: .tokenExpiry, from: time) {
+            try removeToken(Self.number(key[8...]))
+        }
+        for key in try keys(of: .login, from: 0) {
+            try forgetFutureFailures(of: Self.number(key[...]))
+        }
+        let tomorrow = UInt64(ClusterUsageRow.day(at: time)) + 1
+        for table in [ControlKeys.Table.usage, .clusterUsage] {
+            for key in try keys(of: table, from: tomorrow) {
+                remove(ControlKeys.table(table) + key)
+            }
+        }
+    }
+
+    /// The last keys of a table, down to the number `first`. They lack the table's prefix.
+    private func keys(of table: ControlKeys.Table, from first: UInt64) throws(Failure) -> [[UInt8]]
+    {
+        var found: [[UInt8]] = []
+        try scan(ControlKeys.table(table), descending: true) { (key, _) throws(Failure) in
+            guard try Self.number(key.prefix(8)) >= first else { return false }
+            found.append(Array(key))
+            return found.count < 50_000
+        }
+        return found
+    }
+
+    /// Keeps the audit trail in order after the date was set back.
+    func corrected(_ stored: AuditRow, _ sequence: UInt64) -> AuditRow {
+        var row = stored
+        for reset in cluster.clockResets where sequence < reset.auditNext {
+            row.time = min(row.time, reset.time)
+        }
+        return row
+    }
+}
