@@ -2,7 +2,6 @@
 import { isCacheable } from "../../../Sources/Server/Web/Page/api/offline-cache.js";
 import {
     backupHealth,
-    overallHealth,
     repairProgress,
     replicaHealth,
 } from "../../../Sources/Server/Web/Page/admin/health.js";
@@ -413,7 +412,7 @@ Deno.test("a BlurHash decodes to its original colours", () => {
     assertEqual([...decodeBlurHash("00TI:j", 2)], Array(4).fill([255, 0, 0, 255]).flat());
 });
 
-Deno.test("the cluster is called healthy only on evidence, and the worst problem comes first", () => {
+Deno.test("replicas are called complete only on evidence", () => {
     const node = { state: "active", reachable: true, problems: [], chunks: 100 };
     const titles = (changes, storageChanges, lastNode = node) => {
         const storage = {
@@ -432,35 +431,30 @@ Deno.test("the cluster is called healthy only on evidence, and the worst problem
             storage,
             ...changes,
         };
-        return [overallHealth, replicaHealth, repairProgress].map((part) => part(status).title)
+        return [replicaHealth, repairProgress].map((part) => part(status).title)
             .join(" | ");
     };
     const down = { ...node, reachable: false };
     const stuck = { state: "degraded", needs_operator: true };
-    assertEqual(titles({ healthy: true }), "Healthy | Fully replicated | Idle");
+    assertEqual(titles({ healthy: true }), "Fully replicated | Idle");
     assertEqual(
         titles({ healthy: true }, {}, { ...down, state: "drained" }),
-        "Healthy | Fully replicated | Idle",
+        "Fully replicated | Idle",
     );
     const backups = { state: "overdue", needs_operator: true, last_error: { reason: "no disk" } };
-    assertEqual(titles({ backups }), "Degraded: backups are overdue | Fully replicated | Idle");
-    assertEqual(
-        titles({ region_backups: { default: { state: "healthy" }, eu: backups } }),
-        "Degraded: backups in eu are overdue | Fully replicated | Idle",
-    );
     assertEqual(backupHealth({ backups }).text, "No backup yet. Error: no disk");
-    assertEqual(titles({}, { state: "unknown" }), "Checking replicas | Not known yet | Idle");
+    assertEqual(titles({}, { state: "unknown" }), "Not known yet | Idle");
     assertEqual(
         titles({ failure_tolerance: 0 }, stuck, down),
-        "Degraded: 1 of 3 nodes is unreachable | Replicas unavailable | Waiting",
+        "Replicas unavailable | Waiting",
     );
     assertEqual(
         titles({}, { state: "degraded", chunks_below_target: 1200, replicas_missing: 1200 }),
-        "Degraded: replicas are missing | 1,200 chunks under-replicated | 1,200 replicas to copy",
+        "1,200 chunks under-replicated | 1,200 replicas to copy",
     );
     assertEqual(
         titles({}, { ...stuck, chunks_lost: 1 }, down),
-        "Critical: some file data is unreadable | 1 chunk unreadable | Waiting",
+        "1 chunk unreadable | Waiting",
     );
 });
 

@@ -239,11 +239,7 @@ package final class NativeService: Sendable {
             registry.write(to: &bytes)
             metrics = bytes.count <= Self.metricsByteCountMax ? bytes : nil
         }
-        var problems = Health(look).problems.prefix(255).map { problem in
-            HealthProblem(
-                part: problem.part, severity: problem.severity.wire,
-                message: String(problem.message.prefix(1000)))
-        }
+        var problems = Health(look).reported(countMax: 255)
         if let pause = await replicas.tasks.shardPause { problems.append(pause) }
         return NodeReport(
             status: await replicas.look { self.status($0) }, problems: problems,
@@ -262,7 +258,7 @@ package final class NativeService: Sendable {
 }
 
 extension Health.Severity {
-    fileprivate var wire: HealthSeverity {
+    var wire: HealthSeverity {
         switch self {
         case .info: .info
         case .warning: .warning

@@ -19,18 +19,17 @@ extension NodeServer {
             let problems = await storage.client.problems(of: Set(nodes.map(\.node)))
             let unfit = await replicas.look { $0.unfitNodes }
             let spareCounts = map.shards.filter { $0.value.state != .starting }.map { shard, row in
-                Self.spareCount(
-                    of: shard, voters: row.members.filter { $0.role == .voter }.map(\.node),
-                    problems, unfit: unfit)
+                let voters = row.members.filter { $0.role == .voter }.map(\.node)
+                return (
+                    group: shard,
+                    count: Self.spareCount(of: shard, voters: voters, problems, unfit: unfit)
+                )
             }
             let summary = StorageSummary(
                 nodes.map { item in
                     let report = problems[item.node]
                     return .init(item, isReached: report != nil, storage: report?.storage)
                 })
-            let areNodesWell = nodes.allSatisfy {
-                $0.row.state == .drained || problems[$0.node]?.sentences == []
-            }
             let regions = storage.regions.table ?? .empty
             var placements: [[UInt64]] = []
             var tiers: [(String, JSONValue.Content)] = []
@@ -42,9 +41,10 @@ extension NodeServer {
             }
             let backups = await backupHealth()
             let regional = await backupHealth(of: regions)
-            let hasAlarm = ([backups] + regional.map(\.health)).contains {
-                $0?.alarm != nil
-            }
+            let alarms =
+                regional.isEmpty
+                ? [backups?.alarm]
+                : regional.map { name, health in health?.alarm.map { "\($0) in region \(name)" } }
             let regionBackups = object(regional.map { ($0.name, $0.health?.json.content ?? .null) })
             let settings = try? await LocalControlClient(replicas).queryLocal(
                 .settings(SettingsQuery()))
@@ -52,11 +52,23 @@ extension NodeServer {
             if case .settings(let values)? = settings {
                 readOnlyReason = values[.readOnlyReason].text ?? ""
             }
-            let isWell = areNodesWell && !nodes.isEmpty && summary.state == .healthy
+            let heard = await replicas.look {
+                $0.statistics.peers.filter(\.isConnected).map(\.node.rawValue)
+            }
+            let health = ClusterHealth(
+                nodes: nodes.map {
+                    .init(
+                        $0, problems: problems[$0.node]?.problems,
+                        mayBeSlow: heard.contains($0.node))
+                },
+                groups: spareCounts.filter { $0.count < 0 }.map { .noLeader(group: $0.group) },
+                storage: summary, backupAlarms: alarms.compactMap(\.self),
+                readOnlyReason: readOnlyReason)
             return object([
-                ("healthy", .boolean(isWell && !hasAlarm && readOnlyReason.isEmpty)),
+                ("healthy", .boolean(health.isHealthy)), ("level", .string(health.level)),
+                ("summary", .string(health.summary)),
                 ("read_only", readOnlyReason.isEmpty ? .null : .string(readOnlyReason)),
-                ("failure_tolerance", number(spareCounts.min() ?? 0)),
+                ("failure_tolerance", number(spareCounts.map(\.count).min() ?? 0)),
                 ("file_data_failure_tolerance", number(summary.failureTolerance(of: placements))),
                 ("nodes", array(nodes.map { Self.json(of: $0, problems[$0.node]) })),
                 ("storage", Self.json(of: summary).content),
@@ -89,10 +101,9 @@ extension NodeServer {
     static func spareCount(
         of group: UInt64, voters: [UInt64], _ problems: [UInt64: NodeProblems], unfit: NodeSet
     ) -> Int {
-        let halt = Health.haltPrefix(of: group)
         let counts = VoterCounts(voters: voters, reachable: voters.filter { problems[$0] != nil }) {
             unfit.contains(NodeID($0))
-                || problems[$0]?.sentences.contains { $0.hasPrefix(halt) } == true
+                || problems[$0]?.problems.contains { $0.haltedGroup == group } == true
         }
         return counts.hasQuorum ? counts.spareCount : -1
     }
@@ -112,7 +123,7 @@ extension NodeServer {
         return object([
             ("node", number(item.node)), ("name", .string(item.row.name)),
             ("state", .string("\(item.row.state)")), ("reachable", .boolean(report != nil)),
-            ("problems", array((report?.sentences ?? []).map { JSONValue(.string($0)) })),
+            ("problems", array((report.map(sentences) ?? []).map { JSONValue(.string($0)) })),
             ("led_groups", array(groups)), ("led_group_count", number(report?.ledGroupCount ?? 0)),
             ("chunks", storage.map { number($0.chunkCount) } ?? .null),
             ("bytes", storage.map { number($0.byteCount) } ?? .null),
@@ -134,10 +145,9 @@ extension NodeServer {
         ])
     }
 
-    /// This node's part of `clusterStatus`.
-    func problems() async -> NodeProblems {
-        var problems = await health().problems.filter { $0.severity != .info }.map(\.message)
-        let report = await storage.report()
+    private static func sentences(of node: NodeProblems) -> [String] {
+        var problems = node.problems.filter { $0.severity != .info }.map(\.message)
+        guard let report = node.storage else { return problems }
         if !report.lost.isEmpty {
             problems.append(
                 "some chunks have no readable replica; see `cairn admin storage status`")
@@ -150,9 +160,14 @@ extension NodeServer {
             problems.append(
                 "less than 10% of the disk space is free; add a node, or delete files")
         }
+        return problems
+    }
+
+    /// This node's part of `clusterStatus`.
+    func problems() async -> NodeProblems {
         let led = await replicas.look { host in host.localGroups.filter { host.leads($0) } }
         return NodeProblems(
-            sentences: problems, storage: report,
+            problems: await health().reported(countMax: 12), storage: await storage.report(),
             ledGroups: led.prefix(64).map { LedGroup(group: $0) }, ledGroupCount: UInt32(led.count),
             jobs: await jobs.take(), searchLag: storage.searchIndexes.withLock { $0 }?.lag())
     }

@@ -29,6 +29,7 @@ package struct Health: Sendable {
         package let part: String
         package let severity: Severity
         package let message: String
+        var haltedGroup: UInt64?
     }
 
     package enum State: String, Sendable {
@@ -114,8 +115,14 @@ package struct Health: Sendable {
     /// Shorter jumps of the clock are normal on a server that is switched off at times.
     private static let downtimeMax = Duration.seconds(30 * 86_400)
 
-    /// The start of the message about a halted replica. Other nodes recognise a halt by it.
-    static func haltPrefix(of group: UInt64) -> String { "group \(group) is halted" }
+    /// The problems for other nodes and for `cairn admin`, the most severe first.
+    func reported(countMax: Int) -> [HealthProblem] {
+        problems.sorted { $0.severity > $1.severity }.prefix(countMax).map {
+            HealthProblem(
+                part: $0.part, severity: $0.severity.wire, message: String($0.message.prefix(1000)),
+                haltedGroup: $0.haltedGroup)
+        }
+    }
 
     private mutating func checkGroups(_ look: NodeMetricsSnapshot) {
         if !look.host.beyondRepair.isEmpty {
@@ -142,9 +149,12 @@ package struct Health: Sendable {
         }
         for status in look.host.groups {
             guard let index = status.haltedAt else { continue }
-            add(
-                "replicas", .high,
-                "\(Self.haltPrefix(of: status.group)), because entry \(index) crashes this node")
+            problems.append(
+                Problem(
+                    part: "replicas", severity: .high,
+                    message:
+                        "group \(status.group) is halted, because entry \(index) crashes this node",
+                    haltedGroup: status.group))
         }
         let leaderless = look.host.groups.filter(\.isLeaderless)
         if !leaderless.isEmpty {

@@ -167,11 +167,7 @@ extension StorageNode {
             }
         case .problems:
             answer(ticket, caller) { (node) throws(StorageError) in
-                var problems = await node.problems()
-                problems.sentences = problems.sentences.prefix(12).map {
-                    String(decoding: $0.utf8.prefix(4_000), as: UTF8.self)
-                }
-                return .problems(problems)
+                .problems(await node.problems())
             }
         case .index: answerFromIndex([UInt8](copying: bytes), ticket, caller)
         case .describe(let describe):

@@ -82,12 +82,6 @@ extension ClusterStatus {
         }
     }
 
-    /// The nodes work without the cold store, but its files can't be read.
-    var coldAlarm: String? {
-        nodes.flatMap(\.problems).contains { $0.part == "cold_store" }
-            ? "the cold store needs attention" : nil
-    }
-
     var tierAdvice: [String] {
         tiered.flatMap { region, tiers in
             tiers.obstacles.map {

@@ -38,9 +38,6 @@ struct ClusterStatus: Sendable {
         /// A drained node has no work and may be off. That is no reason for alarm.
         var isDrained: Bool { node.row.state == .drained }
 
-        /// Whether the node is reachable and still joining.
-        var isJoiningAndReachable: Bool { node.row.state == .joining && report != nil }
-
         var leaderCount: Int { status?.groups.count { $0.role == .leader } ?? 0 }
     }
 
@@ -76,13 +73,7 @@ struct ClusterStatus: Sendable {
             VoterCounts(voters: voters, reachable: answering, isUnreliable: unreliable.contains)
         }
 
-        var name: String {
-            switch number {
-            case StateMachineFactory.control: "0 (control)"
-            case StateMachineFactory.map: "\(number) (map)"
-            default: "\(number) (shard)"
-            }
-        }
+        var name: String { ClusterHealth.name(ofGroup: number) }
     }
 
     let nodes: [Node]
@@ -267,24 +258,28 @@ struct ClusterStatus: Sendable {
 
     private var readOnlyReason: String { layout.readOnlyReason }
 
-    var isWell: Bool { isServing && storage.state == .healthy && readOnlyReason.isEmpty }
-
-    /// Failing backups need an operator, but are no reason to refuse or delay other work.
-    var isHealthy: Bool {
-        isWell && backups?.alarm == nil && regionAlarm == nil && coldAlarm == nil
+    private var health: ClusterHealth {
+        var found = groups.filter { $0.leader == nil }.map {
+            ClusterHealth.Problem.noLeader(group: $0.number)
+        }
+        if caveat != nil { found.append(.noLeader(group: StateMachineFactory.control)) }
+        if groups.contains(where: { $0.lag >= 10_000 }) { found.append(.laggingVoter) }
+        return ClusterHealth(
+            nodes: nodes.map {
+                .init($0.node, problems: $0.report?.problems, mayBeSlow: $0.isUnknown)
+            },
+            groups: found, storage: storage,
+            backupAlarms: [regionAlarm ?? backups?.alarm].compactMap(\.self),
+            readOnlyReason: readOnlyReason)
     }
 
+    var isHealthy: Bool { health.isHealthy }
+    var isServing: Bool { health.isServing }
     private var isAwaitingReplicaCheck: Bool { isServing && storage.state == .unknown }
-
-    var isServing: Bool {
-        caveat == nil && storage.fullCount == 0
-            && nodes.allSatisfy { $0.isDrained || $0.isJoiningAndReachable || $0.isWell }
-            && groups.allSatisfy { $0.leader != nil && $0.lag < 10_000 && !$0.isHalted }
-    }
 
     /// Says which nodes may only be slow. Nil if there are none.
     var doubt: String? {
-        let unknown = nodes.filter { $0.isUnknown && !$0.isDrained }.map(\.number)
+        let unknown = health.slowNodes
         guard !unknown.isEmpty else { return nil }
         return "nodes \(unknown) didn't answer in time, and may only be slow; try again, or raise "
             + "--timeout"
@@ -398,27 +393,6 @@ struct ClusterStatus: Sendable {
 
     // MARK: Output
 
-    /// The most important reason why the cluster is not healthy.
-    private var degradedReason: String {
-        if let group = groups.first(where: { $0.leader == nil }) {
-            return "group \(group.name) has no leader"
-        }
-        if !storage.lost.isEmpty { return "some chunks have no readable replica" }
-        let downCount = nodes.count { $0.report == nil && !$0.isDrained }
-        if downCount > 0 {
-            let verb = downCount == 1 ? "is" : "are"
-            return "\(downCount) of \(nodes.count) nodes \(verb) unreachable"
-        }
-        if let node = nodes.first(where: {
-            !$0.isDrained && !$0.isJoiningAndReachable && !$0.isWell
-        }) {
-            return "node \(node.number) is \(node.health)"
-        }
-        if storage.fullCount > 0 { return "disk space is low" }
-        if isWell, let alarm = backups?.alarm ?? regionAlarm ?? coldAlarm { return alarm }
-        return isServing ? "some chunks are not fully replicated" : "a voter is far behind"
-    }
-
     private var singleCopyWarning: String? {
         guard layout.placements.contains(where: { $0.count == 1 }), backups?.state == .off else {
             return nil
@@ -428,16 +402,12 @@ struct ClusterStatus: Sendable {
     }
 
     var text: String {
-        let halt = groups.first(where: \.isHalted).map { "Group \($0.name) is halted." }
-        let fence = readOnlyReason.isEmpty ? nil : "Read-only: \(Terminal.escaped(readOnlyReason))"
-        let unknown = isAwaitingReplicaCheck ? "the nodes are still checking replicas" : doubt
-        let trouble = unknown.map { "Unknown: \($0)" } ?? "Degraded: \(degradedReason)"
         // Show the Raft groups only while something is wrong.
         let groupLines =
-            isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
+            isServing ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
         let regionLines = layout.regions.map { $0.summary(groups) }
         let backupLines = (backups.map { [$0.summary] } ?? []) + regionLines
-        var head = [isHealthy ? "Healthy" : caveat ?? halt ?? fence ?? trouble]
+        var head = [caveat ?? Terminal.escaped(health.summary)]
         if let singleCopyWarning { head.append("Warning: \(singleCopyWarning)") }
         let lines =
             head + ["", nodeTable, ""]
@@ -448,7 +418,7 @@ struct ClusterStatus: Sendable {
 
     var json: JSONValue {
         object([
-            ("healthy", .boolean(isHealthy)),
+            ("healthy", .boolean(isHealthy)), ("summary", .string(health.summary)),
             ("warning", (caveat ?? singleCopyWarning).map { .string($0) } ?? .null),
             ("read_only", readOnlyReason.isEmpty ? .null : .string(readOnlyReason)),
             ("nodes", array(nodes.map(\.json))),

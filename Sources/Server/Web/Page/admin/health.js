@@ -2,39 +2,14 @@
 // where `level` is "ok", "unknown", "warning" or "error".
 import { countText, durationText, timeText } from "../base/format.js";
 
-const backupAlarms = {
-    failing: "are failing",
-    overdue: "are overdue",
-    unverified: "failed verification",
-};
-
 // Returns the nodes that aren't drained. A drained node has no work, so it may be switched off.
 function nodesInService({ nodes }) {
     return nodes.filter((node) => node.state !== "drained");
 }
 
 export function overallHealth(status) {
-    const { storage, failure_tolerance: mayFail } = status;
-    const nodes = nodesInService(status);
-    const downCount = nodes.filter((node) => !node.reachable).length;
-    const result = (level, title) => ({ level, title, text: faultToleranceText(status) });
-    const unreachable = `${downCount} of ${countText(nodes.length, "node")} ${
-        downCount === 1 ? "is" : "are"
-    } unreachable`;
-    if (mayFail < 0) return result("error", `Unavailable: ${unreachable}`);
-    if (storage.chunks_lost > 0) return result("error", "Critical: some file data is unreadable");
-    if (status.read_only) return result("warning", `Read-only: ${status.read_only}`);
-    if (downCount > 0) return result("warning", `Degraded: ${unreachable}`);
-    if (storage.state === "degraded") return result("warning", "Degraded: replicas are missing");
-    const troubledCount = nodes.filter((node) => node.problems.length > 0).length;
-    if (troubledCount > 0) {
-        return result("warning", `Degraded: problems on ${countText(troubledCount, "node")}`);
-    }
-    for (const { backups, suffix } of backupSchedules(status)) {
-        if (!backupAlarms[backups?.state]) continue;
-        return result("warning", `Degraded: backups${suffix} ${backupAlarms[backups.state]}`);
-    }
-    return status.healthy ? result("ok", "Healthy") : result("unknown", "Checking replicas");
+    const text = status.level === "unknown" ? "" : faultToleranceText(status);
+    return { level: status.level, title: status.summary, text };
 }
 
 function faultToleranceText(status) {
