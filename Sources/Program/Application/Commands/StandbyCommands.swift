@@ -215,7 +215,7 @@ struct StandbyCommands {
             "replaces the old cluster, which turns read-only; changes after its last backup are lost"
         )
         let isFenced = try takeOver(promotion)
-        let cut = try promotion.backup().time
+        let cut = try promotion.backup().date
         if now < cut {
             Terminal.say(
                 "This machine's clock is behind the backup's time. Correct it before you start the "
@@ -234,7 +234,7 @@ struct StandbyCommands {
 
     /// Marks the archive and copies its newest backup. Returns whether the mark was written.
     private func takeOver(_ promotion: StandbyPromotion) throws -> Bool {
-        let copied = try promotion.backup().time
+        let copied = try promotion.backup().date
         var isFenced = false
         do {
             let archive = try ArchiveStorage(ArchiveFlags.location(settings))
@@ -250,7 +250,7 @@ struct StandbyCommands {
         } catch {
             if case StandbyError.otherCluster = error { isFenced = false }
             guard settings[Self.force] else {
-                let time = BackupTime.text(of: (try? promotion.backup().time) ?? copied)
+                let time = BackupTime.text(of: (try? promotion.backup().date) ?? copied)
                 throw Failure(
                     description: "\(error)\nThe standby was not promoted"
                         + (isFenced ? ", but the archive has its mark" : "")

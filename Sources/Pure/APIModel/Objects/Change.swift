@@ -105,6 +105,7 @@ extension API {
             case accessRequested = "access_requested"
             case infected, security
             case linkUpload = "link_upload"
+            case damaged
         }
 
         package var id = ""

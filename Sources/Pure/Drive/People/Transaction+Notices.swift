@@ -83,6 +83,7 @@ extension Transaction {
                 push: mute.push ?? drive.mutedNotices?.push ?? 0)
             drive.mutedNotices = muted == MutedNotices(mail: 0, push: 0) ? nil : muted
         case .finishDigest(let finish): try finishDigest(finish)
+        case .reportLoss(let report): return DriveResult(item: try reportLoss(report))
         }
         return DriveResult()
     }

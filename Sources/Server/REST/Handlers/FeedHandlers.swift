@@ -259,6 +259,7 @@ extension API.Notification.Kind {
             case .infected: .infected
             case .security: .security
             case .linkUpload: .linkUpload
+            case .damaged: .damaged
             }
     }
 }

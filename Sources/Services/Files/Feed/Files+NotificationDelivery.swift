@@ -64,6 +64,11 @@ extension NoticeRow {
             case .infected: "A virus was found in \(item)" + (detail.map { ": \($0)" } ?? "")
             case .security where event == .managerAppointed: "\(securityText) by \(user)"
             case .security: securityText + (detail.map { " from \($0)" } ?? "")
+            case .damaged where name == nil:
+                "More files are damaged; your administrator has the list"
+            case .damaged:
+                (detail.map { "\($0) of " } ?? "")
+                    + "\(item) is damaged on the server; if you have a copy, upload it again"
             case .linkUpload: "Files were uploaded to \(item) through a link"
             }
         // A name mustn't begin a line of its own, or reverse the words after it.

@@ -5,6 +5,7 @@ package import World
 package struct UserNotification: Sendable {
     package enum Kind: Sendable, CaseIterable {
         case shared, commented, conflict, quota, accessRequested, infected, security, linkUpload
+        case damaged
     }
 
     package let id: String
@@ -113,6 +114,7 @@ extension UserNotification.Kind {
             case .infected: .infected
             case .security: .security
             case .linkUpload: .linkUpload
+            case .damaged: .damaged
             }
     }
 }

@@ -9,6 +9,7 @@ const kindNames = {
     conflict: "Conflicted copies",
     quota: "Storage almost full",
     infected: "Viruses found",
+    damaged: "Damaged files",
     security: "Security alerts",
 };
 const channelNames = { mail: "Email", push: "Browser" };

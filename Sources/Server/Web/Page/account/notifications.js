@@ -17,6 +17,7 @@ const messagePrefixes = {
     access_requested: ({ user_name, share_with: name = user_name }) =>
         `${user_name}${name === user_name ? "" : ` (${name})`} requested access to `,
     infected: () => "A virus was found in ",
+    damaged: ({ text }) => `${text}. `,
     security: ({ text }) => `${text}.`,
     link_upload: () => "Files were uploaded through a link to ",
 };
