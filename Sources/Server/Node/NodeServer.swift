@@ -94,6 +94,10 @@ package final class NodeServer: Sendable {
         forClients.areChecked = isGood
         nodeTLS = try TLS(credentials)
         nativeTLS = try TLS(forClients: forClients)
+        do { try SpareCopies(in: folder.path).update() } catch {
+            log.logger(for: "replicas").warning(
+                "spare copies not written", ["reason": .text("\(error)")])
+        }
         let logger = log.logger(for: "replicas")
         let spans = settings.traces.map { traces in
             SpanExporter(

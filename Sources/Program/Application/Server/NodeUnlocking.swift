@@ -13,6 +13,16 @@ extension DataFolder {
         _ path: String, versions: FormatVersions, unlockingWith source: UnlockKeySource?,
         logger: Logger
     ) async throws -> DataFolder {
+        let folder = try await unlock(path, versions, source, logger)
+        for file in folder.repairedFiles {
+            logger.warning("a damaged file was restored from its spare copy", ["file": .text(file)])
+        }
+        return folder
+    }
+
+    private static func unlock(
+        _ path: String, _ versions: FormatVersions, _ source: UnlockKeySource?, _ logger: Logger
+    ) async throws -> DataFolder {
         guard let source else { return try DataFolder(path, versions: versions) }
         // Waiting and converting may take long, and are safe to interrupt.
         Signals.exitOnStop()

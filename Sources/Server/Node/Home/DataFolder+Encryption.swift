@@ -213,6 +213,7 @@ extension DataFolder {
             mayBePlain
         }
         for name in Self.secretNames {
+            try SpareCopies(in: path).remove(copiesOf: name)
             try removeIfPresent(name + ".new")
             do { try files.convert(name) } catch {
                 guard error.kind == .notFound else { throw error }

@@ -11,6 +11,7 @@ package import World
 ///
 ///     node.json        the node's identity (`NodeRecord`)
 ///     tls/             its certificate and key, the CA's certificate and perhaps the CA's key
+///     spare/           second copies of these files (`SpareCopies`)
 ///     admin-token      on the first node: the token for `cairn admin --data` (`LocalAdminAccess`)
 ///     admin-address    the address for those commands
 ///     setup-pending    present until the first password is set (`SetupLink`)
@@ -34,15 +35,21 @@ package struct DataFolder: Sendable {
     let encryption: FolderEncryption?
     /// Whether the file with the unlock key is on a device of this folder.
     package var isKeyBesideData = false
+    /// The files that were damaged when the folder was opened, and were restored.
+    package private(set) var repairedFiles: [String] = []
 
     /// Opens and locks the folder, and creates it if it is missing. An encrypted folder needs its
     /// `key`. With a key, an empty folder becomes encrypted, and a plain node must run `convert`.
     /// This call blocks.
     package init(_ path: String, key: UnlockKey? = nil, versions: FormatVersions = .program) throws
     {
-        try Self.requireFormat(of: path, among: versions)
+        // Damage may look like another format, and is repaired under the lock.
+        let spares = SpareCopies(in: path)
+        if !spares.exist { try Self.requireFormat(of: path, among: versions) }
         self.path = path
         lock = try FolderLock(folder: path)
+        repairedFiles = try spares.repair()
+        try Self.requireFormat(of: path, among: versions)
         encryption = try Self.unlock(path, with: key)
     }
 
@@ -124,7 +131,8 @@ package struct DataFolder: Sendable {
             case .lostAlone(let path, let node):
                 "\(path) has no data of node \(node)'s groups, and no other node is known to; "
                     + "if a disk belongs there, mount it and start again; if it is lost, restore a "
-                    + "backup into a new cluster: `cairn admin backup restore`"
+                    + "backup into a new cluster: `cairn admin backup restore`. "
+                    + "`cairn admin export --data FOLDER` gets out the files that can be read"
             case .signsNothing(let path, let node):
                 "\(path) belongs to node \(node), which lacks the cluster's CA key; run this "
                     + "on a node with the metadata role"
@@ -198,7 +206,9 @@ package struct DataFolder: Sendable {
     }
 
     package func write(_ record: NodeRecord) throws(FileError) {
-        try SmallFile.write(text(of: record), to: self.record)
+        try SpareCopies(in: path).changing("node.json") { () throws(FileError) in
+            try SmallFile.write(text(of: record), to: self.record)
+        }
     }
 
     func text(of record: NodeRecord) -> String {
@@ -317,7 +327,9 @@ package struct DataFolder: Sendable {
 
     /// Replaces the current certificate. The key stays the same.
     package func write(certificate: String) throws(FileError) {
-        try SmallFile.write(certificate, to: tls("node.crt"))
+        try SpareCopies(in: path).changing("tls/node.crt") { () throws(FileError) in
+            try SmallFile.write(certificate, to: tls("node.crt"))
+        }
     }
 
     /// A token that authenticates the folder's owner to its node, as the cluster itself.

@@ -8,6 +8,10 @@ package enum SmallFile {
 
     /// Reads the file at an absolute or relative path. This call blocks.
     package static func text(at path: String) throws(FileError) -> String {
+        String(decoding: try bytes(at: path), as: UTF8.self)
+    }
+
+    package static func bytes(at path: String) throws(FileError) -> [UInt8] {
         checkMayBlock()
         guard let file = unsafe fopen(path, "re") else {
             throw FileError("read", path, code: errno)
@@ -19,7 +23,7 @@ package enum SmallFile {
         guard count < byteCountMax else {
             throw FileError("read", path, code: EFBIG)
         }
-        return String(decoding: bytes[..<count], as: UTF8.self)
+        return Array(bytes[..<count])
     }
 
     /// Atomically replaces the content of a file. Only its owner can read the file, unless
@@ -27,13 +31,19 @@ package enum SmallFile {
     package static func write(
         _ text: String, to path: String, isWorldReadable: Bool = false
     ) throws(FileError) {
+        try write(bytes: Array(text.utf8), to: path, isWorldReadable: isWorldReadable)
+    }
+
+    package static func write(bytes: [UInt8], to path: String, isWorldReadable: Bool = false)
+        throws(FileError)
+    {
         checkMayBlock()
         let draft = path + ".new"
         let mode: mode_t = isWorldReadable ? 0o644 : 0o600
         let file = unsafe open(draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode)
         guard file >= 0 else { throw FileError("write", draft, code: errno) }
         defer { close(file) }
-        var rest = Array(text.utf8)[...]
+        var rest = bytes[...]
         while !rest.isEmpty {
             let count = unsafe rest.withUnsafeBytes { bytes in
                 unsafe Glibc.write(file, bytes.baseAddress, bytes.count)

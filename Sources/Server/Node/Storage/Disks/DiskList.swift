@@ -70,6 +70,10 @@ package struct DiskList {
     var ownPath: String { "\(folder)/\(Self.ownName)" }
 
     private func save() throws {
+        try SpareCopies(in: folder).changing(Self.fileName, write)
+    }
+
+    private func write() throws(FileError) {
         guard !disks.isEmpty else {
             let root = try OSFileSystem(root: folder)
             try root.remove(Self.fileName)
