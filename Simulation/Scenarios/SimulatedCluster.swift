@@ -432,7 +432,9 @@ final class SimulatedCluster: @unchecked Sendable {
         case .device, .damagedStore:
             // Only an I/O error justifies an exit. A disk that is full, corrupt or loses writes
             // doesn't.
-            if !mayFail, node.storeDamage == nil { flaws.append(failure.description) }
+            // A single node restarts itself to rebuild a damaged store.
+            let rebuilds = failure.kind == .damagedStore && nodes.count == 1 && !hasHonestDisks
+            if !mayFail, !rebuilds, node.storeDamage == nil { flaws.append(failure.description) }
         }
         let process = node.machine.process
         simulator.schedule(after: .zero) {

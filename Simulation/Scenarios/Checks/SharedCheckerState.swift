@@ -2,6 +2,7 @@ internal import Cluster
 internal import KeyValue
 internal import Raft
 internal import Replication
+internal import Schema
 internal import VirtualWorld
 internal import World
 
@@ -13,6 +14,7 @@ final class SharedCheckerState: @unchecked Sendable {
     var coverage = CoverageCounters()
     let shards: ShardChecker
     let control = ControlChecker()
+    var dates: DateChecker?
     /// The first failed check of the run.
     private(set) var flaw: CheckFailure?
     /// The nodes that currently believe they lead each group.
@@ -31,6 +33,7 @@ final class SharedCheckerState: @unchecked Sendable {
 
     init(_ plan: Plan, _ simulator: Simulator) {
         shards = ShardChecker(plan)
+        dates = plan.hasWrongDates ? DateChecker() : nil
         self.simulator = simulator
     }
 
@@ -57,6 +60,11 @@ final class SharedCheckerState: @unchecked Sendable {
     static let sweepPatience: UInt64 = 5_000_000_000
 
     /// Records that a replica of the group has applied an entry with this timestamp.
+    func check(_ date: UInt64, _ context: DateContext, at index: UInt64, in group: UInt64) {
+        let flaw = dates?.flaw(of: date, context, at: index, in: group, now: simulator.time)
+        note(flaw.map { CheckFailure(.sweeps, $0) })
+    }
+
     func passed(_ time: UInt64, in group: UInt64) {
         clocks[group, default: GroupClock()].note(time, at: simulator.time)
     }
@@ -82,7 +90,7 @@ final class SharedCheckerState: @unchecked Sendable {
         leading[group]?.remove(node)
     }
 
-    func disk(of node: NodeID, is state: DiskState) {
+    func disk(of node: NodeID, is state: Replication.DiskState) {
         unfitSince[node] = state == .well ? nil : unfitSince[node] ?? simulator.time
     }
 
@@ -133,6 +141,7 @@ struct RecordingKeyValueMachine: StateMachine {
         to state: inout MutableStateMachineView
     ) throws(StoreError) -> [UInt8] {
         record.note(record.ledger.executed(Array(operation), at: index))
+        record.check(time, state.dateContext, at: index, in: state.group)
         return try map.apply(operation, index: index, time: time, to: &state)
     }
 

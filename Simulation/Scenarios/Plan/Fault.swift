@@ -42,6 +42,9 @@ package struct Fault: Equatable, Sendable {
         case jump
         /// The wall clock jumps ahead by `amount` minutes, and every session expires.
         case leap
+        /// All wall clocks are wrong by 2^`amount` hours: ahead, or behind if it is negative. That is
+        /// up to 15 years. After a while the operator corrects and confirms them.
+        case wrongDate = "wrong-date"
         /// Everything on the node takes `amount` times as long for a while.
         case slow
         /// The process is paused for a while, without noticing it.
@@ -137,6 +140,8 @@ package struct Fault: Equatable, Sendable {
             case .drift: ParameterShape(nodes: 1, by: -20_000...20_000)
             case .jump: ParameterShape(nodes: 1, by: -60_000...60_000)
             case .leap: ParameterShape(nodes: 1, by: 61...180)
+            case .wrongDate:
+                ParameterShape(nodes: 0, for: .milliseconds(50)...(.seconds(3)), by: -17...17)
             case .slow:
                 ParameterShape(nodes: 1, for: .milliseconds(50)...(.seconds(4)), by: 2...100)
             case .freeze: ParameterShape(nodes: 1, for: .milliseconds(100)...(.seconds(3)))
@@ -251,6 +256,9 @@ package struct Fault: Equatable, Sendable {
         case .drift: named[0].machine.clock.setDrift(amount)
         case .jump: named[0].machine.clock.wallOffset += .milliseconds(amount)
         case .leap: named[0].machine.clock.wallOffset += .seconds(60 * amount)
+        case .wrongDate:
+            cluster.setClocks(
+                offBy: .seconds((amount < 0 ? -3_600 : 3_600) << abs(amount)), for: duration)
         case .slow:
             let machine = named[0].machine
             machine.slowness = Double(amount)

@@ -78,6 +78,8 @@ package struct Plan: Equatable, Sendable {
     /// of its own.
     package var hasSetbacks: Bool { faults.contains { $0.kind == .setBack } }
 
+    var hasWrongDates: Bool { faults.contains { $0.kind == .wrongDate } }
+
     /// How long callers send requests while the cluster is healthy.
     package var workingTime: Duration {
         let pauses = faults.filter { $0.kind == .pause }.map { $0.at + $0.duration }
@@ -159,7 +161,7 @@ package struct Plan: Equatable, Sendable {
     /// Whether sessions may expire. If several nodes' clocks leap ahead by hours, the agreed date
     /// may leap too. A group that is rolled back also forgets its recent sessions.
     var mayExpireSessions: Bool {
-        hasSetbacks
+        hasSetbacks || hasWrongDates
             || Set(faults.filter { $0.kind == .leap }.flatMap(\.nodes)).count > 1
     }
 

@@ -32,6 +32,8 @@ package enum Scenario: String, CaseIterable, Sendable {
     case accounts
     case sync
     case sharing
+    case alone
+    case dates
 
     package var summary: String {
         switch self {
@@ -74,6 +76,9 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .sync: "Three devices sync a folder while their users work, with all other troubles."
         case .sharing:
             "Teams share, list, search and follow small files, mostly with all other troubles."
+        case .alone: "The only node's store or its second copy goes bad, and the node crashes."
+        case .dates:
+            "The clocks of one or three nodes are hours or years off, until they are corrected."
         case .swarm: "Some of everything, differently with each seed."
         }
     }
@@ -92,7 +97,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             true
         case .calm, .disks, .rot, .liars, .full, .wipes, .rollbacks, .groups, .quorum, .setbacks,
             .idle, .drives, .moves, .reconcilers, .backups, .upgrades, .files, .traps, .accounts,
-            .sync, .sharing:
+            .sync, .sharing, .alone, .dates:
             false
         }
     }
@@ -183,6 +188,12 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.healAt = .seconds(16)
             plan.stopAt = .seconds(24)
             plan.endAt = .seconds(36)
+        }
+        if self == .dates {
+            plan.nodeCount = random.chance(0.5) ? 1 : 3
+            plan.groupCount = Int.random(in: 1...3, using: &random)
+            plan.add([.wrongDate], every: .seconds(3), &random)
+            plan.add([.crash, .stop, .blackout, .isolate], every: .seconds(4), &random)
         }
         if self == .upgrades { plan.addUpgrades(&random) }
         if self == .traps { plan.addTraps(&random) }
@@ -427,6 +438,14 @@ extension Plan {
             add([.fill], every: interval, &random)
             if random.chance(0.5) { add([.crash, .kill], every: .seconds(2), &random) }
         case .idle: addSilence(&random)
+        case .alone:
+            // Two copies survive one fault, or any number in the same copy.
+            nodeCount = 1
+            groupCount = Int.random(in: 1...3, using: &random)
+            add(
+                random.chance(0.8) ? [.rotState, .breakStore] : [.rotSnapshots], every: .seconds(4),
+                &random)
+            add([.crash, .kill, .stop], every: .seconds(3), &random)
         case .wipes:
             if random.chance(0.25) { nodeCount = 5 }
             let victims = minority(&random)

@@ -31,6 +31,8 @@ package final class SyncHunt: @unchecked Sendable {
     private let lane: VirtualLane
     /// The lines that the folder had when the devices last converged, and all that it ever had then.
     private var lines: (last: Set<Ledger.Line>, ever: Set<Ledger.Line>) = ([], [])
+    /// The contents by path at the previous check.
+    private var paths: [String: [UInt8]] = [:]
 
     package init(_ plan: HuntPlan, in world: SyncWorld) {
         self.plan = plan
@@ -266,6 +268,7 @@ package final class SyncHunt: @unchecked Sendable {
         let items = world.devices[0].snapshot
         let present = Ledger.lines(in: items)
         defer { lines = (present, lines.ever.union(present)) }
+        let before = exchange(&paths, with: items.mapValues(\.bytes))
         if world.ledger.mergeCount > 0 { coverage.note(.mergedText) }
         if items.keys.contains(where: { $0.contains("(") }) { coverage.note(.conflictedCopy) }
         guard !plan.mayRejoin else { return }
@@ -275,7 +278,9 @@ package final class SyncHunt: @unchecked Sendable {
         }
         guard !plan.actions.contains(.copyFromOtherDevice) else { return }
         for (path, copy) in items.sorted(by: { $0.key < $1.key }) where !copy.bytes.isEmpty {
-            guard let open = path.lastIndex(of: "("), let close = path.lastIndex(of: ")"),
+            // An edit may make the original equal to a copy that has passed this check.
+            guard before[path] != copy.bytes, let open = path.lastIndex(of: "("),
+                let close = path.lastIndex(of: ")"),
                 items[String(path[..<open].dropLast() + path[close...].dropFirst())]?.bytes
                     == copy.bytes
             else { continue }
