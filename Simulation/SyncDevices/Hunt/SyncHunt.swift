@@ -31,8 +31,6 @@ package final class SyncHunt: @unchecked Sendable {
     private let lane: VirtualLane
     /// The lines that the folder had when the devices last converged, and all that it ever had then.
     private var lines: (last: Set<Ledger.Line>, ever: Set<Ledger.Line>) = ([], [])
-    /// The contents by path at the previous check.
-    private var paths: [String: [UInt8]] = [:]
 
     package init(_ plan: HuntPlan, in world: SyncWorld) {
         self.plan = plan
@@ -268,7 +266,6 @@ package final class SyncHunt: @unchecked Sendable {
         let items = world.devices[0].snapshot
         let present = Ledger.lines(in: items)
         defer { lines = (present, lines.ever.union(present)) }
-        let before = exchange(&paths, with: items.mapValues(\.bytes))
         if world.ledger.mergeCount > 0 { coverage.note(.mergedText) }
         if items.keys.contains(where: { $0.contains("(") }) { coverage.note(.conflictedCopy) }
         guard !plan.mayRejoin else { return }
@@ -278,11 +275,11 @@ package final class SyncHunt: @unchecked Sendable {
         }
         guard !plan.actions.contains(.copyFromOtherDevice) else { return }
         for (path, copy) in items.sorted(by: { $0.key < $1.key }) where !copy.bytes.isEmpty {
-            // An edit may make the original equal to a copy that has passed this check.
-            guard before[path] != copy.bytes, let open = path.lastIndex(of: "("),
-                let close = path.lastIndex(of: ")"),
-                items[String(path[..<open].dropLast() + path[close...].dropFirst())]?.bytes
-                    == copy.bytes
+            guard let open = path.lastIndex(of: "("), let close = path.lastIndex(of: ")"),
+                case let original = String(path[..<open].dropLast() + path[close...].dropFirst()),
+                items[original]?.bytes == copy.bytes,
+                // A later edit may have given the original the same content.
+                world.model?.wasSaved(original, after: path) != true
             else { continue }
             world.fail(3, "\(path) is equal to its original")
         }

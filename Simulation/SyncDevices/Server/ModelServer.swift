@@ -85,6 +85,15 @@ package final class ModelServer {
 
     // MARK: Reading
 
+    func wasSaved(_ path: String, after other: String) -> Bool {
+        func saved(_ path: String) -> WallTime? {
+            let id = ids(below: Self.root).first { self.path(of: $0) == path }
+            return id.flatMap { state.items[$0]?.versions.last?.info.saved }
+        }
+        guard let first = saved(other), let second = saved(path) else { return false }
+        return second > first
+    }
+
     func tree(below folder: SyncID, page: String?) throws -> TreePage {
         guard folder == Self.root || isInside(folder) else {
             throw ServerError(.notFound, "no such folder")

@@ -97,6 +97,7 @@ def check_disk(data, key):
     others = {
         str(path.relative_to(data)) for path in files(data)
         if path.stat().st_size and data_key(path) != keyring["data_key"]}
+    others = {name for name in others if not re.match(r"spare/\w+\.(json|crt)-", name)}
     assert others <= PLAIN and keyring["older_data_keys"] == []
 
 

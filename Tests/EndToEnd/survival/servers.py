@@ -3,8 +3,12 @@
 import hashlib
 import json
 import random
+import re
+import shlex
+import subprocess
 
 from harness.accounts import Account
+from harness.machine import ROOT
 from harness.waiting import eventually
 
 
@@ -68,6 +72,27 @@ class Server:
     def start(self):
         """Returns the failure, if the node doesn't start."""
         return self.cluster.execute("restart", 1, LOCAL_HEALTH="ready|degraded").stderr
+
+    def control_clocks(self):
+        """Restarts the nodes, and returns a function that sets by how many seconds their clocks are off."""
+        library, offset, draft = (self.user.home / name for name in ("clock.so", "offset", "offset.new"))
+        subprocess.run(["gcc", "-shared", "-fPIC", "-o", library, ROOT / "Simulation/Chaos/WrongClock/clock.c"], check=True)
+        offset.write_text("0")
+        self.cluster.run("down")
+        # Commands run on the same machine, and so have the same clock.
+        self.cluster.variables |= {"LD_PRELOAD": str(library), "CLOCK_OFF_FILE": str(offset)}
+        self.cluster.run("up", 1)
+        return lambda seconds: draft.write_text(str(seconds)) and draft.rename(offset)
+
+    def follow(self, heading, replacements={}):
+        """Runs the commands under a heading of the manual as they are written, and returns their results."""
+        section = re.search(rf"^#+ {heading}\n(.*?)^#", (ROOT / "cluster/README.md").read_text(), re.S | re.M)[1]
+        return [
+            self.cluster.execute(*(replacements.get(word, word) for word in shlex.split(command)))
+            for command in re.findall(r"^ *\$ (cairn .*)", section, re.M)]
+
+    def notices(self):
+        return [item["text"] for item in self.user.api("GET", "notifications")["items"] if item["type"] == "damaged"]
 
     def log(self):
         return (self.cluster.folder / "1/log").read_text()

@@ -6,7 +6,7 @@ import shutil
 import pytest
 
 from harness.waiting import eventually
-from survival.servers import damage_content, flip_bit
+from survival.servers import contents, damage_content, flip_bit
 
 
 @pytest.mark.smoke
@@ -68,6 +68,21 @@ def test_scheduled_backups_bring_lost_chunks_back_and_newer_files_are_named(serv
     eventually(lambda: server.lost() == ["/newer"])
     assert server.is_readable("report")
     assert server.user.api("GET", f"files/{server.ids['report']}/download?version=1") == earlier
+
+
+def test_owners_hear_of_lost_files_and_a_backup_goes_on_without_them(server, tmp_path):
+    for name, size in ("photo", 200_000), ("film", 70 << 20):
+        damage_content(server.data / "chunks/volumes", server.put(name, size))
+    server.put("intact", 200_000)
+    server.cluster.attempt("storage", "scrub")
+    eventually(lambda: sorted(text.split('"')[1] for text in server.notices()) == ["film", "photo"])
+    assert f"lost: {server.user.name}: /photo" in server.follow("Chunks are lost")[0].stdout
+
+    backup = server.cluster.attempt("backup", "create", "--backups", tmp_path / "archive", "--new")
+    assert backup.returncode == 1, backup
+    export = server.cluster.attempt("export", "--backups", tmp_path / "archive", "--to", tmp_path / "out")
+    assert "/photo: " in export.stderr and "/film: " in export.stderr
+    assert contents(tmp_path / "out" / server.user.name) == {"intact": server.files["intact"]}
 
 
 def test_scheduled_backups_refill_a_replaced_disk(server, tmp_path):

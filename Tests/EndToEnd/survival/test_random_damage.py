@@ -1,6 +1,6 @@
-"""A used server with a backup gets one fault in each kind of file that holds its metadata or its chunks.
+"""A used server with a backup gets one fault in each kind of file in its data folder.
 
-TRIALS=8 repeats each case at that many random places.
+TRIALS=3 repeats each case at that many random places.
 """
 
 import os
@@ -10,13 +10,16 @@ import subprocess
 import pytest
 
 from harness.cluster import Cluster
-from harness.machine import temporary_folder
-from survival.servers import Server, flip_bit
+from harness.machine import ROOT, temporary_folder
+from harness.waiting import eventually
+from survival.servers import Server, contents, flip_bit
 
 KINDS = [
     "replicas/state/*.sst", "replicas/state/*.blob", "replicas/state/MANIFEST-*", "replicas/state/CURRENT",
     "replicas/snapshots/*.copy", "replicas/identity", "chunks/volumes/*", "chunks/index/*.sst",
-    "chunks/index/MANIFEST-*", "chunks/cairn-disk"]
+    "chunks/index/MANIFEST-*", "chunks/cairn-disk", "chunks/index/CURRENT", "*/*/OPTIONS-*", "*/*/IDENTITY",
+    "replicas/journal/*", "node.json", "disks.json", "tls/*.crt", "tls/*.key", "spare/*", "admin-*", "search/**/*.*",
+    "pictures/**/*"]
 
 
 @pytest.fixture(scope="module")
@@ -27,6 +30,11 @@ def used():
         server.outgrow_the_log()
         for number in range(8):
             server.put(f"photo-{number}", 500_000)
+        picture = (ROOT / "docs/images/simulator-timeline.png").read_bytes()
+        server.files |= {"picture.png": picture, "words.txt": b"zebra"}
+        server.user.put("root", "words.txt", b"zebra")
+        server.user.api("GET", f"files/{server.user.put('root', 'picture.png', picture, 'image/png')}/thumbnail")
+        eventually(lambda: server.user.api("GET", "search?q=zebra")["results"])
         cluster.admin("settings", "set", "backup.interval", "1h")
         server.schedule_backups(folder / "archive")
         server.put("after the backup", 5_000)
@@ -38,15 +46,20 @@ def used():
 @pytest.mark.parametrize("trial", range(int(os.environ.get("TRIALS", 1))))
 @pytest.mark.parametrize("fault", ["bit", "truncation", "deletion"])
 @pytest.mark.parametrize("kind", KINDS)
-def test_all_files_come_back_without_a_command(used, kind, fault, trial):
+def test_all_files_come_back(used, tmp_path, kind, fault, trial):
     server, intact = used
     server.cluster.run("down")
     subprocess.run(["rm", "-r", server.data], check=True)
     subprocess.run(["cp", "-a", intact, server.data], check=True)
     # Preallocated space has nothing to damage, and neither has a table that RocksDB has only created.
-    path = random.choice([path for path in server.data.glob(kind) if any(path.read_bytes())])
+    path = random.choice([path for path in server.data.glob(kind) if path.is_file() and any(path.read_bytes())])
     offset = random.randrange(len(path.read_bytes().rstrip(b"\0")))
     print(f"{fault} at {offset} of {path}")
     {"bit": lambda: flip_bit(path, offset), "truncation": lambda: os.truncate(path, offset), "deletion": path.unlink}[fault]()
-    assert not server.start()
+    if failure := server.start():
+        # The node refuses to run without any journal, because its disk may only be unmounted.
+        assert (kind, fault) == ("replicas/journal/*", "deletion") and "cairn admin export --data" in failure, failure
+        server.cluster.attempt("export", "--data", server.data, "--to", tmp_path)
+        assert contents(tmp_path / server.user.name) == server.files
+        return
     server.wait_for_all_files()

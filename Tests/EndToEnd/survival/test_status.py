@@ -11,7 +11,6 @@ from pathlib import Path
 
 import pytest
 
-from harness.machine import ROOT
 from harness.waiting import eventually
 
 PTRACE_DETACH, PTRACE_SEIZE, PTRACE_INTERRUPT, WAIT_FOR_THREADS = 17, 0x4206, 0x4207, 0x40000000
@@ -64,33 +63,15 @@ def test_the_command_and_the_api_agree_about_a_read_only_cluster(server):
         assert (status["healthy"], status["read_only"]) == (False, "moving")
 
 
-# Clocks and certificates
-
-
-@pytest.fixture
-def shift_clock(server, tmp_path):
-    """A function that sets by how many seconds the running server's clock is off."""
-    library, offset = tmp_path / "clock.so", tmp_path / "offset"
-    subprocess.run(["cc", "-shared", "-fPIC", "-o", library, ROOT / "Simulation/Chaos/WrongClock/clock.c"], check=True)
-    offset.write_text("0")
-    server.cluster.run("restart", 1, LD_PRELOAD=str(library), CLOCK_OFF_FILE=str(offset))
-    return lambda seconds: (tmp_path / "new").write_text(str(seconds)) and (tmp_path / "new").rename(offset)
+# Certificates
 
 
 def served_certificate(cluster):
     return ssl.get_server_certificate(("127.0.0.1", cluster.port + 10))
 
 
-def test_backups_work_after_the_clock_was_ahead_and_status_reports_the_difference(server, shift_clock, tmp_path):
-    shift_clock(7_200)
-    server.put("during", 100)
-    shift_clock(0)
-    server.cluster.back_up(tmp_path / "archive")
-    status = server.status()
-    assert status.returncode == 1 and "minutes ahead of the clock" in status.stdout
-
-
-def test_the_https_certificate_is_renewed_before_its_year_ends(server, shift_clock):
+def test_the_https_certificate_is_renewed_before_its_year_ends(server):
+    shift_clock = server.control_clocks()
     before = served_certificate(server.cluster)
     shift_clock(300 * 86_400)
     eventually(lambda: served_certificate(server.cluster) != before)

@@ -299,7 +299,11 @@ struct ClusterStatus: Sendable {
             guard !group.isElecting else {
                 advice.append(
                     "group \(group.name) has no leader, although enough of its nodes "
-                        + "\(group.voters) are reachable; wait a few seconds")
+                        + "\(group.voters) are reachable; wait a few seconds"
+                        + (group.unreliable.isEmpty
+                            ? ""
+                            : ". If a log is damaged, `cairn admin recover-quorum` shows what is lost")
+                )
                 continue
             }
             let missing = group.voters.filter { !group.answering.contains($0) }

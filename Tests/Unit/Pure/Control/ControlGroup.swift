@@ -10,7 +10,7 @@ struct ControlGroup {
     static let hour = InitialClusterState.hour
     static let start = InitialClusterState.start
 
-    let machine: Control
+    var machine: Control
     var rows: PendingWrites
     var time = start
     var actor: UInt64 = 0

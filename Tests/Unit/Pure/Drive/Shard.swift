@@ -12,7 +12,7 @@ struct Shard {
     static let owner: UInt64 = 7
     static let second: UInt64 = 1_000_000_000
 
-    let machine: Drive
+    var machine: Drive
     var rows: PendingWrites
     private var ancestors = AncestorCache(byteCountMax: 352 << 10)
     var time: UInt64 = 1_000 * second
@@ -134,7 +134,9 @@ struct Shard {
     /// Sweeps until nothing is due, as a leader does.
     mutating func sweep() throws {
         for _ in 0..<10_000 {
-            guard let due = try due(), due <= time else { return }
+            guard let due = try due(), due <= time - machine.limits.dateContext.unprovenTime else {
+                return
+            }
             let command = DriveCommand(body: .sweep(SweepDrives()))
             let answer = try machine.apply(command, time: time, to: &rows, ancestors)
             #expect(answer.refused == nil)

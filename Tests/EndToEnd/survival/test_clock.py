@@ -1,0 +1,114 @@
+"""A wrong clock destroys nothing, even if no other clock outvotes it."""
+
+import json
+import time
+from datetime import datetime, timedelta, timezone
+from urllib.parse import urlsplit
+
+import pytest
+
+from harness.waiting import eventually, until_done
+from survival.servers import Server, contents
+
+HOUR, YEAR = 3_600, 360 * 86_400
+
+
+def date(seconds=0):
+    return (datetime.now(timezone.utc) + timedelta(seconds=seconds)).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+
+
+def link(server, name, seconds):
+    """Creates a link, and returns a function that says whether it works."""
+    share = server.user.api("POST", "shares/public", {"resource_id": server.ids[name], "expiry": date(seconds)})
+    token = urlsplit(share["url"]).path.split("/")[-1]
+    return lambda: server.user.request("GET", f"/s/{token}/download", signs_in=False).status == 200
+
+
+def is_valid(user, token):
+    return user.request("GET", "/api/v1/me", headers={"Authorization": f"Bearer {token}"}).status == 200
+
+
+def use(server):
+    """Leaves an earlier version and a trashed file. Returns the session, and goes on with a token that doesn't expire."""
+    for name in "report", "report", "trashed":
+        server.put(name, 20_000)
+    del server.files["trashed"]
+    user = server.user
+    user.api("DELETE", f"files/{server.ids['trashed']}")
+    session, user.token = user.token, user.app_password
+    return session
+
+
+def old_data(server):
+    """Returns the numbers of trashed files and of versions, once a sweep has run."""
+    user = server.user
+    used = user.api("GET", "me")["used_bytes"]
+    user.api("DELETE", f"files/{user.put('root', 'swept', bytes(100_000))}?permanent=true")
+    eventually(lambda: user.api("GET", "me")["used_bytes"] < used + 100_000)
+    return [len(user.api("GET", path)["items"]) for path in ("trash", f"files/{server.ids['report']}/versions")]
+
+
+@pytest.mark.parametrize("node_count, error", [pytest.param(1, YEAR, marks=pytest.mark.smoke), (1, 2 * HOUR), (3, YEAR)])
+def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, node_count, error):
+    server = Server(start_cluster(node_count), tmp_path / "home")
+    cluster, user, shift_clock, archive = server.cluster, server.user, server.control_clocks(), tmp_path / "archive"
+    session = use(server)
+    works = link(server, "report", HOUR)
+    cluster.back_up(archive)
+
+    shift_clock(error)
+    eventually(lambda: not works())
+    until_done(lambda: server.put("during", 20_000))
+    assert old_data(server) == [1, 2]
+    cursor = user.api("GET", "sync/changes")["cursor"]
+
+    shift_clock(0)
+    eventually(lambda: "ahead of the clock" in server.status().stdout)
+    assert server.status().returncode == 1 and "cairn admin confirm-clock" in server.status().stdout
+    until_done(lambda: cluster.admin("backup", "create", "--backups", archive))
+    assert "add --yes" in cluster.attempt("confirm-clock").stderr
+    assert [run.returncode for run in server.follow("The clock was wrong")] == [0, 0]
+    cluster.kill_and_restart(1)
+    eventually(lambda: server.status().returncode == 0)
+    assert works() and is_valid(user, session) and link(server, "during", HOUR)()
+
+    before, earlier = date(), set(server.ids.values())
+    time.sleep(2)  # The dates of the groups may differ a little from this clock.
+    server.put("after", 20_000)
+    assert before < user.api("GET", f"files/{server.ids['after']}")["created_at"] < date(60)
+    assert server.ids["after"] not in earlier and '"after"' in json.dumps(user.api("GET", f"sync/changes?cursor={cursor}"))
+    name = json.loads(cluster.admin("backup", "create", "--backups", archive, "--json"))["backup"]
+    for folder, flags in ("newest", []), ("named", ["--at", name]):
+        export = cluster.admin("export", "--backups", archive, "--to", tmp_path / folder, *flags)
+        assert export.split("as of ")[1] < date(60) and contents(tmp_path / folder / user.name) == server.files
+    user.cairn("rewind", "/", "--to", before, "--yes")
+    assert user.names("root") == ["during", "report"]
+
+
+def test_a_server_that_was_off_for_a_year_works_and_deletes_only_when_that_is_confirmed(server):
+    shift_clock = server.control_clocks()
+    session = use(server)
+    works = link(server, "report", HOUR)
+    server.cluster.run("down")
+    shift_clock(400 * 86_400)
+    assert not server.start()
+    assert not works() and not is_valid(server.user, session) and old_data(server) == [1, 2]
+    assert "jumped ahead by 400 days" in server.status().stdout and server.status().returncode == 1
+    server.cluster.admin("confirm-clock", "--yes")
+    eventually(lambda: old_data(server) == [0, 1] and server.status().returncode == 0)
+
+
+def test_setting_the_clock_back_revives_nothing(server):
+    shift_clock = server.control_clocks()
+    use(server)
+    works = link(server, "report", 600)
+    shift_clock(HOUR)
+    server.cluster.admin("confirm-clock", "--yes")
+    assert not works()
+    shift_clock(-YEAR)
+    assert not server.start() and not works()
+    assert "set the clock" in server.cluster.attempt("confirm-clock", "--yes").stderr and not works()
+    server.put("meanwhile", 20_000)
+    shift_clock(HOUR)
+    eventually(lambda: server.status().returncode == 0)
+    server.wait_for_all_files()

@@ -1,0 +1,38 @@
+import Control
+import Schema
+import Testing
+
+@Suite struct WrongClockTests {
+    @Test func `a wrong year keeps earlier sessions, and leaves no later session or lock`() throws {
+        var group = try ControlGroup()
+        let year = 365 * 24 * ControlGroup.hour
+        func logIn(_ number: Int) throws {
+            try group.done(
+                .createAccountToken(
+                    CreateAccountToken(
+                        account: 1, kind: .session, hash: ControlGroup.bytes(number),
+                        name: "\(number)", isReadOnly: false)))
+        }
+        try logIn(1)
+        group.time += year
+        group.machine = group.machine.with(DateContext(unprovenTime: year))
+        try group.done(.sweep(SweepControl()))
+        try logIn(2)
+        for _ in 0..<30 {
+            _ = try group.apply(.recordLogin(RecordLogin(account: 1, hasSucceeded: false)))
+        }
+        let success = ControlCommandBody.recordLogin(RecordLogin(account: 1, hasSucceeded: true))
+        #expect(try group.refused(success) != nil)
+
+        group.time -= year
+        group.machine = group.machine.with(DateContext(offset: year))
+        try group.done(success)
+        try logIn(3)
+        guard
+            case .accountTokens(let found) = try group.ask(
+                .accountTokens(AccountTokensQuery(account: 1)))
+        else { throw ControlError(code: .malformed) }
+        #expect(found.tokens.filter { $0.row.kind == .session }.map(\.row.name) == ["1", "3"])
+        #expect(try group.problems() == [])
+    }
+}

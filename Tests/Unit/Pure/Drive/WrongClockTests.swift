@@ -1,0 +1,73 @@
+import Drive
+import Schema
+import Testing
+
+@Suite struct WrongClockTests {
+    private static let year = 365 * 86_400 * Shard.second
+
+    private func jump(_ shard: inout Shard) {
+        shard.time += Self.year
+        shard.machine = shard.machine.with(DateContext(unprovenTime: Self.year))
+    }
+
+    private func setBack(_ shard: inout Shard) throws {
+        shard.time -= Self.year
+        shard.machine = shard.machine.with(DateContext(offset: Self.year))
+        _ = try shard.apply(.setRetention(SetRetention(drive: Shard.drive)))
+        try shard.sweep()
+        #expect(try shard.problems() == [])
+    }
+
+    @Test func `only a proven date empties the trash and drops deleted data`() throws {
+        var shard = try Shard()
+        _ = try shard.apply(.setRetention(SetRetention(drive: Shard.drive, time: Self.year / 50)))
+        let files = try ["trashed", "deleted", "deleted later"].map { try shard.file($0) }
+        _ = try shard.done(
+            .trash(TrashItem(item: .item(files[0]))), .delete(DeleteItem(item: .item(files[1]))))
+        try shard.sweep()
+        let oldest = try #require(try shard.row()?.retention?.oldest)
+        jump(&shard)
+        _ = try shard.done(.delete(DeleteItem(item: .item(files[2]))))
+        try shard.sweep()
+        #expect(try shard.row()?.retention?.oldest == oldest)
+        #expect(try shard.stat(files[0]) != nil)
+
+        shard.machine = shard.machine.with(DateContext())
+        try shard.sweep()
+        #expect(try shard.row()?.retention?.oldest != oldest)
+        #expect(try shard.stat(files[0]) == nil)
+    }
+
+    @Test func `changes and audit rows stay in order when the date is set back`() throws {
+        var shard = try Shard()
+        jump(&shard)
+        let during = try (0..<9).map { try shard.file("during \($0)") }
+        for file in during { _ = try shard.done(.trash(TrashItem(item: .item(file)))) }
+        let moment = shard.time - Self.year + 1
+        let last = try shard.file("last")
+        try setBack(&shard)
+        let after = try shard.file("after")
+        #expect(after > last)
+        guard
+            case .changes(let feed) = try shard.ask(
+                .changes(ChangesQuery(after: 0, countMax: 99, since: moment))),
+            case .audit(let audit) = try shard.ask(.audit(DriveAuditQuery(countMax: 99)))
+        else { throw DriveError(code: .malformed) }
+        #expect(feed.changes.map(\.row.item) == [last, after])
+        #expect(!audit.items.isEmpty && audit.items.allSatisfy { $0.row.time <= shard.time })
+    }
+
+    @Test func `jobs don't wait for the wrong date`() throws {
+        var shard = try Shard()
+        func run(_ step: JobCommandStep) throws -> Int? {
+            try shard.apply(.job(JobCommand(drive: Shard.drive, kind: .maintenance, step: step)))
+                .job?.jobs.count
+        }
+        jump(&shard)
+        for subject in 1...100 as ClosedRange<UInt64> {
+            _ = try run(.put(PutJob(subject: subject, delay: 0)))
+        }
+        try setBack(&shard)
+        for _ in 0..<10 { #expect(try run(.lease(LeaseJobs(countMax: 10))) == 10) }
+    }
+}
