@@ -6,8 +6,8 @@
 ///    Credentials and links expire by the date.
 /// 3. Data is deleted by the **proven** date, which advances with elapsed time. It takes over a step
 ///    of the clocks after the cluster has run with it for `probation`, or when it is confirmed.
-/// 4. Unless forced, the date isn't set back behind the proven date. So what has truly expired
-///    stays expired.
+/// 4. Unless forced, the date isn't set back behind the proven date. So what is known to have
+///    expired stays expired.
 /// 5. Nodes exchange this state, and each command carries it. The later state wins.
 extension ClockState {
     package static let unknown = ClockState(offset: 0, proven: 0, step: 0, stepDue: 0)
@@ -15,6 +15,9 @@ extension ClockState {
     package static let tolerance: UInt64 = 300 * 1_000_000_000
     /// Three days, so that a wrong clock can be noticed after a weekend.
     package static let probation: UInt64 = 3 * 86_400 * 1_000_000_000
+
+    /// Shorter jumps of the clock are normal on a server that is switched off at times.
+    package static let downtimeMax: UInt64 = 30 * 86_400 * 1_000_000_000
 
     package func date(at time: UInt64) -> UInt64 { time - min(time, offset) }
 

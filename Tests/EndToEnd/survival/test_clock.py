@@ -3,7 +3,6 @@
 import json
 import time
 from datetime import datetime, timedelta, timezone
-from urllib.parse import urlsplit
 
 import pytest
 
@@ -20,8 +19,8 @@ def date(seconds=0):
 def link(server, name, seconds):
     """Creates a link, and returns a function that says whether it works."""
     share = server.user.api("POST", "shares/public", {"resource_id": server.ids[name], "expiry": date(seconds)})
-    token = urlsplit(share["url"]).path.split("/")[-1]
-    return lambda: server.user.request("GET", f"/s/{token}/download", signs_in=False).status == 200
+    path = f"/api/v1/files/{server.ids[name]}/download?link={share['short_code']}"
+    return lambda: server.user.request("GET", path, signs_in=False).status == 200
 
 
 def is_valid(user, token):
@@ -42,9 +41,9 @@ def use(server):
 def old_data(server):
     """Returns the numbers of trashed files and of versions, once a sweep has run."""
     user = server.user
-    used = user.api("GET", "me")["used_bytes"]
+    used = user.api("GET", "me")["quota"]["used"]
     user.api("DELETE", f"files/{user.put('root', 'swept', bytes(100_000))}?permanent=true")
-    eventually(lambda: user.api("GET", "me")["used_bytes"] < used + 100_000)
+    eventually(lambda: user.api("GET", "me")["quota"]["used"] < used + 100_000)
     return [len(user.api("GET", path)["items"]) for path in ("trash", f"files/{server.ids['report']}/versions")]
 
 
@@ -60,6 +59,7 @@ def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, n
     eventually(lambda: not works())
     until_done(lambda: server.put("during", 20_000))
     assert old_data(server) == [1, 2]
+    brief_link_works = link(server, "during", error + 15)
     cursor = user.api("GET", "sync/changes")["cursor"]
 
     shift_clock(0)
@@ -83,6 +83,7 @@ def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, n
         assert export.split("as of ")[1] < date(60) and contents(tmp_path / folder / user.name) == server.files
     user.cairn("rewind", "/", "--to", before, "--yes")
     assert user.names("root") == ["during", "report"]
+    eventually(lambda: not brief_link_works())
 
 
 def test_a_server_that_was_off_for_a_year_works_and_deletes_only_when_that_is_confirmed(server):

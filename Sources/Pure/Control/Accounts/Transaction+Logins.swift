@@ -204,6 +204,8 @@ extension Transaction {
         login.networks = login.networks.compactMap {
             $0.failed <= time ? $0 : $0.isKnown ? .known($0.name) : nil
         }
+        // A code lasts 30 seconds, and the next one is accepted too.
+        login.secondFactorStep = login.secondFactorStep.map { min($0, time / 30_000_000_000 + 1) }
         if login != before { try put(login, of: account) }
     }
 

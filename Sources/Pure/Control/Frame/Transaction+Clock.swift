@@ -20,7 +20,7 @@ extension Transaction {
             let (account, number) = try (Self.number(key[8..<16]), Self.number(key[16...]))
             let token = try row(
                 AccountTokenRow.self, at: ControlKeys.accountToken(number, of: account))
-            if let token, token.kind == .session, token.created > time {
+            if let token, token.kind == .session, token.confirmed ?? token.created > time {
                 try removeAccountToken(number, of: account)
             }
         }
@@ -30,12 +30,35 @@ extension Transaction {
         for key in try keys(of: .login, from: 0) {
             try forgetFutureFailures(of: Self.number(key[...]))
         }
+        for key in try keys(of: .account, from: 0) {
+            try correctContainment(at: ControlKeys.table(.account) + key)
+        }
+        // The virus scan holds the files that are newer than its setting.
+        let mode = ControlKeys.setting(Setting.scanMode.name)
+        if var row = try row(SettingRow.self, at: mode), row.set > time {
+            row.set = min(time, row.set - min(row.set, cluster.clockResets.last?.step ?? 0))
+            try put(row, at: mode)
+        }
         let tomorrow = UInt64(ClusterUsageRow.day(at: time)) + 1
         for table in [ControlKeys.Table.usage, .clusterUsage] {
             for key in try keys(of: table, from: tomorrow) {
                 remove(ControlKeys.table(table) + key)
             }
         }
+    }
+
+    /// The dates of links move back, so the periods in which they are suspect have to move too.
+    private func correctContainment(at key: [UInt8]) throws(Failure) {
+        guard var account = try row(AccountRow.self, at: key),
+            let periods = account.containment?.periods,
+            let step = cluster.clockResets.last?.step
+        else { return }
+        account.containment?.periods = periods.map {
+            SuspectPeriod(
+                since: $0.since > time ? min(time, $0.since - min($0.since, step)) : $0.since,
+                until: $0.until == .max ? .max : min($0.until, time))
+        }
+        try put(account, at: key)
     }
 
     /// The last keys of a table, down to the number `first`. They lack the table's prefix.

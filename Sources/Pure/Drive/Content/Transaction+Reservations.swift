@@ -67,7 +67,7 @@ extension Transaction {
         // two rows.
         if time + uploadTime > mark.expires + uploadTime / 24 { mark.expires = time + uploadTime }
         let isAhead = mark.byteCountReserved > mark.byteCountStored ?? .max
-        mark.lapses = isAhead ? provenTime + limits.reservationTime : nil
+        mark.lapses = isAhead ? time + limits.reservationTime : nil
         if !isOwningAccount {
             let uploader = Actor(
                 user: actor.user, groups: actor.groups, domain: actor.domain, link: actor.link)
@@ -88,7 +88,7 @@ extension Transaction {
 
     /// Writes an upload's manifest and its row in the expiry index. If the expiry moves later, the
     /// cleanup sweep scheduled for the old time still runs, harmlessly.
-    private func put(
+    func put(
         upload number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, dueBefore: UInt64?
     ) throws(Failure) {
         var manifest = manifest
@@ -101,7 +101,7 @@ extension Transaction {
             try remove(keys.expiring(dueBefore, number))
         }
         try put(bytes: declared, at: keys.expiring(mark.due, number))
-        requestSweep(at: mark.due + 1)
+        requestSweep(at: sweepTime(forUploadsAt: mark.due + 1))
     }
 
     /// Frees the reservation of an upload that ends.

@@ -17,6 +17,7 @@ extension Transaction {
             drive.busySince = time
         }
         drive.changeTime = time
+        noteClockJump(at: sequence)
         guard kind.isRewindable, kind != .created, let item = try item(number) else { return nil }
         let entry = try entry(of: number, item)
         // Sweeps have no budget. Their changes, such as those of a rewind, cause no alert.

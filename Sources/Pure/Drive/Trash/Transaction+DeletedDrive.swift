@@ -31,7 +31,8 @@ extension Transaction {
         sweepWanted = nil
         guard try !hasContents() else { return try setSweepDue(provenTime) }
         guard drive.deliveryCount == nil else {
-            return try setSweepDue(time + 1_000_000_000)  // Invariant 3: wait for deliveries.
+            // Invariant 3: wait for deliveries.
+            return try setSweepDue(provenTime + 1_000_000_000)
         }
         let left = try firstRows(countMax: limits.sweptRowCount)
         for key in left { try remove(key) }

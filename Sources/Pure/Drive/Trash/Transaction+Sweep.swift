@@ -11,7 +11,7 @@ extension Transaction {
     func sweep() throws(Failure) {
         try sweepRewinds()
         try sweepWrongDates()
-        try sweepUploads(expiredBefore: provenTime)
+        try sweepUploads(expiredBefore: uploadDate)
         let aging = try timed(
             keys.table(.aging), countMax: limits.sweptFileCount, before: provenTime + 1)
         // Check the read budget too, because recomputing the quota charges of large versions reads
@@ -58,7 +58,7 @@ extension Transaction {
     /// finds nothing and computes the next due time.
     func updateSweepDue() throws(Failure) {
         if let due = retentionDue { requestSweep(at: due) }
-        if drive.isRescheduling == true, drive.deleted == nil { requestSweep(at: provenTime) }
+        if drive.dateCheck != nil, drive.deleted == nil { requestSweep(at: provenTime) }
         if let wanted = sweepWanted, wanted < drive.sweepDue ?? .max { try setSweepDue(wanted) }
     }
 
@@ -92,7 +92,7 @@ extension Transaction {
         }
         if let next = drive.rewindDue { due = min(due ?? .max, next) }
         for (expires, _) in try timed(keys.table(.expiring), countMax: 1, before: .max) {
-            due = min(due ?? .max, expires + 1)
+            due = min(due ?? .max, sweepTime(forUploadsAt: expires + 1))
         }
         for (time, _) in try timed(keys.table(.aging), countMax: 1, before: .max) {
             due = min(due ?? .max, time)
@@ -112,7 +112,7 @@ extension Transaction {
     }
 
     /// The first rows of a table whose keys are a time and a number.
-    private func timed(
+    func timed(
         _ table: [UInt8], countMax: Int, before end: UInt64
     ) throws(Failure) -> [(time: UInt64, number: UInt64)] {
         var found: [(UInt64, UInt64)] = []

@@ -73,11 +73,10 @@ struct RetentionReconciler {
 
     private func evict(keeping share: Double) async throws {
         let rewindTime = try await control.number(of: .rewindTime)
-        let now = await replicas.look { host in
-            // A full disk can't wait for proof, but must not drop more because of a wrong clock.
-            share == 0 ? host.timeAgreed : host.clockState.proven
-        }
-        let cut = now - min(now, UInt64(Double(rewindTime) * share))
+        let (now, proven) = await replicas.look { ($0.timeAgreed, $0.clockState.proven) }
+        // Data is kept for the unproven time too.
+        let keptTime = rewindTime + now - min(now, proven)
+        let cut = now - min(now, UInt64(Double(keptTime) * share))
         for shard in try await control.shards() where shard.row.slotCount > 0 {
             var next: UInt64? = 0
             while let first = next {

@@ -104,16 +104,13 @@ package struct Health: Sendable {
                 "clock", .high,
                 "the cluster's date is \(text(host.timeAhead)) ahead of the clock, and new files, "
                     + "logins, links and rewind follow it. \(advice)")
-        } else if host.unprovenTime > Self.downtimeMax {
+        } else if host.unprovenTime > .nanoseconds(ClockState.downtimeMax) {
             add(
                 "clock", .high,
                 "the clock has jumped ahead by \(text(host.unprovenTime)), or the cluster was off for "
                     + "that long. That time doesn't count for deleting old data yet. \(advice)")
         }
     }
-
-    /// Shorter jumps of the clock are normal on a server that is switched off at times.
-    private static let downtimeMax = Duration.seconds(30 * 86_400)
 
     /// The problems for other nodes and for `cairn admin`, the most severe first.
     func reported(countMax: Int) -> [HealthProblem] {

@@ -26,14 +26,18 @@ struct LossNotifier {
 
     private func report(_ lost: Set<String>) async throws {
         let chunks = lost.sorted().flatMap { Digest(hex: $0)?.array ?? [] }
+        var failure: (any Error)?
         var query = AccountsQuery(after: 0, countMax: 1_000)
         while case .accounts(let page) = try await LocalControlClient(replicas).ask(
             .accounts(query)),
             let last = page.accounts.last
         {
-            for item in page.accounts { try await report(chunks, to: item.account) }
+            for item in page.accounts {
+                do { try await report(chunks, to: item.account) } catch { failure = error }
+            }
             query.after = last.account
         }
+        if let failure { throw failure }
     }
 
     private func report(_ chunks: [UInt8], to account: UInt64) async throws {

@@ -37,7 +37,9 @@ struct ConfirmClockCommand {
         }
         var steps = ["take \(date(now)) as the right date"]
         if before.date > now + ClockState.tolerance {
-            steps.append("set the cluster's date back from \(date(before.date))")
+            steps.append(
+                "set the cluster's date back from \(date(before.date)), so that links and tokens "
+                    + "which expire in between work again")
         }
         if now > proven + ClockState.tolerance {
             steps.append(
