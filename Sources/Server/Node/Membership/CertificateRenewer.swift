@@ -39,12 +39,15 @@ actor CertificateRenewer {
     /// Renews the node's certificate if it is due, and returns whether there is a new one. Call
     /// this periodically.
     func look(asking addresses: [Endpoint]) async throws -> Bool {
-        if let issued = unknown {
-            try await admission.registry.record(issued.record, of: node.rawValue)
-            unknown = nil
-        }
         let clock = SystemClock.shared
-        guard plan.begins(at: clock.now(), clock.wallTime()) else { return false }
+        guard plan.begins(at: clock.now(), clock.wallTime()) else {
+            // The cluster refuses the record while its date is wrong, which must not stop renewals.
+            if let issued = unknown {
+                try await admission.registry.record(issued.record, of: node.rawValue)
+                unknown = nil
+            }
+            return false
+        }
         var certificates = try folder.readCertificates()
         plan.age = try CertificateRenewalTimes(certificate: certificates.certificate)
         // An operator may have replaced the certificate already.
@@ -62,6 +65,8 @@ actor CertificateRenewer {
         try folder.write(certificate: certificates.certificate)
         try reload()
         plan.age = try CertificateRenewalTimes(certificate: certificates.certificate)
+        // The pause is for failures. If the clock was ahead, this certificate is soon due again.
+        if !plan.age.isDue(at: clock.wallTime()) { plan = CertificateRenewalScheduler(plan.age) }
         unknown = issued
         return true
     }
