@@ -6,17 +6,25 @@ extension BackupArchive {
     /// `time`, and its states aren't later.
     package func backup(for time: UInt64) throws(BackupError) -> Entry {
         let backups = try list().backups
-        let fit = backups.filter { $0.manifest.date >= time && $0.manifest.earliestDate <= time }
+        // A backup with a wrong date has nothing for the time that the clock has skipped.
+        func start(of manifest: BackupManifest) -> UInt64 {
+            let next = backups.first {
+                $0.manifest.clockResetCount ?? 0 > manifest.clockResetCount ?? 0
+            }
+            return manifest.date > next?.manifest.date ?? .max
+                ? manifest.date : manifest.earliestDate
+        }
+        let fit = backups.filter { $0.manifest.date >= time && start(of: $0.manifest) <= time }
         // After the date was set back, older backups may claim the same date.
         let offset = fit.last?.manifest.clockOffset
         if let first = fit.first(where: { $0.manifest.clockOffset == offset }) { return first }
         // A day has over a thousand log-only backups, whose ranges overlap.
         var ranges: [(start: UInt64, end: UInt64)] = []
-        for manifest in backups.map(\.manifest).sorted(by: { $0.earliestDate < $1.earliestDate }) {
-            if let last = ranges.last, manifest.earliestDate <= last.end {
+        for manifest in backups.map(\.manifest).sorted(by: { start(of: $0) < start(of: $1) }) {
+            if let last = ranges.last, start(of: manifest) <= last.end {
                 ranges[ranges.count - 1].end = max(last.end, manifest.date)
             } else {
-                ranges.append((manifest.earliestDate, manifest.date))
+                ranges.append((start(of: manifest), manifest.date))
             }
         }
         throw .notCovered(

@@ -51,7 +51,7 @@ def old_data(server):
 def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, node_count, error):
     server = Server(start_cluster(node_count), tmp_path / "home")
     cluster, user, shift_clock, archive = server.cluster, server.user, server.control_clocks(), tmp_path / "archive"
-    session = use(server)
+    session, guest = use(server), cluster.user("guest")
     works = link(server, "report", HOUR)
     cluster.back_up(archive)
 
@@ -60,12 +60,14 @@ def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, n
     until_done(lambda: server.put("during", 20_000))
     assert old_data(server) == [1, 2]
     brief_link_works = link(server, "during", error + 15)
+    user.api("POST", "shares", {
+        "resource_id": server.ids["report"], "share_with": [guest.name], "permission": "read", "expiry": date(error + 15)})
     cursor = user.api("GET", "sync/changes")["cursor"]
 
     shift_clock(0)
     eventually(lambda: "ahead of the clock" in server.status().stdout)
     assert server.status().returncode == 1 and "cairn admin confirm-clock" in server.status().stdout
-    until_done(lambda: cluster.admin("backup", "create", "--backups", archive))
+    until_done(lambda: cluster.admin("backup", "create", "--backups", archive, "--log-only"))
     assert "add --yes" in cluster.attempt("confirm-clock").stderr
     assert [run.returncode for run in server.follow("The clock was wrong")] == [0, 0]
     cluster.kill_and_restart(1)
@@ -81,9 +83,12 @@ def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, n
     for folder, flags in ("newest", []), ("named", ["--at", name]):
         export = cluster.admin("export", "--backups", archive, "--to", tmp_path / folder, *flags)
         assert export.split("as of ")[1] < date(60) and contents(tmp_path / folder / user.name) == server.files
+    assert "no backup" in cluster.attempt("export", "--backups", archive, "--to", tmp_path / "skipped", "--at", before).stderr
     user.cairn("rewind", "/", "--to", before, "--yes")
     assert user.names("root") == ["during", "report"]
     eventually(lambda: not brief_link_works())
+    headers = {"Authorization": f"Bearer {guest.token}"}
+    eventually(lambda: user.request("GET", f"/api/v1/files/{server.ids['report']}", headers=headers).status == 404)
 
 
 def test_a_server_that_was_off_for_a_year_works_and_deletes_only_when_that_is_confirmed(server):
