@@ -59,7 +59,13 @@ enum ClusterConnectionFlags {
                     + "replace it; use --data FOLDER on the machine of the first node, "
                     + "or set --admin-token or CAIRN_ADMIN_TOKEN")
         }
-        do { return try LocalAdminAccess(in: folder).readToken() } catch let error as FileError {
+        do {
+            let text = try LocalAdminAccess(in: folder).readToken()
+            if (try? AccessToken(parsing: text)) != nil { return text }
+            throw AdminCommands.Refused(
+                description: "\(folder)/admin-token is damaged; `cairn admin user recover admin "
+                    + "--data \(folder)` creates a token for --admin-token")
+        } catch let error as FileError {
             if error.kind == .notFound, let text = settings[token] { return text }
             let advice =
                 error.kind == .notFound

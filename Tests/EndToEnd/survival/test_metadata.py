@@ -1,5 +1,7 @@
 """A single server's metadata has a second copy, and files come out without a server."""
 
+import shutil
+
 import pytest
 
 from harness.waiting import eventually
@@ -69,3 +71,21 @@ def test_an_export_reads_a_killed_node_and_leaves_it_unchanged(start_cluster, tm
     del server.files["damaged"]
     assert contents(tmp_path / "out" / server.user.name) == server.files
     assert fingerprint(server.data) == before
+
+
+def test_an_export_reports_a_damaged_log_even_after_a_start_has_cut_it_short(server, tmp_path):
+    state = server.data / "replicas/state"
+    server.cluster.run("down")
+    shutil.copytree(state, tmp_path / "unflushed")
+    assert not server.start()
+    content = server.put("note", 200)
+    server.cluster.run("down")
+    shutil.rmtree(state)
+    shutil.copytree(tmp_path / "unflushed", state)
+    journal = next((server.data / "replicas/journal").glob("0*"))
+    flip_bit(journal, max(journal.read_bytes().find(part) for part in (content[:16], content[-16:])))
+    server.cluster.run("restart", 1, LOCAL_HEALTH=".*")
+    eventually(lambda: "cairn admin recover-quorum" in server.status().stdout)
+    server.cluster.run("kill", 1)
+    export = server.cluster.attempt("export", "--data", server.data, "--to", tmp_path / "out")
+    assert export.returncode == 1 and "the last changes of group 1 are missing" in export.stderr

@@ -226,7 +226,9 @@ package struct DataFolder: Sendable {
         guard try SmallFile.names(in: path).contains("replicas"),
             try SmallFile.names(in: replicas).contains(Node.journalFolder)
         else { return true }
-        return try SmallFile.names(in: replicas + "/" + Node.journalFolder).isEmpty
+        return try SmallFile.names(in: replicas + "/" + Node.journalFolder).allSatisfy {
+            $0.hasPrefix("spare")
+        }
     }
 
     /// Gives the node a new incarnation, after its replicas were lost. It remembers no vote and no

@@ -69,7 +69,10 @@ extension LogWriter {
             }
             next += UInt64(entries.count)
         }
-        guard journal.state(of: group)?.isTrusted == true else {
+        // A start has cut a damaged log short, and has recorded how long it was.
+        guard let log = journal.state(of: group), log.isTrusted,
+            decoded(GroupHardState.self, log.hardState.opaque)?.damagedThrough ?? 0 < next
+        else {
             throw RestoreError.damagedLog(group: group, index: next)
         }
     }
