@@ -62,6 +62,13 @@ final class SimulatedSyncDevices: @unchecked Sendable {
     /// Opens the shards, and then lets the devices and the other clients begin.
     func begin() {
         cluster.whenSetBack = { [unowned self] in didSetBack() }
+        openShards { [self] in
+            team.begin()
+            createFolder()
+        }
+    }
+
+    private func openShards(then next: @escaping @Sendable () -> Void) {
         let homes = shards.homes
         gateways.insist(as: owner) { gateway, caller in
             for home in Set(homes.values).sorted() {
@@ -70,9 +77,8 @@ final class SimulatedSyncDevices: @unchecked Sendable {
                 _ = try await FileAction.openSlots(home, open)
                     .perform(on: gateway.node, for: caller, isHasty: false)
             }
-        } then: { [self] in
-            team.begin()
-            createFolder()
+        } then: {
+            next()
         }
     }
 
@@ -180,7 +186,8 @@ final class SimulatedSyncDevices: @unchecked Sendable {
 
     private func didSetBack() {
         team.setBackCount += 1
-        guard let folder else { return }
+        // The rollback may even have undone the opening of the shard.
+        guard let folder else { return openShards {} }
         let model = shards.model(of: drive)
         isVoid = model?.items[folder.number] == nil || model?.devices.count != 3
         hunt?.world.note("the server is rewound")

@@ -202,10 +202,10 @@ extension Transaction {
     }
 
     /// Finds an upload of the actor that a commit has already completed. Equal files share an
-    /// upload, because its chunks identify it.
+    /// upload, because its chunks identify it. Permanently deleted versions don't count.
     func committedUpload(_ number: UInt64) throws(Failure) -> ManifestRow? {
         guard let manifest = try row(ManifestRow.self, at: keys.manifest(number)),
-            manifest.committedBy == actor.user, manifest.versionCount > 0
+            manifest.committedBy == actor.user, manifest.versionCount > manifest.retainedCount ?? 0
         else { return nil }
         return manifest
     }
