@@ -5,7 +5,8 @@
 import { h, iconButton } from "../base/dom.js";
 import { extensionOf } from "../base/format.js";
 import { renderMarkdown } from "../viewer/render-text.js";
-import { deleteDraft, saveDraft, takeDraft } from "./drafts.js";
+import { takeDraft } from "./draft-lock.js";
+import { deleteDraft, saveDraft } from "./drafts.js";
 import { EditingSession, randomClient } from "./session.js";
 import { colourOf, SourceView } from "./source-view.js";
 
