@@ -98,7 +98,8 @@ extension SimulatedOperator {
             let commit = statuses.values.map(\.commit).max(),
             statuses.values.allSatisfy({ $0.last == commit })
         else { return false }
-        return loss.left.contains { statuses[$0.id]?.commit == commit }
+        // A leader with a stalled disk commits entries that it has yet to store, but applies none.
+        return loss.left.contains { statuses[$0.id]?.applied == commit }
     }
 
     private func lose(_ loss: QuorumLoss) {

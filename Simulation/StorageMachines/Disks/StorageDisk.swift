@@ -38,6 +38,7 @@ final class StorageDisk: @unchecked Sendable {
 
     /// Whether a call has failed since the node began to start.
     var hasSeenErrors: Bool { injector.errorCount > errorCountAtStart }
+    var hasEverSeenErrors: Bool { injector.errorCount > 0 }
 
     /// Opens the index, which is the first step of a node's start.
     func openIndex() -> any Store {

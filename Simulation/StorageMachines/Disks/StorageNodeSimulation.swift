@@ -290,9 +290,9 @@ final class StorageNodeSimulation: @unchecked Sendable {
         request.handle(nil, [])
     }
 
-    /// Whether the node has a reason to count a stored chunk as missing.
+    /// Whether the node has a reason to count a stored chunk as missing. A mark outlasts restarts.
     func isMarkedDamaged(_ chunk: Chunk) -> Bool {
-        disk.hasSeenErrors && running?.node.inventory.isDamaged(chunk.content.id) == true
+        disk.hasEverSeenErrors && running?.node.inventory.isDamaged(chunk.content.id) == true
     }
 
     /// Checks invariant 3 for a reply that confirms a replica at this moment.

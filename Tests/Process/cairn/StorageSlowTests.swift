@@ -124,7 +124,8 @@ import Testing
             #expect(verified.code == 0, "\(verified.output)\(verified.talk)")
             #expect(verified.output.contains("Node 3 scrubbed 3 chunks, 9.0 MB: no damage found."))
             for _ in 0..<60 where try figures("repaired", cluster)[0] == "0" { usleep(500_000) }
-            #expect(try figures("repaired", cluster)[0] == "1")
+            let repaired = try figures("repaired", cluster)
+            #expect(repaired[0] == "1", "\(repaired)")
             try waitUntilSafe(cluster)
         }
     }
