@@ -381,6 +381,13 @@ import Testing
             ports = try cluster.servers.map { "\(try $0.port(of: "clients"))" }
             connection = try HTTPConnection(authority: nil, progress: .init())
             _ = try cluster.cairn("admin", "user", "set", "anna", "--administrator")
+            try waitForNotification("anna became an administrator")
+        }
+
+        /// A notification that arrives in the background must not count as a request's change.
+        private func waitForNotification(_ text: String) throws {
+            let end = Date() + 60
+            while try !send("GET notifications").body.contains(text) { try #require(Date() < end) }
         }
 
         /// Sends the prerequisite requests, and returns the request with its placeholders filled
@@ -396,12 +403,8 @@ import Testing
             for request in item.before { try run(request) }
             if ["trash", "policies"].contains(where: { item.request.contains("teams/{name}/" + $0) }
             ) {
-                // The new manager's notification arrives later, and must not count as a change.
                 try run(#"POST teams {"name":"{name}"}"#)
-                let end = Date() + 60
-                while try !send("GET notifications").body.contains(filled("{name}")) {
-                    try #require(Date() < end)
-                }
+                try waitForNotification(filled("{name}"))
             }
             if item.request.contains("{flow}") {
                 let url = "http://127.0.0.1:\(ports[0])/index.php/login/v2"
