@@ -103,6 +103,9 @@ import Testing
             try cluster.restart(2)
             try waitForCopies(cluster)
 
+            // An upload waits for two nodes, so the first may have repaired a chunk already.
+            let before = try figures("repaired", cluster)[0]
+
             // Flip a bit in the first node's replica.
             let volumes = folder + "/1/data/chunks/volumes"
             let names = try FileManager.default.contentsOfDirectory(atPath: volumes).sorted()
@@ -123,9 +126,9 @@ import Testing
             let verified = try cluster.cairn("admin", "storage", "scrub")
             #expect(verified.code == 0, "\(verified.output)\(verified.talk)")
             #expect(verified.output.contains("Node 3 scrubbed 3 chunks, 9.0 MB: no damage found."))
-            for _ in 0..<60 where try figures("repaired", cluster)[0] == "0" { usleep(500_000) }
+            for _ in 0..<60 where try figures("repaired", cluster)[0] == before { usleep(500_000) }
             let repaired = try figures("repaired", cluster)
-            #expect(repaired[0] == "1", "\(repaired)")
+            #expect(Int(repaired[0]) == (Int(before) ?? 0) + 1, "\(before), then \(repaired)")
             try waitUntilSafe(cluster)
         }
     }
