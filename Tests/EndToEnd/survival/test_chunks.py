@@ -6,7 +6,7 @@ import shutil
 import pytest
 
 from harness.waiting import eventually
-from survival.servers import contents, damage_content, flip_bit
+from survival.servers import Server, contents, damage_content, flip_bit
 
 
 @pytest.mark.smoke
@@ -83,6 +83,17 @@ def test_owners_hear_of_lost_files_and_a_backup_goes_on_without_them(server, tmp
     export = server.cluster.attempt("export", "--backups", tmp_path / "archive", "--to", tmp_path / "out")
     assert "/photo: " in export.stderr and "/film: " in export.stderr
     assert contents(tmp_path / "out" / server.user.name) == {"intact": server.files["intact"]}
+
+
+def test_each_owner_hears_of_a_loss_that_is_larger_than_a_report(server):
+    others = [Server(server.cluster, server.user.home) for _ in range(4)]
+    server.user.put_many("root", {str(number): random.randbytes(20_000) for number in range(600)})
+    for other in others:
+        other.put("photo", 20_000)
+    server.cluster.run("down")
+    server.cluster.replace_chunk_disk()
+    assert not server.start()
+    eventually(lambda: all('"photo"' in str(other.notices()) for other in others))
 
 
 def test_scheduled_backups_refill_a_replaced_disk(server, tmp_path):

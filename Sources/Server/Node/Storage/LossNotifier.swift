@@ -1,8 +1,10 @@
 internal import Cluster
 internal import Control
 internal import Crypto
+internal import Drive
 internal import Platform
 internal import Schema
+internal import Storage
 internal import World
 
 /// Tells the owners of files about the chunks that this node has found lost.
@@ -16,16 +18,29 @@ struct LossNotifier {
         var (previous, reported) = (Set<String>(), Set<String>())
         while await replicas.pause(Self.interval, hasWork: true) {
             let lost = Set(await storage.report().lost)
-            let due = lost.intersection(previous).subtracting(reported)
+            let lasting = lost.intersection(previous)
             previous = lost
             reported.formIntersection(lost)
             // If a shard has no leader, the next pass retries. Status reports the loss meanwhile.
-            if !due.isEmpty, (try? await report(due)) != nil { reported.formUnion(due) }
+            guard !lasting.isSubset(of: reported) else { continue }
+            let chunks = lasting.sorted().compactMap { Digest(hex: $0) }
+            if (try? await report(chunks, of: storage)) == true { reported = lasting }
         }
     }
 
-    private func report(_ lost: Set<String>) async throws {
-        let chunks = lost.sorted().flatMap { Digest(hex: $0)?.array ?? [] }
+    /// Returns whether all lost chunks were found.
+    private func report(_ known: [Digest], of storage: NodeStorage) async throws -> Bool {
+        var search = StorageMaintenance.LossSearch(reported: known)
+        while var lost = try await storage.maintenance.nextLostChunks(&search) {
+            while !lost.isEmpty {
+                try await report(lost.prefix(StorageNode.lostCountMax).flatMap(\.array))
+                lost = Array(lost.dropFirst(StorageNode.lostCountMax))
+            }
+        }
+        return !search.hasGaps
+    }
+
+    private func report(_ chunks: [UInt8]) async throws {
         var failure: (any Error)?
         var query = AccountsQuery(after: 0, countMax: 1_000)
         while case .accounts(let page) = try await LocalControlClient(replicas).ask(
@@ -48,10 +63,12 @@ struct LossNotifier {
             let transaction = DriveTransaction(
                 drive: drive, actor: Actor(user: account),
                 operations: [DriveOperation(action: .changeNotices(change))])
-            next = try await replicas.client.command(
+            let answer = try await replicas.client.command(
                 drive: drive, .transaction(transaction),
                 until: SystemClock.shared.now() + .seconds(10)
-            ).results.first?.item
+            )
+            if let refused = answer.refused, refused.code != .noDrive { throw refused }
+            next = answer.results.first?.item
         }
     }
 }

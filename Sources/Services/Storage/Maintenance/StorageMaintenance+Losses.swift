@@ -93,8 +93,8 @@ extension StorageMaintenance {
     ) async throws -> Int {
         var count = 0
         defer { if count > 0 { isSearchDue = true } }
-        var (lost, last) = (reported, Digest?.none)
-        while !isStopped, let view = latestView {
+        var search = LossSearch(reported: reported)
+        while let lost = try await nextLostChunks(&search) {
             for id in lost {
                 try Task.checkCancellation()
                 guard let bytes = try await backups(id) else { continue }
@@ -105,18 +105,42 @@ extension StorageMaintenance {
                 count += 1
                 await pace(bytes.count, isThrottled: false)
             }
-            // A report is limited, so a long one needs a search.
-            guard reported.count >= StorageNode.lostCountMax,
-                let page = await groups.referencedChunks(last), let end = page.last
-            else { break }
-            last = end
-            let deadline = await client.now + Self.answerTime
-            let stored = try await client.replicatedByteCounts(of: page, until: deadline)
-            let others = zip(page, stored).filter { $1 == nil }.map(\.0)
-            // The next call tries again if some node doesn't answer.
-            lost = await findMissing(among: others, countMax: .max, view) ?? []
         }
         return count
+    }
+
+    /// A position among the region's lost chunks. A report is limited, so a full one needs a search.
+    package struct LossSearch: Sendable {
+        /// Whether chunks were skipped, because a node or a group didn't answer.
+        package fileprivate(set) var hasGaps = false
+        fileprivate var reported: [Digest]?
+        fileprivate let isReportFull: Bool
+        fileprivate var last: Digest?
+
+        package init(reported: [Digest]) {
+            self.reported = reported
+            isReportFull = reported.count >= StorageNode.lostCountMax
+        }
+    }
+
+    /// Returns nil at the end. A chunk may come twice.
+    package func nextLostChunks(_ search: inout LossSearch) async throws -> [Digest]? {
+        if let reported = search.reported.take() { return reported }
+        guard search.isReportFull else { return nil }
+        guard !isStopped, let view = latestView,
+            let page = await groups.referencedChunks(search.last)
+        else {
+            search.hasGaps = true
+            return nil
+        }
+        guard let end = page.last else { return nil }
+        search.last = end
+        let deadline = await client.now + Self.answerTime
+        let stored = try await client.replicatedByteCounts(of: page, until: deadline)
+        let others = zip(page, stored).filter { $1 == nil }.map(\.0)
+        let lost = await findMissing(among: others, countMax: .max, view)
+        if lost == nil { search.hasGaps = true }
+        return lost ?? []
     }
 
     /// Returns whether no node has the chunk, or nil if an owner doesn't answer.
