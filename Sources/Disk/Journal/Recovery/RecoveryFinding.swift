@@ -22,8 +22,8 @@ package enum RecoveryFinding: Equatable, Sendable, CustomStringConvertible {
             "\(file): a crash interrupted the batch at sector \(sector); it was discarded, and "
                 + "had never been acknowledged"
         case .damagedSectors(let file, let sector, let count):
-            "\(file): the batch at sector \(sector) has \(count) damaged sectors; their "
-                + "entries are fetched from other nodes; check the disk (dmesg, smartctl)"
+            "\(file): the batch at sector \(sector) has \(count) damaged sectors; "
+                + "check the disk (dmesg, smartctl)"
         case .lostBatch(let file, let sector):
             "\(file): a batch at sector \(sector) is damaged and its contents are unknown; check "
                 + "the disk (dmesg, smartctl)"

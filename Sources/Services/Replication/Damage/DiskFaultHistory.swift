@@ -14,14 +14,13 @@ package enum DiskState: Equatable, Sendable, CustomStringConvertible {
 
     package var description: String {
         switch self {
-        case .well: "is healthy again: the node may lead groups"
+        case .well: "is healthy again"
         case .slow:
-            "stalls: the node avoids leading groups; check the disk's errors and load"
+            "stalls; check the disk's errors and load"
         case .full:
             "is full: the node rejects writes; free space, or move the data folder to a larger disk"
         case .damaged:
-            "has lost written data: the node avoids leading groups; replace the disk, "
-                + "or check its cables and the machine's memory"
+            "has lost written data; replace the disk, or check its cables and the machine's memory"
         }
     }
 }

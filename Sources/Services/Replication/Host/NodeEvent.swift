@@ -94,8 +94,8 @@ package enum NodeEvent: Sendable, CustomStringConvertible {
                 + "\(ahead < .zero ? "behind" : "ahead of") most other nodes; synchronise it"
         case .clockAgrees: "this node's clock agrees with most other nodes"
         case .logRotted(let group, let index):
-            "journal: entries of group \(group) are damaged, starting at index \(index); needed "
-                + "entries are fetched from other nodes; check the disk (dmesg, smartctl)"
+            "journal: entries of group \(group) are damaged, starting at index \(index); "
+                + "check the disk (dmesg, smartctl)"
         case .fenced(let group, let damage):
             "group \(group) is out of service on this node: \(damage); it is rebuilt automatically"
         case .onlyCopyDamaged(let group, let damage, let isGivenUp):
