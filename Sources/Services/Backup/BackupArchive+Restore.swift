@@ -3,15 +3,15 @@ package import Schema
 
 extension BackupArchive {
     /// The first backup that can restore the date `time`: its point in time (its cut) isn't earlier than
-    /// `time`, and its states aren't later.
-    package func backup(for time: UInt64) throws(BackupError) -> Entry {
+    /// `time`, and its states aren't later. A backup from after `now` has a wrong date.
+    package func backup(for time: UInt64, now: UInt64 = .max) throws(BackupError) -> Entry {
         let backups = try list().backups
         // A backup with a wrong date has nothing for the time that the clock has skipped.
         func start(of manifest: BackupManifest) -> UInt64 {
             let next = backups.first {
                 $0.manifest.clockResetCount ?? 0 > manifest.clockResetCount ?? 0
             }
-            return manifest.date > next?.manifest.date ?? .max
+            return manifest.date > next?.manifest.date ?? now
                 ? manifest.date : manifest.earliestDate
         }
         let fit = backups.filter { $0.manifest.date >= time && start(of: $0.manifest) <= time }
@@ -39,14 +39,15 @@ extension BackupArchive {
 
     /// Like `backup(for:)`, for a time in whole seconds as `BackupTime.text` writes it. Chooses the
     /// end of that second, or the latest moment in it that a backup covers.
-    package func backup(forSecond start: UInt64) throws(BackupError) -> (Entry, time: UInt64) {
+    package func backup(forSecond start: UInt64, now: UInt64 = .max) throws(BackupError) -> (
+        Entry, time: UInt64
+    ) {
         let end = start + 999_999_999
-        let backups = try list().backups
-        let covers = backups.contains { $0.manifest.earliestDate <= end && $0.manifest.date >= end }
-        guard !covers, let last = backups.last(where: { start...end ~= $0.manifest.date }) else {
-            return (try backup(for: end), end)
+        do throws(BackupError) { return (try backup(for: end, now: now), end) } catch {
+            guard let last = try list().backups.last(where: { start...end ~= $0.manifest.date })
+            else { throw error }
+            return (last, last.manifest.date)
         }
-        return (last, last.manifest.date)
     }
 
     /// Restores a group's state as it was at `time`. Runs on the store's lane.

@@ -79,6 +79,7 @@ def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, n
     server.put("after", 20_000)
     assert before < user.api("GET", f"files/{server.ids['after']}")["created_at"] < date(60)
     assert server.ids["after"] not in earlier and '"after"' in json.dumps(user.api("GET", f"sync/changes?cursor={cursor}"))
+    assert "no backup" in cluster.attempt("export", "--backups", archive, "--to", tmp_path / "early", "--at", before).stderr
     name = json.loads(cluster.admin("backup", "create", "--backups", archive, "--json"))["backup"]
     for folder, flags in ("newest", []), ("named", ["--at", name]):
         export = cluster.admin("export", "--backups", archive, "--to", tmp_path / folder, *flags)
