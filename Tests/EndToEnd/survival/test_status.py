@@ -46,6 +46,9 @@ def test_a_slow_node_is_not_taken_for_dead(start_cluster):
 
     cluster.run("pause", 2)
     eventually(lambda: "node 2 (node-2) is unreachable" in cluster.attempt("status").stdout)
+    with deaf_to_commands(cluster, 3):
+        status = cluster.attempt("status", "--timeout", "3s").stdout
+    assert "(node-3) is unreachable" not in status and "recover-quorum" not in status
 
 
 def test_one_copy_without_a_backup_is_a_warning(server, tmp_path):

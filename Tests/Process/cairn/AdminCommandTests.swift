@@ -358,7 +358,7 @@ import Testing
             #expect(
                 change.talk.contains("a majority of the nodes must be running"), "\(change.talk)")
             let deep = try first.metricsAnswer(to: "GET /health/deep")
-            #expect(deep.contains("no connection to nodes [2]"), "\(deep)")
+            #expect(deep.contains("no connection to node 2;"), "\(deep)")
         }
     }
 

@@ -1,3 +1,4 @@
+internal import Cluster
 internal import Replication
 internal import Journal
 internal import Platform
@@ -274,11 +275,11 @@ package struct Health: Sendable {
             if let mismatch = peer.mismatch { add("links", .high, mismatch) }
         }
         let down = look.host.peers.filter { !$0.isConnected && $0.mismatch == nil }
-        guard !down.isEmpty else { return }
         let isMost = down.count > look.host.peers.count / 2
-        add(
-            "links", isMost ? .high : .warning,
-            "no connection to nodes \(down.prefix(16).map(\.node)); check that they are running, "
-                + "and that this machine can reach their addresses")
+        for peer in down.prefix(16) {
+            add(
+                "links", isMost ? .high : .warning,
+                ClusterHealth.noConnection(to: peer.node.rawValue))
+        }
     }
 }

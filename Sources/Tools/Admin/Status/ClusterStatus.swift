@@ -157,7 +157,8 @@ struct ClusterStatus: Sendable {
             }
             // A slow node stays unknown if it then drops the connection that has waited so long.
             slow.formUnion(nodes.filter(\.isUnknown).map(\.number))
-            if nodes.flatMap(\.problems).contains(where: { $0.part == "links" }) { slow = [] }
+            let messages = nodes.flatMap(\.problems).map(\.message)
+            slow = slow.filter { !messages.contains(ClusterHealth.noConnection(to: $0)) }
             for (place, node) in nodes.enumerated() {
                 nodes[place].isUnknown = node.report == nil && slow.contains(node.number)
             }
