@@ -64,6 +64,8 @@ def test_an_export_reads_a_killed_node_and_leaves_it_unchanged(start_cluster, tm
     cluster.run("kill", 1)
     flip_bit(min((server.data / "chunks/volumes").iterdir()), 100_000)
     (server.data / "chunks/index/CURRENT").unlink()
+    flip_bit(server.data / "disks.json", 0)
+    (server.data / "node.json").unlink()
     before = fingerprint(server.data)
 
     export = cluster.attempt("export", "--data", server.data, "--to", tmp_path / "out")

@@ -58,12 +58,12 @@ extension DataFolder {
     static func unlock(_ path: String, with key: UnlockKey?) throws -> FolderEncryption? {
         let names = try SmallFile.names(in: path)
         // The keyring of an interrupted attempt to fill the folder protects nothing.
-        let isInUse = names.contains("node.json") || names.contains(StandbyStatus.fileName)
+        let text = try SpareCopies(in: path).text(of: "node.json")
+        let isInUse = text != nil || names.contains(StandbyStatus.fileName)
         guard isInUse, let keyring = try KeyringFile(in: path).read() else {
-            let record = (try? SmallFile.text(at: path + "/node.json")).flatMap(NodeRecord.init)
+            let record = text.flatMap(NodeRecord.init)
             // Only a node can be converted.
-            if record?.isEncrypted == true || isInUse && !names.contains("node.json") && key != nil
-            {
+            if record?.isEncrypted == true || isInUse && text == nil && key != nil {
                 throw UnusableFolder.noKeyring(path)
             }
             return try key.map { try FolderEncryption(Keyring(unlockKey: $0), $0, in: path) }

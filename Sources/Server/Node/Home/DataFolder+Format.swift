@@ -10,7 +10,7 @@ extension DataFolder {
     {
         let limits = JSONLimits(byteCountMax: 1 << 20, depthMax: 16)
         for name in ["node.json", StandbyStatus.fileName] {
-            guard let text = try? SmallFile.text(at: "\(path)/\(name)"),
+            guard let text = try? SpareCopies(in: path).text(of: name),
                 let json = try? JSONValue(parsing: Array(text.utf8), limits: limits)
             else { continue }
             let found = json["clusterVersion"]?.integer

@@ -43,13 +43,10 @@ package struct DataFolder: Sendable {
     /// This call blocks.
     package init(_ path: String, key: UnlockKey? = nil, versions: FormatVersions = .program) throws
     {
-        // Damage may look like another format, and is repaired under the lock.
-        let spares = SpareCopies(in: path)
-        if !spares.exist { try Self.requireFormat(of: path, among: versions) }
+        try Self.requireFormat(of: path, among: versions)
         self.path = path
         lock = try FolderLock(folder: path)
-        repairedFiles = try spares.repair()
-        try Self.requireFormat(of: path, among: versions)
+        repairedFiles = try SpareCopies(in: path).repair()
         encryption = try Self.unlock(path, with: key)
     }
 
@@ -183,13 +180,13 @@ package struct DataFolder: Sendable {
     }
 
     package func readRecord() throws -> NodeRecord {
-        let names = try SmallFile.names(in: path)
-        guard names.contains("node.json") else {
+        guard let text = try SpareCopies(in: path).text(of: "node.json") else {
+            let names = try SmallFile.names(in: path)
             if names.contains(StandbyStatus.fileName) { throw UnusableFolder.standby(path) }
             throw names.contains("tls") || names.contains("replicas")
                 ? UnusableFolder.halfMade(path) : UnusableFolder.noNode(path)
         }
-        guard let read = try NodeRecord(SmallFile.text(at: record)) else {
+        guard let read = NodeRecord(text) else {
             throw UnusableFolder.damaged(record)
         }
         guard !read.isRemoved else { throw UnusableFolder.removed(path, read.node) }

@@ -20,7 +20,7 @@ struct SpareCopies {
 
     init(in path: String) { self.path = path }
 
-    var exist: Bool { !copies.isEmpty }
+    private var exist: Bool { !copies.isEmpty }
 
     private var copies: [String] {
         ((try? SmallFile.names(in: "\(path)/\(Self.folderName)")) ?? []).map {
@@ -40,6 +40,13 @@ struct SpareCopies {
             repaired.append(name)
         }
         return repaired
+    }
+
+    /// Reads a file that only the node writes, as `repair` would leave it. Nil if it doesn't exist.
+    func text(of name: String) throws(FileError) -> String? {
+        if let copy = intactCopy(of: name) { return String(decoding: copy, as: UTF8.self) }
+        guard try SmallFile.names(in: path).contains(name) else { return nil }
+        return try SmallFile.text(at: "\(path)/\(name)")
     }
 
     /// Copies the files that have no current copy.

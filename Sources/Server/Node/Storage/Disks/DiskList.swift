@@ -52,9 +52,8 @@ package struct DiskList {
         folder = Self.resolved(path)
         disks = [ChunkDisk(path: "\(folder)/\(Self.ownName)")]
         let file = "\(folder)/\(Self.fileName)"
-        guard try SmallFile.names(in: folder).contains(Self.fileName) else { return }
+        guard let text = try SpareCopies(in: folder).text(of: Self.fileName) else { return }
         let limits = JSONLimits(byteCountMax: 1 << 20, depthMax: 4)
-        let text = try SmallFile.text(at: file)
         let items = (try? JSONValue(parsing: Array(text.utf8), limits: limits))?.items ?? []
         disks = items.compactMap { [folder] item in
             guard let id = item["id"]?.string, let path = item["path"]?.string else { return nil }
