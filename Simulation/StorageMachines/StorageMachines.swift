@@ -51,6 +51,8 @@ package final class StorageMachines: @unchecked Sendable {
     /// Reports which chunks files refer to. Nil in runs without files, in which no chunk is ever
     /// deleted.
     package weak var references: (any ChunkReferences)?
+    /// How far the clocks have jumped ahead, as the groups report it.
+    package var unprovenTime = Duration.zero
     /// The run that supplies and checks the nodes' disks, instead of `disks` and `ledger`.
     weak var tiers: TierSimulation?
     /// The placement before the latest change of the members.

@@ -48,7 +48,7 @@ extension StorageMachines {
 
     /// The control group and the shards, as the maintenance of a node sees them.
     func groups(for node: UInt64) -> StorageMaintenance.Groups {
-        StorageMaintenance.Groups(
+        var groups = StorageMaintenance.Groups(
             confirm: { [self] epoch, partitions in
                 guard !callFaults.refusesConfirmation() else { return false }
                 confirm(epoch, by: node, partitions)
@@ -75,6 +75,8 @@ extension StorageMachines {
             areInFiles: { [self] chunks in
                 await ask { $0.areReferenced(chunks, isOfFiles: true, $1) }
             })
+        groups.unprovenTime = { [self] in unprovenTime }
+        return groups
     }
 
     /// Queries which chunks files refer to. Returns nil in runs without files.

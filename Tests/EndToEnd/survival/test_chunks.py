@@ -96,6 +96,18 @@ def test_each_owner_hears_of_a_loss_that_is_larger_than_a_report(server):
     eventually(lambda: all('"photo"' in str(other.notices()) for other in others))
 
 
+def test_the_search_for_an_owners_lost_files_goes_on_after_a_hundred_versions(server):
+    user, content = server.user, random.randbytes(20_000)
+    for name in "first", "second", "third":
+        for _ in range(60):
+            user.put("root", name, b"between")
+            user.put("root", name, content)
+    user.put("root", "last", content)
+    damage_content(server.data / "chunks/volumes", content)
+    server.cluster.attempt("storage", "scrub")
+    eventually(lambda: '"last"' in str(server.notices()))
+
+
 def test_scheduled_backups_refill_a_replaced_disk(server, tmp_path):
     # A node reports at most a hundred lost chunks.
     for number in range(250):

@@ -90,6 +90,12 @@ import World
             simulator.run(for: .seconds(12))
         }
 
+        func findLogDamaged() throws {
+            let index = LogIndex(try logBase().rawValue + 1)
+            host?.enter { $0.handleCorruptEntries(StartTests.group, from: index) }
+            simulator.run(for: .seconds(12))
+        }
+
         func logBase() throws -> LogIndex {
             let base = Mutex<LogIndex?>(nil)
             host?.enter { host in
@@ -189,6 +195,16 @@ import World
         try subject.machine.disk.remove(Node.stateFolder)
         try subject.boot()
         #expect(try subject.digest() == digest)
+    }
+
+    @Test func `damage to the log after the second copy causes a newer copy`() throws {
+        let subject = Subject(keepsLog: false)
+        try subject.boot(isNew: true)
+        subject.openSessions(100)
+        subject.openSessions(3)
+        let before = subject.machine.disk.content(of: Self.copy)
+        try subject.findLogDamaged()
+        #expect(subject.machine.disk.content(of: Self.copy) != before)
     }
 
     @Test func `the last copy of a state is not discarded because of damage`() throws {

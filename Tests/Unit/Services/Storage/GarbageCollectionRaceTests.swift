@@ -85,6 +85,18 @@ import World
         #expect(cluster.inventory() == [1: all, 2: all, 3: all])
     }
 
+    @Test func `time that only a clock claims purges no deleted chunk`() {
+        let files = StorageTests.Files([], cluster.simulator)
+        (cluster.references, cluster.unprovenTime) = (files, .seconds(3_600))
+        upload()
+        cluster.run { $0.allSatisfy { $0.deletedCount == 1 } }
+        cluster.simulator.run(for: .seconds(120))
+        files.referenced = Set(ids)
+        cluster.check(seen, through: 3)
+        cluster.simulator.run(for: .seconds(60))
+        #expect(seen.readCount == 1 && seen.failures == [])
+    }
+
     private func contentsForBackup() throws -> [ChunkContent] {
         let read = ClientReadChunks(chunks: ids.joinedBytes, offset: 0)
         return try ask { await $0.contents(of: read, within: .seconds(1)).chunks }
