@@ -87,7 +87,8 @@ def test_owners_hear_of_lost_files_and_a_backup_goes_on_without_them(server, tmp
 
 def test_each_owner_hears_of_a_loss_that_is_larger_than_a_report(server):
     others = [Server(server.cluster, server.user.home) for _ in range(4)]
-    server.user.put_many("root", {str(number): random.randbytes(20_000) for number in range(600)})
+    for number in range(600):
+        server.put(str(number), 20_000)
     for other in others:
         other.put("photo", 20_000)
     server.cluster.run("down")
