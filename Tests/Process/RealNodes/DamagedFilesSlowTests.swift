@@ -281,22 +281,29 @@ final class ThreeNodeCluster {
         _ = try waitUntilRecovered("at first")
     }
 
-    /// Waits until the third node has several segments and a state on disk. The newest segment must
+    /// Whether the third node has several segments and a state on disk. The newest segment must
     /// hold batches that the other nodes know of. Two tables are needed, because the newer table
     /// may not count yet.
-    private func ripen() throws {
+    private func hasFilesToDamage() throws -> Bool {
+        // A running node may recycle one of the segments meanwhile.
+        let ends = try folder.segments.suffix(3).compactMap { name in
+            (try? Data(contentsOf: folder.url(name)))?.lastBatch
+        }
+        return try ends.count == 3 && ends[2] > ends[1] + 16 && folder.tables.count >= 2
+    }
+
+    private func stopWithFilesToDamage() throws -> NodeFolder {
         for _ in 0..<1500 {
-            let segments = try folder.segments.suffix(3)
-            if try segments.count == 3 && folder.tables.count >= 2 {
-                // The node may recycle one of the segments meanwhile.
-                let ends = segments.compactMap { name in
-                    (try? Data(contentsOf: folder.url(name)))?.lastBatch
-                }
-                if ends.count == 3, ends[2] > ends[1] + 16 { return }
+            if try hasFilesToDamage() {
+                _ = stop()
+                // The node may have begun or recycled a segment just before it was killed.
+                if try hasFilesToDamage() { return folder }
+                _ = try waitUntilRecovered("after a kill")
             }
             usleep(20_000)
         }
         Issue.record("after 30 s too few: \(try folder.segments), \(try folder.tables)")
+        return stop()
     }
 
     private func end() {
@@ -354,8 +361,7 @@ final class ThreeNodeCluster {
         for damage in damages {
             // The cluster has to make progress meanwhile, or the test would prove nothing.
             let before = acknowledged
-            try ripen()
-            let folder = stop()
+            let folder = try stopWithFilesToDamage()
             try damage.act(folder)
             let noticed = try waitUntilRecovered(damage.name, mayEnd: true)
             if let says = damage.says {
@@ -372,8 +378,7 @@ final class ThreeNodeCluster {
     func refuses(_ damages: [DamagedFilesSlowTests.Damage]) throws {
         let copy = URL(filePath: "\(root)/copy")
         for damage in damages {
-            try ripen()
-            let folder = stop()
+            let folder = try stopWithFilesToDamage()
             try folder.copy(to: copy.path)
             try damage.act(folder)
             let damaged = try folder.fingerprint()
