@@ -1,6 +1,6 @@
 extension Array {
     /// Cuts the array into consecutive batches within both limits. No batch is empty.
-    func batches(
+    package func batches(
         countMax: Int = .max, weightMax: Int = .max, weight: (Element) -> Int = { _ in 0 }
     ) -> [[Element]] {
         var batches: [[Element]] = []

@@ -10,6 +10,13 @@ extension Transaction {
     func reportLoss(_ report: ReportLoss) throws(Failure) -> UInt64? {
         let lost = try holders(of: report.chunks)
         guard !lost.files.isEmpty || !lost.manifests.isEmpty else { return nil }
+        let month: UInt64 = 30 * 24 * Self.hour
+        var named: [NoticeRow] = try latestNotices(after: 0).map(\.row)
+        named.removeAll { (row: NoticeRow) in
+            row.kind != .damaged || row.drive != nil || age(of: row) > month
+        }
+        // A lost disk takes thousands of reports, which must not each search the whole drive.
+        guard named.count <= Self.namedLossCountMax else { return nil }
         // Only a version knows its manifest.
         let prefix = keys.table(.version)
         var (found, last, isCut) = ([(file: UInt64, version: UInt64)](), report.after, false)
@@ -28,11 +35,6 @@ extension Transaction {
                 found.append((file, number))
             }
             return true
-        }
-        let month: UInt64 = 30 * 24 * Self.hour
-        var named: [NoticeRow] = try latestNotices(after: 0).map(\.row)
-        named.removeAll { (row: NoticeRow) in
-            row.kind != .damaged || row.drive != nil || age(of: row) > month
         }
         for (file, version) in found.reversed() where try item(file) != nil {
             let walk = try walk(from: file)

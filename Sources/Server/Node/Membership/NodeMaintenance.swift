@@ -94,8 +94,9 @@ package actor NodeMaintenance {
             async let areDrivesSettled: Void = AccountDriveReconciler(self.replicas).run()
             async let isSpaceWatched: Void = RetentionReconciler(replicas: self.replicas)
                 .watchSpace(of: self.environment.storage)
-            async let areLossesReported: Void = LossNotifier(replicas: self.replicas).watch(
-                self.environment.storage)
+            async let areLossesReported: Void = LossNotifier(
+                replicas: self.replicas, warn: self.environment.warn
+            ).watch(self.environment.storage)
             await self.work()
             await isWatched
             await isAsked

@@ -11,48 +11,60 @@ internal import World
 struct LossNotifier {
     /// A chunk has to be lost at two checks in a row, so that backups can bring it back first.
     private static let interval = Duration.seconds(15)
+    private static let retryTimeMax = Duration.seconds(600)
 
     let replicas: Replicas
+    let warn: @Sendable (String) -> Void
 
     func watch(_ storage: NodeStorage) async {
         var (previous, reported) = (Set<String>(), Set<String>())
-        while await replicas.pause(Self.interval, hasWork: true) {
+        var pause = Self.interval
+        while await replicas.pause(pause, hasWork: true) {
             let lost = Set(await storage.report().lost)
             let lasting = lost.intersection(previous)
             previous = lost
             reported.formIntersection(lost)
-            // If a shard has no leader, the next pass retries. Status reports the loss meanwhile.
-            guard !lasting.isSubset(of: reported) else { continue }
-            let chunks = lasting.sorted().compactMap { Digest(hex: $0) }
-            if (try? await report(chunks, of: storage)) == true { reported = lasting }
-        }
-    }
-
-    /// Returns whether all lost chunks were found.
-    private func report(_ known: [Digest], of storage: NodeStorage) async throws -> Bool {
-        var search = StorageMaintenance.LossSearch(reported: known)
-        while var lost = try await storage.maintenance.nextLostChunks(&search) {
-            while !lost.isEmpty {
-                try await report(lost.prefix(StorageNode.lostCountMax).flatMap(\.array))
-                lost = Array(lost.dropFirst(StorageNode.lostCountMax))
+            do {
+                if !lasting.isSubset(of: reported) {
+                    try await report(lasting.sorted().compactMap { Digest(hex: $0) }, of: storage)
+                }
+                (reported, pause) = (lasting, Self.interval)
+            } catch {
+                // Status reports the loss meanwhile.
+                warn("not all owners of lost files are notified yet: \(error)")
+                pause = min(pause * 2, Self.retryTimeMax)
             }
         }
-        return !search.hasGaps
     }
 
-    private func report(_ chunks: [UInt8]) async throws {
+    /// One account's failure holds up no other account.
+    private func report(_ known: [Digest], of storage: NodeStorage) async throws {
+        var accounts = try await allAccounts()
         var failure: (any Error)?
-        var query = AccountsQuery(after: 0, countMax: 1_000)
-        while case .accounts(let page) = try await LocalControlClient(replicas).ask(
-            .accounts(query)),
-            let last = page.accounts.last
-        {
-            for item in page.accounts {
-                do { try await report(chunks, to: item.account) } catch { failure = error }
+        var search = StorageMaintenance.LossSearch(reported: known)
+        while let lost = try await storage.maintenance.nextLostChunks(&search) {
+            for batch in lost.batches(countMax: StorageNode.lostCountMax) {
+                for account in accounts {
+                    do { try await report(batch.flatMap(\.array), to: account) } catch {
+                        failure = error
+                        accounts.removeAll { $0 == account }
+                    }
+                }
             }
-            query.after = last.account
         }
         if let failure { throw failure }
+        if search.hasGaps { throw Failure.notDone(.notNow, "a node or a group didn't answer") }
+    }
+
+    private func allAccounts() async throws -> [UInt64] {
+        var accounts: [UInt64] = []
+        while case .accounts(let page) = try await LocalControlClient(replicas).ask(
+            .accounts(AccountsQuery(after: accounts.last ?? 0, countMax: 1_000))),
+            !page.accounts.isEmpty
+        {
+            accounts += page.accounts.map(\.account)
+        }
+        return accounts
     }
 
     private func report(_ chunks: [UInt8], to account: UInt64) async throws {

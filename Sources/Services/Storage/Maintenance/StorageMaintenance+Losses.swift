@@ -125,7 +125,7 @@ extension StorageMaintenance {
 
     /// Returns nil at the end. A chunk may come twice.
     package func nextLostChunks(_ search: inout LossSearch) async throws -> [Digest]? {
-        if let reported = search.reported.take() { return reported }
+        if !isStopped, let reported = search.reported.take() { return reported }
         guard search.isReportFull else { return nil }
         guard !isStopped, let view = latestView,
             let page = await groups.referencedChunks(search.last)
