@@ -44,7 +44,8 @@ extension BackupArchive {
     ) {
         let end = start + 999_999_999
         do throws(BackupError) { return (try backup(for: end, now: now), end) } catch {
-            guard let last = try list().backups.last(where: { start...end ~= $0.manifest.date })
+            guard case .notCovered = error,
+                let last = try list().backups.last(where: { start...end ~= $0.manifest.date })
             else { throw error }
             return (last, last.manifest.date)
         }
