@@ -31,6 +31,7 @@ package struct Health: Sendable {
         package let severity: Severity
         package let message: String
         var haltedGroup: UInt64?
+        var missedNodes: [UInt64] = []
     }
 
     package enum State: String, Sendable {
@@ -118,7 +119,8 @@ package struct Health: Sendable {
         problems.sorted { $0.severity > $1.severity }.prefix(countMax).map {
             HealthProblem(
                 part: $0.part, severity: $0.severity.wire, message: String($0.message.prefix(1000)),
-                haltedGroup: $0.haltedGroup)
+                haltedGroup: $0.haltedGroup,
+                missedNodes: $0.missedNodes.map { MissedNode(node: $0) })
         }
     }
 
@@ -275,11 +277,16 @@ package struct Health: Sendable {
             if let mismatch = peer.mismatch { add("links", .high, mismatch) }
         }
         let down = look.host.peers.filter { !$0.isConnected && $0.mismatch == nil }
-        let isMost = down.count > look.host.peers.count / 2
-        for peer in down.prefix(16) {
-            add(
-                "links", isMost ? .high : .warning,
-                ClusterHealth.noConnection(to: peer.node.rawValue))
-        }
+        guard !down.isEmpty else { return }
+        let missed = down.prefix(64).map(\.node.rawValue)
+        let (names, they) =
+            missed.count == 1 ? ("node \(missed[0])", "it is") : ("nodes \(missed)", "they are")
+        problems.append(
+            Problem(
+                part: "links", severity: down.count > look.host.peers.count / 2 ? .high : .warning,
+                message:
+                    "no connection to \(names); check that \(they) running, and reachable from "
+                    + "this machine",
+                missedNodes: missed))
     }
 }

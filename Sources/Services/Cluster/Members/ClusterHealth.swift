@@ -127,11 +127,6 @@ package struct ClusterHealth: Sendable {
         }
     }
 
-    /// The message with which other nodes confirm that a silent node is more than slow.
-    package static func noConnection(to node: UInt64) -> String {
-        "no connection to node \(node); check that it is running, and that this machine can reach it"
-    }
-
     package static func name(ofGroup number: UInt64) -> String {
         switch number {
         case StateMachineFactory.control: "0 (control)"

@@ -157,8 +157,7 @@ struct ClusterStatus: Sendable {
             }
             // A slow node stays unknown if it then drops the connection that has waited so long.
             slow.formUnion(nodes.filter(\.isUnknown).map(\.number))
-            let messages = nodes.flatMap(\.problems).map(\.message)
-            slow = slow.filter { !messages.contains(ClusterHealth.noConnection(to: $0)) }
+            slow.subtract(nodes.flatMap(\.problems).flatMap(\.missedNodes).map(\.node))
             for (place, node) in nodes.enumerated() {
                 nodes[place].isUnknown = node.report == nil && slow.contains(node.number)
             }
