@@ -163,12 +163,12 @@ package struct Health: Sendable {
                 "groups \(leaderless.prefix(8).map(\.group)) have no known leader; "
                     + "check that a majority of their nodes is running")
         }
-        if let worst = look.host.groups.max(by: { $0.followerLag < $1.followerLag }),
-            worst.followerLag > Self.lagMax
+        if let worst = look.host.groups.max(by: { $0.voterLag < $1.voterLag }),
+            worst.voterLag >= Self.lagMax
         {
             add(
                 "replicas", .warning,
-                "a member of group \(worst.group) is \(worst.followerLag) entries behind; check "
+                "a voter of group \(worst.group) is \(worst.voterLag) entries behind; check "
                     + "its node's disk and network")
         }
         if !look.host.installing.isEmpty {
@@ -178,8 +178,8 @@ package struct Health: Sendable {
         }
     }
 
-    /// The follower lag above which a warning is raised, in entries. This is a few seconds of work.
-    private static let lagMax = 100_000
+    /// The lag of a voter that raises a warning, in entries.
+    private static let lagMax = 10_000
 
     private mutating func checkDisk(_ look: NodeMetricsSnapshot) {
         switch look.host.disk {

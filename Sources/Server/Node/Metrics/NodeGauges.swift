@@ -384,4 +384,11 @@ extension GroupStatus {
     var followerLag: Int {
         members.map { last - min(last, $0.match) }.max() ?? 0
     }
+
+    /// How many committed entries this voter hasn't applied, or one that it leads hasn't stored.
+    var voterLag: Int {
+        let voters = membership.configuration.incoming.voters
+        let indexes = members.filter { voters.contains($0.id) }.map(\.match)
+        return isVoter ? commit - (indexes + [applied]).reduce(commit, min) : 0
+    }
 }

@@ -263,7 +263,6 @@ struct ClusterStatus: Sendable {
             ClusterHealth.Problem.noLeader(group: $0.number)
         }
         if caveat != nil { found.append(.noLeader(group: StateMachineFactory.control)) }
-        if groups.contains(where: { $0.lag >= 10_000 }) { found.append(.laggingVoter) }
         return ClusterHealth(
             nodes: nodes.map {
                 .init($0.node, problems: $0.report?.problems, mayBeSlow: $0.isUnknown)
