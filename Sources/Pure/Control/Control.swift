@@ -169,6 +169,8 @@ extension Transaction {
         case .setAccountStatus(let command): try setAccountStatus(command)
         case .changeAccount(let command): try changeAccount(command)
         case .recordReview(let command): try recordReview(command)
+        case .recordClockConfirmation(let command):
+            try record(.clockConfirmed, name: command.isForced ? "forced" : nil)
         case .changeAlerts(let command): try changeAlerts(command)
         case .containAccount(let command): try containAccount(command)
         case .provision(let command): try provision(command)

@@ -70,6 +70,7 @@ def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, n
     until_done(lambda: cluster.admin("backup", "create", "--backups", archive, "--log-only"))
     assert "add --yes" in cluster.attempt("confirm-clock").stderr
     assert [run.returncode for run in server.follow("The clock was wrong")] == [0, 0]
+    assert [row["action"] for row in json.loads(cluster.admin("audit", "--json"))].count("clockConfirmed") == 1
     cluster.kill_and_restart(1)
     eventually(lambda: server.status().returncode == 0)
     assert works() and is_valid(user, session) and link(server, "during", HOUR)()

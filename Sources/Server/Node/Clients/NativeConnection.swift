@@ -200,6 +200,10 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 Task { [self] in answer(request.ticket, await backups.answer(asked)) }
                 continue
             }
+            if case .mark(let mark) = request.body, let confirmation = mark.confirmation {
+                confirm(confirmation, in: request, by: account)
+                continue
+            }
             if let start = service.storage?.backgroundTask(for: request.body) {
                 Task { [self] in
                     await start()
@@ -217,6 +221,19 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         let (service, batch) = (service, allowed)
         service.replicas.host.enter { [self] host in
             for request in batch { ask(request.body, request.ticket, service, host) }
+        }
+    }
+
+    private func confirm(
+        _ confirmation: ClockConfirmation, in request: ClientRequest, by account: UInt64
+    ) {
+        Task { [self] in
+            if let failure = await service.confirm(confirmation, by: account, from: origin) {
+                return answer(request.ticket, .refused(failure))
+            }
+            service.replicas.host.enter { [self] host in
+                ask(request.body, request.ticket, service, host)
+            }
         }
     }
 

@@ -202,6 +202,26 @@ package final class NativeService: Sendable {
         }
     }
 
+    /// Takes an administrator's word that the clocks are right, and adds it to the audit trail.
+    func confirm(
+        _ confirmation: ClockConfirmation, by account: UInt64, from origin: String
+    ) async -> Schema.Failure? {
+        let (isTaken, date) = await replicas.look { ($0.confirmClock(confirmation), $0.date) }
+        guard isTaken else {
+            return RequestRefusal.refused(
+                reason: "the nodes' clocks show \(date?.text ?? "no common date"), but this "
+                    + "machine's doesn't; set them first (timedatectl)"
+            ).failure
+        }
+        do throws(Schema.Failure) {
+            let record = RecordClockConfirmation(isForced: confirmation.isForced)
+            let answer = try await replicas.client.command(
+                control: .recordClockConfirmation(record), by: account, from: origin,
+                until: SystemClock.shared.now() + .seconds(5))
+            return answer.refused.map { .unknown(.noAccess, "\($0)") }
+        } catch { return error }
+    }
+
     private func isGood(_ token: AccountTokenRow) -> Bool {
         let now = SystemClock.shared.wallTime().nanosecondsSince1970
         return token.expires.map { $0 > max(UInt64(clamping: now), replicas.client.dateReached) }

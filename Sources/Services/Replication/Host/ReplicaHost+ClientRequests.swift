@@ -19,12 +19,6 @@ extension ReplicaHost {
             }
             query(read.group, read.query, awaiting: awaited, ticket: ticket, client: client)
         case .mark(let mark):
-            if let confirmation = mark.confirmation, !confirmClock(confirmation) {
-                let reason =
-                    "the nodes' clocks show \(date?.text ?? "no common date"), but this machine's doesn't; "
-                    + "set them first (timedatectl)"
-                return client.answered(ticket, .refused(.refused(reason: reason)))
-            }
             self.mark(mark.group, after: mark.after, ticket: ticket, client: client)
         default: client.answered(ticket, .refused(.malformed))
         }
