@@ -120,3 +120,12 @@ def test_setting_the_clock_back_revives_nothing(server):
     shift_clock(HOUR)
     eventually(lambda: server.status().returncode == 0)
     server.wait_for_all_files()
+
+
+def test_no_cluster_is_created_before_the_clock_is_set(server, tmp_path):
+    shift_clock = server.control_clocks()
+    server.cluster.run("down")
+    shift_clock(60 - int(time.time()))
+    assert "clock shows 1970" in server.cluster.execute("cairn", "init", "--data", tmp_path / "new").stderr
+    shift_clock(0)
+    server.cluster.run("cairn", "init", "--data", tmp_path / "new")

@@ -16,6 +16,9 @@ package import World
 package struct ClusterBootstrap {
     /// The name of the first account.
     package static let administrator = "admin"
+    /// The start of 2026. A new cluster believes its first date. If that were decades ago, its first
+    /// trash and versions would expire as soon as the clock is set.
+    private static let earliestDate: Int64 = 1_767_225_600_000_000_000
 
     package var nodeName: String
     /// The addresses for other nodes and for clients.
@@ -34,7 +37,15 @@ package struct ClusterBootstrap {
         package let token: AccessToken
     }
 
+    private struct ClockNotSet: Error, CustomStringConvertible {
+        let date: WallTime
+        var description: String {
+            "this machine's clock shows \(date.text); set it (timedatectl), and try again"
+        }
+    }
+
     package func found(in folder: DataFolder) async throws -> Result {
+        guard now.nanosecondsSince1970 >= Self.earliestDate else { throw ClockNotSet(date: now) }
         try folder.beginInitialization()
         let cluster = ClusterID(high: try Secrets.word(), low: try Secrets.word())
         let (authority, authorityKey) = try ClusterCertificateAuthority.make(for: cluster, at: now)
