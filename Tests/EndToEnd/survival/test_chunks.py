@@ -1,5 +1,6 @@
 """A single server survives damage to its chunks, their index and their disk."""
 
+import hashlib
 import random
 import shutil
 
@@ -34,7 +35,8 @@ def test_an_upload_does_not_rely_on_an_only_replica_that_nobody_has_found_damage
     content = random.randbytes(9 << 20)
     (folder / "film").write_bytes(content)
     user.cairn("put", folder / "film", "first")
-    damage_content(server.data / "chunks/volumes", content)
+    for part in content[:1 << 20], content, content[-1 << 20:]:
+        damage_content(server.data / "chunks/volumes", part)
     if command == "sync":
         user.cairn("sync", folder, "--remote", "/synced", "--once")
     else:
@@ -62,7 +64,10 @@ def test_scheduled_backups_bring_lost_chunks_back_and_newer_files_are_named(serv
     server.put("report", 200_000)
     server.cluster.admin("settings", "set", "backup.interval", "1h")
     server.schedule_backups(tmp_path / "archive")
-    for content in earlier, server.files["report"], server.put("newer", 200_000):
+    # Chunks are restored in the order of their hashes. The one that the archive lacks comes first.
+    newer = min((random.randbytes(20_000) for _ in range(1_000)), key=lambda content: hashlib.sha256(content).digest())
+    server.user.put("root", "newer", newer)
+    for content in earlier, server.files["report"], newer:
         damage_content(server.data / "chunks/volumes", content)
     server.cluster.attempt("storage", "scrub")
     eventually(lambda: server.lost() == ["/newer"])

@@ -81,7 +81,8 @@ def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, n
     assert before < user.api("GET", f"files/{server.ids['after']}")["created_at"] < date(60)
     assert server.ids["after"] not in earlier and '"after"' in json.dumps(user.api("GET", f"sync/changes?cursor={cursor}"))
     assert "no backup" in cluster.attempt("export", "--backups", archive, "--to", tmp_path / "early", "--at", before).stderr
-    name = json.loads(cluster.admin("backup", "create", "--backups", archive, "--json"))["backup"]
+    first, name = (json.loads(cluster.admin("backup", "create", "--backups", archive, "--json"))["backup"] for _ in "12")
+    assert first.startswith("r001_") and name > first
     for folder, flags in ("newest", []), ("named", ["--at", name]):
         export = cluster.admin("export", "--backups", archive, "--to", tmp_path / folder, *flags)
         assert export.split("as of ")[1] < date(60) and contents(tmp_path / folder / user.name) == server.files

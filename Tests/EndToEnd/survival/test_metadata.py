@@ -91,3 +91,17 @@ def test_an_export_reports_a_damaged_log_even_after_a_start_has_cut_it_short(ser
     server.cluster.run("kill", 1)
     export = server.cluster.attempt("export", "--data", server.data, "--to", tmp_path / "out")
     assert export.returncode == 1 and "the last changes of group 1 are missing" in export.stderr
+
+
+def test_an_export_reads_all_disks(server, tmp_path):
+    server.put("on the first disk", 300_000)
+    server.cluster.run("down")
+    (tmp_path / "second").mkdir()
+    server.cluster.run("cairn", "disk", "add", tmp_path / "second", "--data", server.data)
+    assert not server.start()
+    for number in range(40):
+        server.put(str(number), 300_000)
+    server.cluster.run("down")
+    assert any((tmp_path / "second/volumes").iterdir())
+    server.cluster.admin("export", "--data", server.data, "--to", tmp_path / "out")
+    assert contents(tmp_path / "out" / server.user.name) == server.files

@@ -6,6 +6,7 @@ import json
 import os
 import ssl
 import subprocess
+import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -100,6 +101,7 @@ def test_the_operators_certificate_is_reloaded_and_watched(server, tmp_path):
     (tmp_path / "mismatched/chain").write_text(second)
     use("mismatched")
     eventually(lambda: "the HTTPS certificate can't be replaced" in server.status().stdout)
+    time.sleep(11)  # The node checks the files again meanwhile.
     assert server.status().returncode == 1 and served_certificate(cluster) == first
 
     use("second")

@@ -35,4 +35,29 @@ import Testing
         #expect(found.tokens.filter { $0.row.kind == .session }.map(\.row.name) == ["1", "3"])
         #expect(try group.problems() == [])
     }
+
+    @Test func `a code from the wrong year blocks no later code, and a containment stays`() throws {
+        var group = try ControlGroup()
+        let year = 365 * 24 * ControlGroup.hour
+        let (ann, ben) = try (group.account("ann"), group.account("ben"))
+        let factor = SecondFactor(secret: [9], recoveryCodes: [])
+        try group.done(.setSecondFactor(SetSecondFactor(account: ann, secondFactor: factor)))
+        func useCode() throws {
+            let step = group.time / 30_000_000_000
+            try group.done(.useSecondFactor(UseSecondFactor(account: ann, step: step)))
+        }
+        let takeover = group.time
+        group.time += year
+        group.machine = group.machine.with(DateContext(unprovenTime: year))
+        try useCode()
+        try group.done(.containAccount(ContainAccount(account: ben, since: takeover + year)))
+
+        group.time -= year
+        group.machine = group.machine.with(DateContext(offset: year))
+        try group.done(.sweep(SweepControl()))
+        group.time += ControlGroup.hour
+        try useCode()
+        let row = try group.account(AccountQuery(account: ben))?.account.row
+        #expect(row?.containment?.periods.map(\.since) == [takeover])
+    }
 }

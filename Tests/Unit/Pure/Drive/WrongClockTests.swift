@@ -114,4 +114,24 @@ import Testing
         try setBack(&shard)
         for _ in 0..<10 { #expect(try run(.lease(LeaseJobs(countMax: 10))) == 10) }
     }
+
+    @Test func `locks and uploads don't last until the wrong date`() throws {
+        var shard = try Shard()
+        let (locked, other) = try (shard.file("locked"), shard.file("other"))
+        jump(&shard)
+        _ = try shard.done(
+            .beginUpload(BeginUpload(byteCount: 1, item: .item(other))),
+            .lock(
+                LockItem(
+                    item: .item(locked), token: FixedBytes { _ in 1 }, isShared: false,
+                    isDeep: false, duration: .max, owner: "")))
+        try setBack(&shard)
+        #expect(try shard.refused(.trash(TrashItem(item: .item(locked)))) == .locked)
+        #expect(try shard.row()?.byteCountReserved != 0)
+
+        shard.time += 3 * 86_400 * Shard.second
+        try shard.sweep()
+        #expect(try shard.row()?.byteCountReserved == 0)
+        _ = try shard.done(.trash(TrashItem(item: .item(locked))))
+    }
 }
