@@ -194,7 +194,7 @@ def runbook_commands(heading, standby):
     """The `cairn standby` commands below a heading of the operators' guide, with this standby's paths."""
     section = Path(ROOT, "cluster/README.md").read_text().split(f"\n### {heading}\n")[1].split("\n#")[0]
     paths = {"cairn": CAIRN, "/mnt/backups": str(standby.archive), "/var/lib/cairn/data": str(standby.data(1))}
-    return [[paths.get(word, word) for word in shlex.split(line)] for line in re.findall(r"-- (cairn standby .*)", section)]
+    return [[paths.get(word, word) for word in shlex.split(line)] for line in re.findall(r"(?:--|\$) (cairn .*)", section)]
 
 
 def test_a_cluster_that_is_destroyed_under_load_fails_over_by_the_runbook(start_cluster, new_standby, laptop):
@@ -259,6 +259,27 @@ def test_a_cluster_that_is_destroyed_under_load_fails_over_by_the_runbook(start_
     assert computer.files() == expected
     stored = anna.hashes("root")
     assert all(stored[f"synced/{path.name}"] == sha256(path.read_bytes()) for path in computer.paths())
+
+
+def test_failing_back_by_the_runbook_loses_nothing(primary, standby, anna):
+    standby.archive.mkdir()
+    primary.admin("settings", "set", "backup.interval", "1s")
+    primary.admin("backup", "schedule", "set", "--backups", standby.archive, "--node", 1, "--new")
+    standby.follow()
+    files = upload(anna, "last", 200_000)
+    [freeze] = runbook_commands("Fail back", standby)
+    primary.run("cairn", *freeze[1:])
+    with pytest.raises(AssertionError, match="cluster_read_only"):
+        upload(anna, "refused", 100)
+    moment = time.time()
+    eventually(lambda: (at := standby.status().get("at")) and datetime.fromisoformat(at).timestamp() > moment)
+
+    standby.process.terminate()
+    standby.process.wait(SECONDS_MAX)
+    call(*runbook_commands("Fail over", standby))
+    anna = standby.serve()
+    files |= upload(anna, "first", 200_000)
+    assert anna.hashes("root") == files
 
 
 @needs("FUSE")

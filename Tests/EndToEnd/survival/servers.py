@@ -85,10 +85,17 @@ class Server:
         return lambda seconds: draft.write_text(str(seconds)) and draft.rename(offset)
 
     def follow(self, heading, replacements={}):
-        """Runs the commands under a heading of the manual as they are written, and returns their results."""
+        """Runs the commands under a heading of the manual as they are written, and returns their results.
+
+        A replacement for a word may be a function, if earlier commands determine it.
+        """
+        def replaced(word):
+            value = replacements.get(word, word)
+            return value() if callable(value) else value
+
         section = re.search(rf"^#+ {heading}\n(.*?)^#", (ROOT / "cluster/README.md").read_text(), re.S | re.M)[1]
         return [
-            self.cluster.execute(*(replacements.get(word, word) for word in shlex.split(command)))
+            self.cluster.execute(*map(replaced, shlex.split(command)))
             for command in re.findall(r"^ *\$ (cairn .*)", section, re.M)]
 
     def notices(self):

@@ -66,3 +66,29 @@ def test_a_user_has_overwritten_or_deleted_a_file(server, tmp_path):
     user.cairn("put", f"{user.name}/plan")
     server.ids.clear()
     assert server.download("plan") == first
+
+
+def test_backups(server, tmp_path):
+    anna, archive = server.cluster.user("anna"), tmp_path / "archive"
+    anna.put(anna.create_folder("Photos"), "beach", b"sand" * 10_000)
+    moment = json.loads(server.cluster.admin("backup", "create", "--backups", archive, "--new", "--json"))["backup"]
+    runs = server.follow("Backups", {
+        "/mnt/backups": archive, "/mnt/other": tmp_path / "other", "/var/lib/cairn/data": tmp_path / "restored",
+        "2026-11-21T20:15:03Z": moment, ".": tmp_path})
+    assert [run.returncode for run in runs] == [0] * 5, runs
+    assert contents(tmp_path / "anna/Photos") == {"beach": b"sand" * 10_000} and (tmp_path / "restored/node.json").exists()
+
+
+def test_encrypted_backups(server, tmp_path):
+    archive, old, new = (tmp_path / name for name in ("archive", "old.key", "new.key"))
+    server.put("photo", 300_000)
+    server.cluster.run("cairn", "key", "new", new)
+    runs = server.follow("Encrypted backups", {
+        "/mnt/backups": archive, "/media/key/backup.key": old, "old.key": old, "new.key": new,
+        "ID": lambda: json.loads(server.cluster.admin("backup", "key", "list", "--backups", archive, "--json"))[0]["id"]})
+    assert [run.returncode for run in runs] == [0] * 5, runs
+    server.put("later", 300_000)
+    server.cluster.admin("backup", "schedule", "run")
+    assert "wrong key" in server.cluster.attempt("backup", "list", "--backups", archive, "--key-file", old).stderr
+    server.cluster.admin("export", "--backups", archive, "--key-file", new, "--to", tmp_path / "out")
+    assert contents(tmp_path / "out" / server.user.name) == server.files
