@@ -130,3 +130,20 @@ def test_no_cluster_is_created_before_the_clock_is_set(server, tmp_path):
     assert "clock shows 1970" in server.cluster.execute("cairn", "init", "--data", tmp_path / "new").stderr
     shift_clock(0)
     server.cluster.run("cairn", "init", "--data", tmp_path / "new")
+
+
+@pytest.mark.parametrize("error", [2 * HOUR, 24 * HOUR, YEAR])
+def test_a_confirmation_revives_no_link_of_an_intruder(server, error):
+    cluster, shift_clock = server.cluster, server.control_clocks()
+    use(server)
+    shift_clock(error)
+    works = until_done(lambda: link(server, "report", error + 100 * HOUR))
+    assert works()
+    cluster.admin("user", "contain", server.user.name, "--since", "1h")
+    cluster.admin("user", "enable", server.user.name)
+    shift_clock(0)
+    eventually(lambda: "ahead of the clock" in server.status().stdout)
+    cluster.admin("confirm-clock", "--yes")
+    end = time.monotonic() + 6  # Drives correct their links within two seconds.
+    while time.monotonic() < end:
+        assert not works()

@@ -41,8 +41,11 @@ extension Containment {
 extension AccountRow {
     package var isContained: Bool { containment?.isActive == true }
 
-    /// Whether an intruder may have used the account at this time.
-    package func wasSuspect(at time: UInt64) -> Bool {
-        containment?.periods.contains { $0.since <= time && time <= $0.until } == true
+    /// Whether an intruder may have used the account at this time. A time in the future is wrong, and
+    /// not corrected yet.
+    package func wasSuspect(at time: UInt64, now: UInt64) -> Bool {
+        containment?.periods.contains {
+            $0.since <= time && (time <= $0.until || time > now + ClockState.tolerance)
+        } == true
     }
 }

@@ -53,10 +53,15 @@ extension Transaction {
             let periods = account.containment?.periods,
             let step = cluster.clockResets.last?.step
         else { return }
-        account.containment?.periods = periods.map {
-            SuspectPeriod(
-                since: $0.since > time ? min(time, $0.since - min($0.since, step)) : $0.since,
-                until: $0.until == .max ? .max : min($0.until, time))
+        account.containment?.periods = periods.map { period in
+            guard period.until > time else { return period }
+            // A start that has passed may be right or wrong, so the period grows to cover both.
+            let error = period.since > time ? step : min(step, ClockState.downtimeMax)
+            let since = max(period.since, time)
+            return SuspectPeriod(
+                since: min(period.since, time, since - min(since, error)),
+                // Drives notice the reset a little later, and keep the dates that have passed by then.
+                until: period.until == .max ? .max : min(period.until, time + ClockState.tolerance))
         }
         try put(account, at: key)
     }

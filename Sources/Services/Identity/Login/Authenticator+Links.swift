@@ -54,7 +54,7 @@ extension Authenticator {
     func allows(_ row: LinkRow, in drive: UInt64, by maker: AccountAnswer) -> Bool {
         guard maker.account.row.status == .active, maker.areLinksForbidden != true,
             maker.policy?.rule(blocking: row, at: now) == nil,
-            !maker.account.row.wasSuspect(at: row.granted)
+            !maker.account.row.wasSuspect(at: row.granted, now: now)
         else { return false }
         // A removed user's links keep working only in the drive that went to a team.
         return maker.account.row.team == nil || maker.drive == drive

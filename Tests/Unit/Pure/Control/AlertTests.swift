@@ -124,7 +124,9 @@ import Testing
         let row = try group.storedCredentials(of: anna).account.row
         #expect(!row.isContained)
         #expect(
-            [since - 1, since, group.time, group.time + 1].map(row.wasSuspect) == [
+            [since - 1, since, group.time, group.time + 1].map {
+                row.wasSuspect(at: $0, now: group.time)
+            } == [
                 false, true, true, false,
             ])
     }
