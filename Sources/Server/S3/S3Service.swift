@@ -75,7 +75,10 @@ package final class S3Service: ProtocolService {
         -> (Credentials, Payload)
     {
         do {
-            let signature = try Signature(of: head, at: files.clock.wallTime())
+            // A presigned URL expires as a link does. Other requests have the client's time.
+            let isPresigned = head.header("authorization") == nil
+            let signature = try Signature(
+                of: head, at: isPresigned ? authenticator.date : files.clock.wallTime())
             let id = signature.accessKey
             let payload = try await signature.verify(head, keys: signingKeys) {
                 guard let secret = try await authenticator.secret(ofAccessKey: id) else {

@@ -6,6 +6,8 @@ package enum TemporaryPassword {
     private static let hoursGood: UInt64 = 7 * 24
     private static let hour: UInt64 = 3_600 * 1_000_000_000
     private static let bitCount = 5
+    /// It allows for the clock of the administrator's computer, which may draw the password.
+    package static let lifetimeMax = Duration.seconds((hoursGood + 24) * 3_600)
 
     /// Generates a password. `time` is the cluster time, in nanoseconds since 1970.
     package static func draw(at time: UInt64, from random: RandomBytes = Secrets.draw) throws

@@ -76,6 +76,15 @@ package final class Authenticator: Sendable {
     /// Setting the clock back revives no credential.
     var now: UInt64 { max(clock.wallTime().stored, groups.dateReached) }
 
+    package var date: WallTime { WallTime(stored: now) }
+
+    /// Whether a credential that no row lists is still good. One that was issued while the clock was
+    /// ahead would otherwise last that much longer.
+    func isCurrent(until expiry: UInt64, lifetime: Duration) -> Bool {
+        let now = now
+        return now < expiry && expiry - now <= UInt64(lifetime.nanoseconds) + ClockState.tolerance
+    }
+
     /// The time that the groups have agreed on.
     package func clusterTime() async -> WallTime { WallTime(stored: await groups.timeAgreed()) }
 

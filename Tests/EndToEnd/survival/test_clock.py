@@ -1,8 +1,11 @@
 """A wrong clock destroys nothing, even if no other clock outvotes it."""
 
+import hmac
 import json
 import time
+from base64 import b64encode
 from datetime import datetime, timedelta, timezone
+from urllib.parse import urlencode
 
 import pytest
 
@@ -21,6 +24,14 @@ def link(server, name, seconds):
     share = server.user.api("POST", "shares/public", {"resource_id": server.ids[name], "expiry": date(seconds)})
     path = f"/api/v1/files/{server.ids[name]}/download?link={share['short_code']}"
     return lambda: server.user.request("GET", path, signs_in=False).status == 200
+
+
+def presign(server, seconds):
+    """Signs an S3 URL with version 2, and returns a function that says whether it works."""
+    (key, secret), expires = server.user.access_key, int(time.time()) + seconds
+    signature = b64encode(hmac.digest(secret.encode(), f"GET\n\n\n{expires}\n/s3/".encode(), "sha1"))
+    query = urlencode({"AWSAccessKeyId": key, "Expires": expires, "Signature": signature})
+    return lambda: server.user.request("GET", f"/s3/?{query}", signs_in=False).status == 200
 
 
 def is_valid(user, token):
@@ -111,11 +122,13 @@ def test_setting_the_clock_back_revives_nothing(server):
     shift_clock = server.control_clocks()
     use(server)
     works = link(server, "report", 600)
+    presigned = presign(server, 600)
+    assert presigned()
     shift_clock(HOUR)
     server.cluster.admin("confirm-clock", "--yes")
     assert not works()
     shift_clock(-YEAR)
-    assert not server.start() and not works()
+    assert not server.start() and not works() and not presigned()
     assert "set the clock" in server.cluster.attempt("confirm-clock", "--yes").stderr and not works()
     server.put("meanwhile", 20_000)
     shift_clock(HOUR)
@@ -147,3 +160,19 @@ def test_a_confirmation_revives_no_link_of_an_intruder(server, error):
     end = time.monotonic() + 6  # Drives correct their links within two seconds.
     while time.monotonic() < end:
         assert not works()
+
+
+def test_an_invitation_from_the_wrong_year_does_not_last_until_then(server):
+    cluster, shift_clock = server.cluster, server.control_clocks()
+
+    def invite(name):
+        password = json.loads(cluster.admin("user", "add", name, "--json"))["password"]
+        body = json.dumps({"name": name, "password": password, "new_password": "a password of my own"})
+        return lambda: server.user.request("POST", "/api/v1/login", body, signs_in=False).status
+
+    shift_clock(YEAR)
+    log_in = until_done(lambda: invite("early"))
+    shift_clock(0)
+    eventually(lambda: "ahead of the clock" in server.status().stdout)
+    cluster.admin("confirm-clock", "--yes")
+    assert (log_in(), invite("later")()) == (401, 200)

@@ -15,14 +15,20 @@ extension Transaction {
                 time: time, offset: offset, step: offset - cluster.clockResets.offset,
                 auditNext: cluster.changeNext))
         cluster.created = min(cluster.created, time)
-        // A session from the future would last too long, and always count as a recent login.
+        // A token from the future would last too long, and a session always count as a recent login.
         for key in try keys(of: .accountTokenExpiry, from: time) {
             let (account, number) = try (Self.number(key[8..<16]), Self.number(key[16...]))
-            let token = try row(
-                AccountTokenRow.self, at: ControlKeys.accountToken(number, of: account))
-            if let token, token.kind == .session, token.confirmed ?? token.created > time {
-                try removeAccountToken(number, of: account)
-            }
+            let place = ControlKeys.accountToken(number, of: account)
+            guard let token = try row(AccountTokenRow.self, at: place),
+                token.confirmed ?? token.created > time
+            else { continue }
+            try removeAccountToken(number, of: account)
+            guard token.kind != .session else { continue }
+            var moved = token
+            moved.created = corrected(token.created)
+            moved.expires = token.expires.map { $0 - min($0, token.created - moved.created) }
+            replace([], with: indexes(of: moved, number, of: account))
+            try put(moved, at: place)
         }
         for key in try keys(of: .tokenExpiry, from: time) {
             try removeToken(Self.number(key[8...]))
@@ -36,7 +42,7 @@ extension Transaction {
         // The virus scan holds the files that are newer than its setting.
         let mode = ControlKeys.setting(Setting.scanMode.name)
         if var row = try row(SettingRow.self, at: mode), row.set > time {
-            row.set = min(time, row.set - min(row.set, cluster.clockResets.last?.step ?? 0))
+            row.set = corrected(row.set)
             try put(row, at: mode)
         }
         let tomorrow = UInt64(ClusterUsageRow.day(at: time)) + 1
@@ -45,6 +51,11 @@ extension Transaction {
                 remove(ControlKeys.table(table) + key)
             }
         }
+    }
+
+    /// When a date that lies in the future really was.
+    private func corrected(_ date: UInt64) -> UInt64 {
+        min(time, date - min(date, cluster.clockResets.last?.step ?? 0))
     }
 
     /// The dates of links move back, so the periods in which they are suspect have to move too.

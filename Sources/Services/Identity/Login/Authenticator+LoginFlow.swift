@@ -51,7 +51,8 @@ extension Authenticator {
         let sealed = Base64URL.decode(code) ?? []
         let plaintext = try await sealer().open(sealed, context: Self.codeContext) ?? []
         var reader = KeyReader(plaintext[...])
-        guard let expires = reader.fixed(), now < expires, let approval = reader.bytes(32),
+        guard let expires = reader.fixed(), isCurrent(until: expires, lifetime: LoginFlow.lifetime),
+            let approval = reader.bytes(32),
             let count = reader.ordered(), let address = reader.bytes(Int(clamping: count))
         else { throw Self.loginFlowExpired }
         return LoginFlow(

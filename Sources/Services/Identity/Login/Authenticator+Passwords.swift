@@ -84,7 +84,10 @@ extension Authenticator {
         if case .credentials(let credentials) = answer { found = credentials }
         let verifier = found?.credentials.password
         let isRight = try await checker.matches(password, verifier, for: caller.client)
-        let isOver = verifier?.isTemporary == true && TemporaryPassword.end(of: password) <= now
+        let isOver =
+            verifier?.isTemporary == true
+            && !isCurrent(
+                until: TemporaryPassword.end(of: password), lifetime: TemporaryPassword.lifetimeMax)
         return (found, isRight && !isOver)
     }
 

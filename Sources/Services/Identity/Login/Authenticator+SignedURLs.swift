@@ -54,7 +54,7 @@ extension Authenticator {
         let plaintext = try await sealer().open(Base64URL.decode(signature) ?? [], context: context)
         var reader = KeyReader((plaintext ?? [])[...])
         let expiry = reader.fixed()
-        guard let expiry, now < expiry else {
+        guard let expiry, isCurrent(until: expiry, lifetime: URLSigner.lifetime) else {
             // Like an invalid token, this counts against the rate limit of the address.
             try await rateLimiter.admit(.guest, from: address)
             throw expiry == nil ? Self.signatureInvalid : Self.urlExpired

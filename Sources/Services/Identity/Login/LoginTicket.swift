@@ -52,7 +52,8 @@ extension Authenticator {
         guard let id = reader.bytes(16), let expires = reader.fixed(),
             let purpose = reader.fixed().flatMap(LoginTicket.Purpose.init),
             let account = reader.fixed(), let session = reader.fixed(),
-            await groups.timeAgreed() < expires
+            case let now = await groups.timeAgreed(), now < expires,
+            expires - now <= LoginTicket.lifetime + ClockState.tolerance
         else { throw ControlError(code: .challengeUsed) }
         return LoginTicket(
             purpose: purpose,

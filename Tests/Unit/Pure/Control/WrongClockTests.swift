@@ -60,4 +60,25 @@ import Testing
         let row = try group.account(AccountQuery(account: ben))?.account.row
         #expect(row?.containment?.periods.map(\.since) == [takeover])
     }
+
+    @Test func `an API token from the wrong year keeps its lifetime`() throws {
+        var group = try ControlGroup()
+        let (year, start) = (365 * 24 * ControlGroup.hour, group.time)
+        group.time += year
+        try group.done(
+            .createAccountToken(
+                CreateAccountToken(
+                    account: 1, kind: .program, hash: ControlGroup.bytes(1), name: "script",
+                    expires: group.time + ControlGroup.hour, isReadOnly: false)))
+        group.time -= year
+        group.machine = group.machine.with(DateContext(offset: year))
+        try group.done(.sweep(SweepControl()))
+        guard
+            case .accountTokens(let found) = try group.ask(
+                .accountTokens(AccountTokensQuery(account: 1)))
+        else { throw ControlError(code: .malformed) }
+        let tokens = found.tokens.filter { $0.row.kind == .program }
+        #expect(tokens.map(\.row.expires) == [start + ControlGroup.hour])
+        #expect(try group.problems() == [])
+    }
 }
