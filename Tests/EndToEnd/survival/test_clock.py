@@ -176,3 +176,19 @@ def test_an_invitation_from_the_wrong_year_does_not_last_until_then(server):
     eventually(lambda: "ahead of the clock" in server.status().stdout)
     cluster.admin("confirm-clock", "--yes")
     assert (log_in(), invite("later")()) == (401, 200)
+
+
+def test_a_backup_with_the_wrong_year_is_restored_and_then_gets_the_right_date(server, tmp_path):
+    cluster, shift_clock = server.cluster, server.control_clocks()
+    server.put("before", 20_000)
+    shift_clock(3 * YEAR)
+    cluster.admin("confirm-clock", "--yes")
+    shift_clock(0)
+    cluster.back_up(tmp_path / "archive")
+    cluster.variables["LOCAL_HEALTH"] = "ready|degraded"
+    cluster.restore(tmp_path / "archive")
+    assert "cairn admin confirm-clock" in server.status().stdout
+    cluster.admin("confirm-clock", "--yes", "--force")
+    eventually(lambda: server.status().returncode == 0)
+    server.user = cluster.user(server.user.name)
+    server.wait_for_all_files()

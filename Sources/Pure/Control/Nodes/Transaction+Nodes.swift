@@ -254,7 +254,7 @@ extension Transaction {
         if let node = try number(at: ControlKeys.certificate(certificate.fingerprint)) {
             throw refusal(.certificateTaken, node)
         }
-        guard certificate.expires > time else { throw refusal(.certificateExpired) }
+        guard certificate.expires > provenTime else { throw refusal(.certificateExpired) }
     }
 
     private func requireFree(name: String) throws(Failure) {

@@ -198,12 +198,14 @@ package struct ClusterRestore {
                 RestoreCluster(cluster: cluster.bytes16, node: identity, region: region)), applier)
         guard let number = joined.number else { throw ControlError(code: .malformed) }
         let issued = try authority.issue(for: request, to: NodeID(number), at: now)
+        // A clock that was ahead may have taken the backup's date past the certificate's end.
+        let expires = max(issued.expires, (applier.time(of: StateMachineFactory.control) ?? 0) + 1)
         try perform(
             .addCertificate(
                 AddCertificate(
                     node: number,
                     certificate: NodeCertificate(
-                        fingerprint: FixedBytes(array: issued.fingerprint), expires: issued.expires)
+                        fingerprint: FixedBytes(array: issued.fingerprint), expires: expires)
                 )),
             applier)
         try perform(
