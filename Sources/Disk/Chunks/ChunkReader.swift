@@ -35,7 +35,8 @@ package final class ChunkReader: @unchecked Sendable {
         let (entry, deleted) = (try index.entry(of: id), try index.deletedChunk(id))
         return StoredChunk(
             byteCount: entry?.byteCount, condemnation: entry?.condemnation,
-            deleted: deleted?.time, byteCountDeleted: deleted?.byteCount)
+            deleted: deleted?.time, byteCountDeleted: deleted?.byteCount,
+            isDamaged: entry?.isDamaged == true)
     }
 
     /// The lengths of chunks; nil for those that are absent, damaged, or marked for deletion.

@@ -60,6 +60,7 @@ package struct StoredChunk: Equatable, Sendable {
     /// When the chunk was deleted. Its bytes are retained for some days.
     package var deleted: UInt64?
     package var byteCountDeleted: Int?
+    package var isDamaged = false
 
     package static let absent = StoredChunk()
 }

@@ -43,11 +43,12 @@ extension NodeServer {
         return all
     }
 
-    /// The chunks that the nodes of this region report as lost.
+    /// The chunks that the nodes of this region report as lost, also those of deleted files.
     package func lostChunks() async -> Set<Digest> {
         let members = await storage.client.view?.current.members.map(\.node) ?? []
         let reports = await storage.client.problems(of: Set(members + [node])).values
-        return Set(reports.flatMap { $0.storage?.lost ?? [] }.compactMap { Digest(hex: $0) })
+        let lost = reports.compactMap(\.storage).flatMap { $0.lost + $0.lostRetained }
+        return Set(lost.compactMap { Digest(hex: $0) })
     }
 
     /// See `StorageMaintenance.restoreLostChunks`.

@@ -159,3 +159,23 @@ def test_a_node_does_not_write_into_the_mount_point_of_its_only_disk(server, tmp
     shutil.rmtree(chunks)
     (tmp_path / "disk").rename(chunks)
     assert not server.start() and server.is_readable("photo")
+
+
+def test_giving_up_a_lost_file_ends_the_alarm_and_backups_still_repair_deleted_files(server, tmp_path):
+    user, saved = server.user, server.put("saved", 200_000)
+    server.cluster.admin("settings", "set", "backup.interval", "1h")
+    server.schedule_backups(tmp_path / "archive")
+    lost = server.put("lost", 200_000)
+    moment = user.api("GET", f"files/{user.put('root', 'later', b'')}")["created_at"]
+    user.api("DELETE", f"files/{server.ids['saved']}?permanent=true")
+    for content in saved, lost:
+        damage_content(server.data / "chunks/volumes", content)
+    server.cluster.attempt("storage", "scrub")
+    eventually(lambda: server.lost() == ["/lost"] and "lost chunks restored" in server.log())
+    user.api("DELETE", f"files/{server.ids['lost']}?permanent=true")
+    server.cluster.admin("backup", "schedule", "run")
+    eventually(lambda: server.status().returncode == 0)
+
+    user.cairn("rewind", "/", "--to", moment, "--yes")
+    eventually(lambda: server.lost() == ["/lost"])
+    assert server.is_readable("saved")

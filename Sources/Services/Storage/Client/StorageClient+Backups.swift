@@ -85,7 +85,13 @@ extension StorageClient {
     /// owners answer.
     private func byteCountOfAnyCopy(_ id: Digest, until deadline: Instant) async -> Int? {
         guard let view else { return nil }
-        let states = await states(of: id, at: Set(view.owners(of: id)))
+        let holders = Set(view.owners(of: id))
+        let states = await states(of: id, at: holders)
+        if states.count == holders.count, states.values.contains(where: { $0.isDamaged == true }),
+            states.values.allSatisfy({ $0.isDamaged == true || $0 == ChunkState() })
+        {
+            return 0
+        }
         if let count = states.values.compactMap({ $0.byteCount ?? $0.byteCountDeleted }).max() {
             return Int(count)
         }

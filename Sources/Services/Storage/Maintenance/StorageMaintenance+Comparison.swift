@@ -165,7 +165,13 @@ extension StorageMaintenance {
     func repairDamaged(_ view: PlacementView) async {
         let damaged = await node.damagedPieces()
         unrepaired = unrepaired.filter { damaged.contains($0.key) }
-        for id in damaged.sorted() { await repair(id, view) }
+        unneeded.formIntersection(damaged)
+        for id in damaged.sorted() {
+            await repair(id, view)
+            let areInFiles = unrepaired[id] == nil ? [true] : await groups.areInFiles([id])
+            if areInFiles == [false] { unneeded.insert(id) }
+            if areInFiles == [true] { unneeded.remove(id) }
+        }
         await repairDamagedFragments()
     }
 

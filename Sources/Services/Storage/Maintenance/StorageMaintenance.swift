@@ -99,6 +99,8 @@ package actor StorageMaintenance {
     var statistics = StorageReport()
     /// Damaged replicas on this node that could not be replaced yet, and why.
     var unrepaired: [Digest: FetchOutcome] = [:]
+    /// Those of them that no file needs, unless a rewind brings a deleted one back.
+    var unneeded: Set<Digest> = []
     /// Chunks that other nodes listed in the last anti-entropy comparison, but of which no replica
     /// could be read.
     var unreadable: Set<Digest> = []
@@ -204,7 +206,8 @@ package actor StorageMaintenance {
         report.byteCount = UInt64(digests.byteCount)
         report.byteCountFree = UInt64(clamping: await node.byteCountFree)
         report.condemnedCount = UInt64(garbage.waiting.count)
-        let damaged = await node.damagedPieces()
+        let damaged = await node.damagedPieces().subtracting(unneeded)
+        report.lostRetained = unneeded.sorted().prefix(StorageNode.lostCountMax).map { "\($0)" }
         report.belowTargetCount += UInt64(damaged.count)
         let hasOneCopy = view?.current.copyCount == 1 && view?.hasTiers == false
         let lost = damaged.filter { hasOneCopy || unrepaired[$0] == .lost }

@@ -356,7 +356,8 @@ extension ChunkState {
     init(_ chunk: StoredChunk) {
         self.init(
             byteCount: chunk.byteCount.map { UInt32($0) }, condemnedUntil: chunk.condemnation?.end,
-            deleted: chunk.deleted, byteCountDeleted: chunk.byteCountDeleted.map { UInt32($0) })
+            deleted: chunk.deleted, byteCountDeleted: chunk.byteCountDeleted.map { UInt32($0) },
+            isDamaged: chunk.isDamaged ? true : nil)
     }
 }
 

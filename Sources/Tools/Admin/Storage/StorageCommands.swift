@@ -257,7 +257,7 @@ struct StorageCommands {
                     + (found == 0
                         ? "no damage found."
                         : "\(found) were damaged. "
-                            + (now.lost.isEmpty
+                            + (now.lost.isEmpty && now.lostRetained.isEmpty
                                 ? "They are being repaired."
                                 : "Some have no intact replica; `cairn admin storage lost` lists their files."))
             )
