@@ -133,10 +133,11 @@ package struct Health: Sendable {
                     + "it, save the files with `cairn admin export --data FOLDER`, and restore a "
                     + "backup on a good disk")
         }
-        if !look.host.withoutSecondCopy.isEmpty {
+        let uncopied = look.host.withoutSecondCopy.filter { !look.host.beyondRepair.contains($0) }
+        if !uncopied.isEmpty {
             add(
                 "state", .high,
-                "the metadata of groups \(look.host.withoutSecondCopy) has no second copy, because "
+                "the metadata of groups \(uncopied) has no second copy, because "
                     + "it can't be written; free up space in the data folder")
         }
         let fenced = look.host.fenced.filter { !look.host.beyondRepair.contains($0) }
@@ -185,7 +186,11 @@ package struct Health: Sendable {
         switch look.host.disk {
         case .well: break
         case .full: add("disk", .critical, "this node's disk \(look.host.disk)")
-        case .slow, .damaged: add("disk", .high, "this node's disk \(look.host.disk)")
+        case .slow, .damaged:
+            add(
+                "disk", .high,
+                "this node's disk \(look.host.disk); without another fault, this ends within an hour"
+            )
         }
         if let failure = look.chunkDiskFailure {
             add(

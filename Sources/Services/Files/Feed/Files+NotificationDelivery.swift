@@ -68,7 +68,8 @@ extension NoticeRow {
                 "More files are damaged; your administrator has the list"
             case .damaged:
                 (detail.map { "\($0) of " } ?? "")
-                    + "\(item) is damaged on the server; if you have a copy, upload it again"
+                    + "\(item) is damaged on the server; if you have a copy, upload it again "
+                    + "in the browser, or with `cairn put --force`"
             case .linkUpload: "Files were uploaded to \(item) through a link"
             }
         // A name mustn't begin a line of its own, or reverse the words after it.

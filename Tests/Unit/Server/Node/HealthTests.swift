@@ -35,6 +35,8 @@ import World
         let problems = Health(look).problems
         #expect(problems.map(\.part) == ["state", "state"])
         #expect(problems.allSatisfy { $0.severity == .high })
+        look.host.withoutSecondCopy = [1]
+        #expect(Health(look).problems.count == 1)
     }
 
     @Test func `fenced replicas, a wrong clock and an expiring certificate degrade health`() {
