@@ -72,6 +72,13 @@ export class DocumentPages {
         for (const page of this.#pages) observer.observe(page);
         signal.addEventListener("abort", () => observer.disconnect());
         stage.addEventListener("scroll", () => this.#follow(), { passive: true, signal });
+        // The browser would animate these jumps, and a busy one may drop the animation.
+        stage.addEventListener("keydown", (event) => {
+            const number = { Home: 1, End: this.#pages.length }[event.key];
+            if (!number || event.target === this.input || event.shiftKey) return;
+            event.preventDefault();
+            this.#goTo(number);
+        }, { signal });
     }
 
     // A search result in a text document or a spreadsheet has no page, since only its preview has.
