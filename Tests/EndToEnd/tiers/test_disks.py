@@ -3,9 +3,11 @@
 import contextlib
 import fcntl
 import hashlib
+import http.client
 import json
 import os
 import random
+import shutil
 import signal
 import struct
 import subprocess
@@ -13,6 +15,7 @@ import urllib.request
 
 import pytest
 
+from harness.cluster import TLS
 from harness.machine import CAIRN, mount_disk
 from harness.waiting import eventually
 
@@ -219,6 +222,32 @@ def test_a_disk_that_hangs_stalls_neither_the_node_nor_its_stop(start_cluster, t
         eventually(lambda: '"stopped"' in log.read_text(), seconds=25)
     node.start()
     node.check_files()
+
+
+def test_a_node_whose_data_folder_hangs_is_not_ready(start_cluster, tmp_path):
+    image = tmp_path / "image"
+    subprocess.run(["/sbin/mkfs.ext4", "-q", image, "600M"], check=True, capture_output=True)
+    node = Node(start_cluster())
+    node.stop()
+    replicas = node.data / "replicas"
+    replicas.rename(tmp_path / "replicas")
+    mount_disk(replicas, image=image)
+    shutil.copytree(tmp_path / "replicas", replicas, dirs_exist_ok=True)
+
+    def readiness():
+        connection = http.client.HTTPSConnection("127.0.0.1", node.user.port + 10, context=TLS)
+        connection.request("GET", "/health/ready")
+        return connection.getresponse().status
+
+    try:
+        node.start()
+        with frozen(replicas):
+            eventually(lambda: readiness() == 503, seconds=90)
+        eventually(lambda: readiness() == 200)
+        node.upload(1)
+        node.check_files()
+    finally:
+        subprocess.run(["umount", "--lazy", replicas])
 
 
 def test_a_node_that_falls_silent_with_its_chunks_is_not_removed(start_cluster):

@@ -1,7 +1,7 @@
 import Crypto
 import Schema
 @testable import Storage
-import StorageMachines
+@testable import StorageMachines
 import Synchronization
 import Testing
 import VirtualWorld
@@ -97,7 +97,23 @@ import World
         #expect(seen.readCount == 1 && seen.failures == [])
     }
 
-    private func contentsForBackup() throws -> [ChunkContent] {
+    @Test func `a server that runs for less than the interval collects garbage`() {
+        let simulator = Simulator(seed: 1)
+        let network = VirtualNetwork(simulator: simulator, settings: .init())
+        let server = StorageMachines(nodes: 1...1, in: simulator, network)
+        server.limits.maintenance = StorageMaintenance.Settings()
+        let files = StorageTests.Files([], simulator)
+        server.references = files
+        simulator.run(for: .seconds(1))
+        server.store(contents, through: 1, seen)
+        simulator.run(for: .seconds(1_800))
+        #expect(server.inventory()[1]?.count == 1)
+        simulator.run(for: .seconds(5_400))
+        #expect(server.inventory()[1]?.count == 0)
+        withExtendedLifetime(files) {}
+    }
+
+    private func contentsForBackup() throws -> [Schema.ChunkContent] {
         let read = ClientReadChunks(chunks: ids.joinedBytes, offset: 0)
         return try ask { await $0.contents(of: read, within: .seconds(1)).chunks }
     }
