@@ -36,10 +36,12 @@ struct SnapshotFolder: Sendable {
     }
 
     func removeAll(of group: UInt64) throws(FileError) {
-        for name in try files.list(path) where name.hasPrefix("\(group)-") {
-            remove("\(path)/\(name)")
+        let own = try files.list(path).map { "\(path)/\($0)" }.filter {
+            $0.hasPrefix("\(path)/\(group)-") || $0 == copy(group)
         }
-        remove(copy(group))
+        own.forEach(remove)
+        // Once the journal has forgotten the group, nothing would remove a file that came back.
+        if !own.isEmpty { try files.syncFolder(path) }
     }
 
     /// Keeps the intact part of a group's newest incoming snapshot, and removes its other files.
