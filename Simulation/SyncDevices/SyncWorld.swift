@@ -24,6 +24,8 @@ package final class SyncWorld: @unchecked Sendable {
 
     let connect: Connect
     var ledger = Ledger()
+    /// The paths to which users have moved items.
+    var moveTargets: Set<String> = []
 
     /// Without `connect`, the devices use a model server.
     package init(

@@ -279,7 +279,9 @@ package final class SyncHunt: @unchecked Sendable {
                 case let original = String(path[..<open].dropLast() + path[close...].dropFirst()),
                 items[original]?.bytes == copy.bytes,
                 // A later edit may have given the original the same content.
-                world.model?.wasSaved(original, after: path) != true
+                world.model?.wasSaved(original, after: path) != true,
+                // What a user has moved to that name is no copy that an engine made.
+                !world.moveTargets.contains(path)
             else { continue }
             world.fail(3, "\(path) is equal to its original")
         }

@@ -111,6 +111,7 @@ package struct User {
             let (parent, name) = target.parentAndName
             guard let folder = folder(at: parent) else { return }
             if let old { unlink(old, for: inode.bytes) }
+            device.world.moveTargets.insert(target)
             disk.apply(
                 [.unlink(inode), .link(inode, in: folder, as: name.utf8)], isDurable: isDurable)
         }
@@ -122,6 +123,7 @@ package struct User {
             !other.lineage.contains(where: { $0 === one })
         else { return }
         act("swaps \(first) and \(second)") {
+            device.world.moveTargets.formUnion([first, second])
             disk.apply(
                 [
                     .unlink(one), .unlink(other), .link(one, in: other.parent!, as: other.name),
