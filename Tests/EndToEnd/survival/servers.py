@@ -49,7 +49,9 @@ class Server:
             small = {f"small-{number}": random.randbytes(15_000) for number in range(first, first + 500)}
             self.user.put_many("root", small)
             self.files |= small
-        eventually(lambda: (self.data / "replicas/snapshots/1.copy").exists())
+        eventually(lambda: "group 1 has a new second copy" in self.log())
+        # The journal records the log's new beginning before this file.
+        self.put("after the copy", 5_000)
 
     def download(self, name):
         if name not in self.ids:

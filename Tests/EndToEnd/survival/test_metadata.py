@@ -11,7 +11,6 @@ from survival.servers import Server, contents, damage_content, fingerprint, flip
 @pytest.mark.smoke
 def test_a_running_server_rebuilds_damaged_metadata_and_loses_nothing(server):
     server.outgrow_the_log()
-    server.put("after the copy", 5_000)
     server.cluster.run("down")
     damage_content(server.data / "replicas/state", server.files["small-7"])
     assert not server.start()

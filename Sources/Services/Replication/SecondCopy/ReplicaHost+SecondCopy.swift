@@ -96,6 +96,7 @@ extension ReplicaHost {
         // A failed attempt may fill the disk, so it isn't repeated soon.
         slot.copy.retryTick = description == nil ? tick + 10 * settings.checkTicks : nil
         stateIsDurable(group, through: slot.copy.flushed)
+        if description != nil { tell(.done("group \(group) has a new second copy")) }
     }
 
     /// Invariant 2.
@@ -107,7 +108,6 @@ extension ReplicaHost {
     }
 
     func copyIsDamaged(_ group: UInt64, _ description: SnapshotDescription) {
-
         guard let slot = groups[group], slot.copy.stored == description else { return }
         slot.copy.stored = nil
         tell(.secondCopyDamaged(group: group))
