@@ -29,7 +29,7 @@ def link(server, name, seconds):
 def presign(server, seconds):
     """Signs an S3 URL with version 2, and returns a function that says whether it works."""
     (key, secret), expires = server.user.access_key, int(time.time()) + seconds
-    signature = b64encode(hmac.digest(secret.encode(), f"GET\n\n\n{expires}\n/s3/".encode(), "sha1"))
+    signature = b64encode(hmac.digest(secret.encode(), f"GET\n\n\n{expires}\n/".encode(), "sha1"))
     query = urlencode({"AWSAccessKeyId": key, "Expires": expires, "Signature": signature})
     return lambda: server.user.request("GET", f"/s3/?{query}", signs_in=False).status == 200
 
@@ -120,9 +120,9 @@ def test_a_server_that_was_off_for_a_year_works_and_deletes_only_when_that_is_co
 
 def test_setting_the_clock_back_revives_nothing(server):
     shift_clock = server.control_clocks()
+    presigned = presign(server, 600)
     use(server)
     works = link(server, "report", 600)
-    presigned = presign(server, 600)
     assert presigned()
     shift_clock(HOUR)
     server.cluster.admin("confirm-clock", "--yes")
@@ -182,9 +182,9 @@ def test_a_backup_with_the_wrong_year_is_restored_and_then_gets_the_right_date(s
     cluster, shift_clock = server.cluster, server.control_clocks()
     server.put("before", 20_000)
     shift_clock(3 * YEAR)
-    cluster.admin("confirm-clock", "--yes")
+    until_done(lambda: cluster.admin("confirm-clock", "--yes"))
     shift_clock(0)
-    cluster.back_up(tmp_path / "archive")
+    until_done(lambda: cluster.back_up(tmp_path / "archive"))
     cluster.variables["LOCAL_HEALTH"] = "ready|degraded"
     cluster.restore(tmp_path / "archive")
     assert "cairn admin confirm-clock" in server.status().stdout
