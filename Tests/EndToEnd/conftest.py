@@ -21,7 +21,8 @@ from harness.waiting import eventually
 # The tests in each of these folders share a cluster. The others start the nodes that they need.
 SHARING_FOLDERS = "web", "clients", "search", "teams", "sync"
 # These modules start first, so that no worker is left alone with one at the end.
-LONG_MODULES = "protection/test_archive.py", "tiers/test_cold.py", "tiers/test_regions.py"
+LONG_MODULES = (
+    "survival/test_random_damage.py", "protection/test_archive.py", "tiers/test_cold.py", "tiers/test_regions.py")
 
 
 class Scheduling(LoadScopeScheduling):
