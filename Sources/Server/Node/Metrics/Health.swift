@@ -164,6 +164,16 @@ package struct Health: Sendable {
                 "groups \(leaderless.prefix(8).map(\.group)) have no known leader; "
                     + "check that a majority of their nodes is running")
         }
+        let distrusted = look.host.groups.filter {
+            $0.leader == nil && $0.hasLostVote(NodeID(node))
+        }
+        if !distrusted.isEmpty {
+            add(
+                "replicas", .high,
+                "the log of groups \(distrusted.prefix(8).map(\.group)) is damaged, so this node waits "
+                    + "for a leader. If no other node can lead, `cairn admin recover-quorum` shows "
+                    + "how to go on, and what may be lost")
+        }
         if let worst = look.host.groups.max(by: { $0.voterLag < $1.voterLag }),
             worst.voterLag >= Self.lagMax
         {

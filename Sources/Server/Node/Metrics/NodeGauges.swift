@@ -385,6 +385,13 @@ extension GroupStatus {
         members.map { last - min(last, $0.match) }.max() ?? 0
     }
 
+    /// Whether this node is a voter that doesn't count, because its log has lost entries.
+    func hasLostVote(_ own: NodeID) -> Bool {
+        let configuration = membership.configuration
+        return configuration.incoming.voters.contains(own)
+            && (abstains || !isVoter && !configuration.isJoint)
+    }
+
     /// How many committed entries this voter hasn't applied, or one that it leads hasn't stored.
     var voterLag: Int {
         let voters = membership.configuration.incoming.voters

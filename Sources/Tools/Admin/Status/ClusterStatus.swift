@@ -298,11 +298,7 @@ struct ClusterStatus: Sendable {
             guard !group.isElecting else {
                 advice.append(
                     "group \(group.name) has no leader, although enough of its nodes "
-                        + "\(group.voters) are reachable; wait a few seconds"
-                        + (group.unreliable.isEmpty
-                            ? ""
-                            : ". If a log is damaged, `cairn admin recover-quorum` shows what is lost")
-                )
+                        + "\(group.voters) are reachable; wait a few seconds")
                 continue
             }
             let missing = group.voters.filter { !group.answering.contains($0) }
