@@ -5,7 +5,9 @@ TRIALS=3 repeats each case at that many random places.
 
 import os
 import random
+import re
 import subprocess
+from concurrent.futures import ThreadPoolExecutor, wait
 
 import pytest
 
@@ -43,6 +45,16 @@ def used():
         yield server, folder / "intact"
 
 
+def start_as_advised(server, may_need_recovery):
+    """A node whose log has lost its end leaves it to the operator to go on."""
+    with ThreadPoolExecutor() as pool:
+        start = pool.submit(server.start)
+        while may_need_recovery and not wait([start], timeout=1).done:
+            if "cairn admin recover-quorum" in server.status().stdout:
+                server.cluster.admin("recover-quorum", "--accept-loss-of", "none")
+        return start.result()
+
+
 @pytest.mark.parametrize("trial", range(int(os.environ.get("TRIALS", 1))))
 @pytest.mark.parametrize("fault", ["bit", "truncation", "deletion"])
 @pytest.mark.parametrize("kind", KINDS)
@@ -56,10 +68,26 @@ def test_all_files_come_back(used, tmp_path, kind, fault, trial):
     offset = random.randrange(len(path.read_bytes().rstrip(b"\0")))
     print(f"{fault} at {offset} of {path}")
     {"bit": lambda: flip_bit(path, offset), "truncation": lambda: os.truncate(path, offset), "deletion": path.unlink}[fault]()
-    if failure := server.start():
+    if failure := start_as_advised(server, may_need_recovery=kind == "replicas/journal/*"):
         # The node refuses to run without any journal, because its disk may only be unmounted.
         assert (kind, fault) == ("replicas/journal/*", "deletion") and "cairn admin export --data" in failure, failure
         server.cluster.attempt("export", "--data", server.data, "--to", tmp_path)
         assert contents(tmp_path / server.user.name) == server.files
         return
+    server.wait_for_all_files()
+
+
+def test_the_advice_about_a_truncated_log_is_the_nodes_own(server):
+    """So it lasts as long as the damage, and not only while the disk counts as bad."""
+    server.put("note", 5_000)
+    server.cluster.run("down")
+    journal = next((server.data / "replicas/journal").glob("0*"))
+    os.truncate(journal, len(journal.read_bytes().rstrip(b"\0")) // 2)
+    with ThreadPoolExecutor() as pool:
+        start = pool.submit(server.start)
+        try:
+            eventually(lambda: re.search("node 1: the log of groups .* `cairn admin recover-quorum`", server.status().stdout))
+        finally:
+            server.cluster.admin("recover-quorum", "--accept-loss-of", "none")
+        assert not start.result()
     server.wait_for_all_files()
