@@ -172,7 +172,7 @@ package struct Health: Sendable {
                 "replicas", .high,
                 "the log of groups \(distrusted.prefix(8).map(\.group)) is damaged, so this node waits "
                     + "for a leader. If no other node can lead, `cairn admin recover-quorum` shows "
-                    + "how to go on, and what may be lost")
+                    + "how to continue, and what may be lost")
         }
         if let worst = look.host.groups.max(by: { $0.voterLag < $1.voterLag }),
             worst.voterLag >= Self.lagMax

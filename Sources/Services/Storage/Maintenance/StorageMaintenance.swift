@@ -99,7 +99,7 @@ package actor StorageMaintenance {
     var statistics = StorageReport()
     /// Damaged replicas on this node that could not be replaced yet, and why.
     var unrepaired: [Digest: FetchOutcome] = [:]
-    /// Those of them that no file needs, unless a rewind brings a deleted one back.
+    /// Damaged chunks that no file needs, unless a rewind restores a deleted file.
     var unneeded: Set<Digest> = []
     /// Chunks that other nodes listed in the last anti-entropy comparison, but of which no replica
     /// could be read.
