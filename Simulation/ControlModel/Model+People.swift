@@ -71,7 +71,7 @@ extension Model {
         if account.row.status == .deleted { throw Refusal(.accountDeleted) }
         account.row.status = set.status
         if set.status != .active {
-            account.tokens = account.tokens.filter { $0.value.kind == .administrator }
+            account.tokens = [:]
         }
         if set.status == .deleted {
             account.row.email = nil
@@ -99,7 +99,8 @@ extension Model {
             LoginNetwork(name: $0.name, isKnown: true, failureCount: 0, failed: 0)
         }
         let revoked: [AccountTokenKind] =
-            set.revokesTokens == true ? [.session, .program, .accessKey] : [.session]
+            set.revokesTokens == true
+            ? [.session, .program, .accessKey, .administrator] : [.session]
         account.tokens = account.tokens.filter {
             !revoked.contains($0.value.kind) || $0.key == set.session
         }
@@ -112,7 +113,9 @@ extension Model {
         if create.kind == .administrator, !account.row.isAdministrator {
             throw Refusal(.forbidden)
         }
-        if create.password != nil, create.password != account.password { throw Refusal(.changed) }
+        if create.password != nil, create.password != account.password || account.factor != nil {
+            throw Refusal(.changed)
+        }
         if let session = create.session, account.tokens[session] == nil {
             throw Refusal(.noAccountToken)
         }
@@ -174,12 +177,13 @@ extension Model {
         account.factor = set.secondFactor
         account.step = set.secondFactor == nil ? nil : set.step
         account.row.hasSecondFactor = set.secondFactor != nil
+        account.tokens = account.tokens.filter { $0.value.kind != .session }
         return try put(account, set.account, .secondFactorSet)
     }
 
     mutating func revoke(_ revoke: RevokeSessions) throws(Refusal) -> ControlAnswer {
         var account = try livingAccount(revoke.account, nil)
-        account.tokens = account.tokens.filter { $0.value.kind == .administrator }
+        account.tokens = [:]
         accounts[revoke.account] = account
         return record(.sessionsRevoked, revoke.account, account.row.name)
     }

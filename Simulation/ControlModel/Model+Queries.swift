@@ -275,7 +275,7 @@ extension Model {
             lockedUntil: account.lockedUntil, drive: SharedWithMeDrives.drive(ofAccount: number),
             rewindTime: self.number("rewind.time"),
             domainDrive: domain.map(SharedWithMeDrives.drive(ofDomain:)),
-            needsSecondFactor: isFactorWanted && account.factor == nil ? true : nil,
+            needsSecondFactor: isFactorWanted ? true : nil,
             areLinksForbidden: settings["links.allowed"]?.value.flag == false ? true : nil,
             policy: policy.rules.isEmpty ? nil : policy,
             auditsReads: settings["audit.reads"]?.value.flag == true ? true : nil,

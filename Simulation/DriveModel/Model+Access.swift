@@ -39,27 +39,40 @@ extension Model {
 
     /// The actor's access right on a path. Grants of a deleted original file may restrict access to
     /// its conflicted copies, but never extend it.
-    func right(along way: [UInt64], exceptOwnOn except: UInt64? = nil) -> AccessRight? {
+    func right(along way: [UInt64], exceptOwnOn except: UInt64? = nil, below depth: UInt32 = .max)
+        -> AccessRight?
+    {
         guard actor.user != 0 else { return nil }
         let all = withOriginals(way)
-        let rights = [all, all.filter { leftGrants[$0] == nil }]
-            .map { right(by: $0, exceptOwnOn: except) }
-        guard let one = rights[0], let other = rights[1] else { return nil }
-        return AccessRight(
-            role: one.role.rawValue < other.role.rawValue ? one.role : other.role,
-            expires: one.role == other.role
-                ? min(one.expires, other.expires)
-                : one.role.rawValue < other.role.rawValue ? one.expires : other.expires)
+        var lowest: AccessRight?
+        for places in [all, all.filter { leftGrants[$0] == nil }] {
+            // Ended grants, and those that are too deep, only ever restrict.
+            for counts in [{ _ in true }, { $0.isEnded != true && $0.depth ?? 0 < depth }]
+                as [(GrantRow) -> Bool]
+            {
+                guard let found = right(by: places, exceptOwnOn: except, where: counts) else {
+                    return nil
+                }
+                if lowest.map({
+                    (found.role.rawValue, found.expires) < ($0.role.rawValue, $0.expires)
+                }) ?? true {
+                    lowest = found
+                }
+            }
+        }
+        return lowest
     }
 
     /// The actor's highest access right from the grants on these items. Of the grants made by
     /// owners, only the nearest to each of the actor's principals counts. Grants made by editors
     /// count too.
-    private func right(by numbers: [UInt64], exceptOwnOn except: UInt64?) -> AccessRight? {
+    private func right(
+        by numbers: [UInt64], exceptOwnOn except: UInt64?, where counts: (GrantRow) -> Bool
+    ) -> AccessRight? {
         var counting: [GrantRow] = []
         var countingBelowFirm: [GrantRow] = []
         for number in numbers {
-            let all = live(number).filter {
+            let all = live(number).filter(counts).filter {
                 isActors($0.principal) && !(number == except && $0.principal.kind == .user)
             }
             let firm = all.filter { $0.isFirm == true }
@@ -114,19 +127,22 @@ extension Model {
         let originals = (isFirm ? way[..<place] : way[...]).compactMap { items[$0]?.accessOf }
         let isClosed = ((isFirm ? way[...place] : way[...]) + originals)
             .contains { live($0).contains { $0.principal.kind == .link } }
-        return isClosed ? nil : link.role
+        return isClosed || !isBacked(link, along: way) ? nil : link.role
     }
 
     func usableLink(_ token: FixedBytes<32>) -> LinkRow? {
         guard let link = links[token], !link.isDisabled, link.expires ?? .max > time,
             link.password == nil || link.password == actor.link?.password
         else { return nil }
-        if link.isFirm == true || link.grantedBy == owner { return link }
+        return isBacked(link, along: way(up: link.item)) ? link : nil
+    }
+
+    private func isBacked(_ link: LinkRow, along way: [UInt64]) -> Bool {
+        if link.grantedBy == owner { return true }
         var maker = self
         maker.actor = Actor(
             user: link.grantedBy, groups: actor.link?.groups ?? [], domain: actor.link?.domain)
-        let right = maker.right(along: way(up: link.item))
-        return right?.role == .editor || right?.role == .owner ? link : nil
+        return maker.right(along: way)?.role.rawValue ?? 0 >= AccessRole.editor.rawValue
     }
 
     func formerWay(up number: UInt64) -> [UInt64] {
@@ -172,6 +188,7 @@ extension Model {
     }
 
     func requireMayMove(from way: [UInt64], to folder: UInt64) throws(Refusal) {
+        if hasRestriction(below: way[0]) { throw Refusal(code: .forbidden) }
         if actor.user == owner || right(along: way)?.role == .owner { return }
         let changed = Set(way.dropFirst()).symmetricDifference(self.way(up: folder))
         for number in changed {
@@ -267,11 +284,15 @@ extension Model {
             grants.removeAll { $0.expires ?? .max <= time }
         }
         grants.removeAll { Self.isSame($0.principal, grant.principal) }
+        items[number]?.grants = grants
+        let depth = try depth(of: grant, isFirm: isFirm, at: number)
+        noteDelegator()
+        isDelegationCheckDue = true
         grants.append(
             GrantRow(
                 principal: grant.principal, role: grant.role, expires: grant.expires,
                 grantedBy: actor.user, granted: time, told: grant.tell,
-                isFirm: isFirm ? true : nil))
+                isFirm: isFirm ? true : nil, depth: depth))
         try tell(before, grants[grants.count - 1])
         if grants.count > limits.grantCountMax { throw Refusal(code: .tooManyGrants) }
         items[number]?.grants = grants
@@ -294,6 +315,7 @@ extension Model {
         }
         items[number]?.grants.removeAll { Self.isSame($0.principal, revoke.principal) }
         try tell(grant, nil)
+        isDelegationCheckDue = true
         return accessChanged(number, revoke.principal)
     }
 
@@ -338,7 +360,7 @@ extension Model {
         clearedCounts[clear.target] = clear.sequence
     }
 
-    private mutating func accessChanged(
+    mutating func accessChanged(
         _ number: UInt64, _ principal: Principal? = nil
     ) -> DriveResult {
         guard let item = items[number] else { return DriveResult() }
@@ -369,7 +391,9 @@ extension Model {
             isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly, fee: 128,
             uploadByteCountMax: put.uploadByteCountMax, uploadFileCountMax: put.uploadFileCountMax,
             uploadedByteCount: before?.uploadedByteCount,
-            uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount)
+            uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount,
+            sealedCode: put.sealedCode ?? before?.sealedCode, changed: before == nil ? nil : time)
+        noteDelegator()
         return accessChanged(number)
     }
 
@@ -382,8 +406,18 @@ extension Model {
             item: update.item, principal: update.principal, role: old.role, expires: old.expires,
             tell: old.told)
         if let role = update.role { new.role = role }
-        if let expires = update.expires { new.expires = expires.value }
-        return try grant(new)
+        if let expires = update.expires, !Self.isSameSecond(expires.value, old.expires) {
+            new.expires = expires.value
+        }
+        if update.adopts == true || new.role != old.role || new.expires != old.expires {
+            return try grant(new)
+        }
+        try requireMayChange(old, at: number)
+        return result(number)
+    }
+
+    private static func isSameSecond(_ left: UInt64?, _ right: UInt64?) -> Bool {
+        left.map { $0 / 1_000_000_000 } == right.map { $0 / 1_000_000_000 }
     }
 
     mutating func update(_ update: UpdateLink) throws(Refusal) -> DriveResult {
@@ -396,15 +430,22 @@ extension Model {
             password: old.password, downloadCountMax: old.downloadCountMax,
             isDisabled: old.isDisabled, isUploadOnly: old.isUploadOnly == true ? true : nil,
             uploadByteCountMax: old.uploadByteCountMax, uploadFileCountMax: old.uploadFileCountMax)
+        let unchanged = new
         if let limit = update.uploadByteCountMax { new.uploadByteCountMax = limit.value }
         if let limit = update.uploadFileCountMax { new.uploadFileCountMax = limit.value }
         if let role = update.role { new.role = role }
-        if let expires = update.expires { new.expires = expires.value }
+        if let expires = update.expires, !Self.isSameSecond(expires.value, old.expires) {
+            new.expires = expires.value
+        }
         if let password = update.password { new.password = password.isEmpty ? nil : password }
         if let limit = update.downloadCountMax { new.downloadCountMax = limit.value }
         if let isDisabled = update.isDisabled { new.isDisabled = isDisabled }
         if let isUploadOnly = update.isUploadOnly { new.isUploadOnly = isUploadOnly ? true : nil }
-        return try put(new)
+        if update.adopts == true || new != unchanged { return try put(new) }
+        if try requireMayGrant(old.role, at: number).role != .owner, old.isFirm == true {
+            throw Refusal(code: .roleTooHigh)
+        }
+        return result(number)
     }
 
     mutating func remove(_ remove: RemoveLink) throws(Refusal) -> DriveResult {

@@ -21,7 +21,9 @@ extension Model {
     /// Whether the actor may read the drive's feed.
     package var isFeedOpen: Bool {
         actor.user == owner || actor.link.flatMap { usableLink($0.token) } != nil
-            || items.keys.contains { actorsGrants(on: $0).contains { $0.role != .denied } }
+            || items.keys.contains {
+                actorsGrants(on: $0).contains { $0.role != .denied && $0.isEnded != true }
+            }
     }
 
     /// The changes after a sequence number, as far as the feed keeps them and the actor sees them.

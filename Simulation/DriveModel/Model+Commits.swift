@@ -299,7 +299,7 @@ extension Model {
             guard let item = items[step] else { return false }
             let own = live(step).first {
                 $0.principal.kind == .user && isActors($0.principal) && isEditor($0.role)
-                    && $0.granted <= deleted
+                    && $0.granted <= deleted && $0.isEnded != true
             }
             let isRestricted = item.grants.filter { $0.expires ?? .max > deleted }.contains {
                 $0.principal.kind == .user

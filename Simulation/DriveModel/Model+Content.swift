@@ -223,6 +223,7 @@ extension Model {
         }
         let number = try inTree(trash.item)
         guard var item = items[number] else { throw Refusal(code: .noItem) }
+        if hasRestriction(below: number) { throw Refusal(code: .forbidden) }
         let parentBefore = item.parent
         item.trashed = TrashMark(time: time, user: actor.user, parent: parentBefore)
         item.parent = 2

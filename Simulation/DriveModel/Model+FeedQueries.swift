@@ -5,7 +5,7 @@ internal import Schema
 extension Model {
     private func requireFeed() throws(Refusal) {
         let isShared = items.values.contains { item in
-            item.grants.contains { $0.role != .denied && appliesToActor($0) }
+            item.grants.contains { $0.role != .denied && $0.isEnded != true && appliesToActor($0) }
         }
         let isLinked = actor.link.map { usableLink($0.token) != nil } ?? false
         if actor.user != owner, !isShared, !isLinked { throw Refusal(code: .noDrive) }

@@ -8,6 +8,9 @@ extension Model {
         _ operation: DriveOperation, _ result: DriveResult, since before: Model
     ) {
         switch operation.action {
+        case .updateGrant where changes.count == before.changes.count,
+            .updateLink where changes.count == before.changes.count:
+            return
         case .grantAccess(let grant):
             audit(.granted, result) { row in
                 row.principal = grant.principal

@@ -142,6 +142,10 @@ package struct Model {
     var isUploadCheckDue = false
     /// The time of the first sweep of that check, while the check is unfinished.
     var uploadCheckStart: UInt64?
+    /// The groups and the domain with which each user has last shared something.
+    var delegators: [UInt64: Actor] = [:]
+    var isDelegationCheckDue = false
+    var endedSharesNoticed: UInt64?
     /// Whether the last sweep has left due work to the next.
     var isSweepUnfinished = false
     /// The answers stored to deduplicate retried requests, oldest first.
@@ -198,6 +202,14 @@ package struct Model {
     package mutating func apply(
         _ transaction: DriveTransaction, time: UInt64, answered: DriveAnswer
     ) -> DriveAnswer {
+        let answer = run(transaction, time: time, answered: answered)
+        if isDelegationCheckDue { endDelegations() }
+        return answer
+    }
+
+    private mutating func run(_ transaction: DriveTransaction, time: UInt64, answered: DriveAnswer)
+        -> DriveAnswer
+    {
         let before = self
         self.time = time
         actor = transaction.actor
@@ -364,7 +376,7 @@ package struct Model {
         // `NoticeJobTests` covers this operation.
         case .recordReads, .recordTakeout, .setPolicy, .setRetention:
             throw Refusal(code: .malformed)
-        case .changeNotices: throw Refusal(code: .malformed)
+        case .changeNotices, .changeIncomingShares: throw Refusal(code: .malformed)
         case .seeNotices:
             if actor.user != owner { throw Refusal(code: .noDrive) }
             return DriveResult()
@@ -506,6 +518,11 @@ package struct Model {
                 principal: principal))
         if [.access, .moved, .trashed, .deleted].contains(kind), !uploads.isEmpty {
             (isUploadCheckDue, uploadCheckStart) = (true, nil)
+        }
+        if kind == .restored || kind == .moved && parentBefore != item.parent,
+            item.kind == .folder || !item.grants.isEmpty
+        {
+            isDelegationCheckDue = true
         }
         let sequence = UInt64(changes.count)
         for start in [item.parent, parentBefore ?? 0] {

@@ -122,6 +122,7 @@ extension DriveSimulation {
                 for (number, item) in other.items {
                     let grant = item.grants.first {
                         $0.told == drive && $0.principal.number == model.owner && $0.role != .denied
+                            && $0.isEnded != true
                     }
                     granted[Model.ForeignItemID(drive: source, item: number)] = grant?.role
                 }

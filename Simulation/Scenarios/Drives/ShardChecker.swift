@@ -148,6 +148,7 @@ final class ShardChecker: @unchecked Sendable {
         case .createDrive(let create): drive = create.drive
         case .setQuota(let set): drive = set.drive
         case .setTeam(let set): drive = set.drive
+        case .setDelegator(let set): drive = set.drive
         case .deliver(let delivery):
             drive = delivery.drive
             let saidAt = saidAt[delivery.source]?[drive] ?? []
@@ -284,7 +285,9 @@ final class ShardChecker: @unchecked Sendable {
         guard model != nil else { return DriveAnswer(refused: DriveError(code: .noDrive)) }
         switch command.body {
         // No caller in the simulation deletes a drive.
-        case .createDrive, .deleteDrive, .openSlots, .stepSlot, .importRows, .job, .setTeam: break
+        case .createDrive, .deleteDrive, .openSlots, .stepSlot, .importRows, .job, .setTeam,
+            .setDelegator:
+            break
         case .setQuota(let set): model?.byteCountMax = set.byteCountMax
         case .setRetention: break
         case .sweep:
@@ -474,7 +477,9 @@ final class ShardChecker: @unchecked Sendable {
                 guard let items = models[source].map({ [$0.items, $0.deleted] }) else { continue }
                 for (number, item) in items.joined() {
                     // A grant is delivered to one drive of its account.
-                    let grant = item.grants.first { $0.told == drive && $0.role != .denied }
+                    let grant = item.grants.first {
+                        $0.told == drive && $0.role != .denied && $0.isEnded != true
+                    }
                     guard let grant, grant.granted > timeSetBack else { continue }
                     granted[Model.ForeignItemID(drive: source, item: number)] = grant.role
                 }

@@ -69,6 +69,9 @@ package struct ControlLimits: Sendable {
     /// The maximum number of sessions and other tokens per account. At the limit, a new session
     /// replaces the oldest one, and other tokens fail with `tooManyAccountTokens`.
     package var accountTokenCountMax = 500
+    /// The lifetimes of an administrative API token and of the SCIM token, in nanoseconds.
+    package static let administrativeTokenTime = 90 * 24 * hour
+    package static let provisioningTokenTime = 365 * 24 * hour
     /// The maximum number of push subscriptions per account. A further one replaces the oldest.
     package static let pushSubscriptionCountMax = 10
     /// The number of client networks with a successful login that an account remembers. As many

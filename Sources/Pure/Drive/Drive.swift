@@ -75,6 +75,10 @@ package struct Drive: Sendable {
                 try change(set.drive, time: time, on: state, ancestors) { (drive) throws(Failure) in
                     try drive.setTeam(set)
                 }
+            case .setDelegator(let set):
+                try change(set.drive, time: time, on: state, ancestors) { (drive) throws(Failure) in
+                    try drive.putDelegator(set.row, set.user)
+                }
             case .setRetention(let set):
                 try change(set.drive, time: time, on: state, ancestors) { (drive) throws(Failure) in
                     try drive.setRetention(set)
@@ -287,6 +291,7 @@ package struct Drive: Sendable {
             case .footprint(let query): return .footprint(try footprint(query, in: state))
             case .referencedChunks(let query):
                 return .referencedChunks(try referencedChunks(query, in: state))
+            case .delegators(let query): return .delegators(try delegators(query, in: state))
             case .jobs(let query): return .jobs(try jobs(query, in: state))
             case .due:
                 let next = try nextSweep(in: state)
@@ -491,6 +496,7 @@ extension Transaction {
         case .removeDevice(let remove): try self.remove(remove)
         case .requestAccess(let request): try requestAccess(request)
         case .seeNotices(let see): try seeNotices(see)
+        case .changeIncomingShares(let incoming): try change(incoming)
         case .changeNotices(let notices): try change(notices)
         }
     }

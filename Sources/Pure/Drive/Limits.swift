@@ -85,6 +85,13 @@ package struct Limits: Sendable {
     /// The maximum number of "shared with me" items for a drive that isn't created yet, which
     /// includes the drives of groups and domains. Further items are not listed.
     package var earlyCountMax = 1_000
+    /// The most shares that one other drive has in a user's list, and the most names that they get.
+    /// A group's list takes half as many. So no sender fills a list.
+    package var sharedCountPerDriveMax = 1_000
+    /// The most users through whom access is passed on. A further one fails with `roleTooHigh`.
+    package var delegationDepthMax: UInt32 = 8
+    /// The lookups and rows with which one command checks delegated grants. Sweeps do the rest.
+    package var delegationWorkMax = 20_000
 
     // MARK: Users and devices
 

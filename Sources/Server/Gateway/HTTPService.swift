@@ -106,7 +106,13 @@ package final class HTTPService: Sendable {
         self.backups = backups
         backupTasks = [Task { await backups.run() }, Task { await backupMonitor.run() }]
         let alerts = AlertMonitor(node, authenticator, registry, log.logger(for: "login"))
-        alerting = Task { await alerts.run() }
+        let access = AccessMonitor(
+            node: node, authenticator: authenticator, logger: log.logger(for: "login"))
+        alerting = Task {
+            async let carrying: Void = access.run()
+            await alerts.run()
+            await carrying
+        }
         proxyWatching = Task {
             await ProxySettingsWatcher.run(authenticator, node.replicas, servers)
         }
@@ -201,7 +207,7 @@ package final class HTTPService: Sendable {
         of node: NodeServer, _ admission: Admission, _ logger: Logger
     ) throws -> Authenticator {
         var options = Authenticator.Options()
-        options.notifiesOwners = true
+
         options.providerTransport = { url, headers, body in
             let response =
                 if let body {

@@ -78,13 +78,26 @@ package struct MailJobs: JobHandler {
         guard
             case .account(let found) = try await mailer.authenticator.directory.ask(.account(query)),
             found.drive == job.drive.rawValue, found.account.row.status == .active,
-            let email = found.account.row.email
+            let email = try await formerAddress(for: job) ?? found.account.row.email
         else { return nil }
         guard let address = MailAddress(email) else {
             warn(job, "the account's email address has characters that need quoting")
             return nil
         }
         return (found.account.row.name, address)
+    }
+
+    /// A change of the address is reported to the old one, since the new one may be an intruder's.
+    private func formerAddress(for job: Job) async throws -> String? {
+        try await notice(of: job).flatMap { $0.event == .emailChanged ? $0.name : nil }
+    }
+
+    private func notice(of job: Job) async throws -> NoticeRow? {
+        guard ![MailSubject.digest, MailSubject.loginLink].contains(job.subject) else { return nil }
+        let query = NoticesQuery(after: job.subject - 1, countMax: 1)
+        return try await files.notices(query, job.owner).notices.first {
+            $0.sequence == job.subject
+        }?.row
     }
 
     private func send(
@@ -150,11 +163,8 @@ package struct MailJobs: JobHandler {
     private func securityLetter(_ job: Job, _ name: String, _ configuration: Mailer.Configuration)
         async throws -> Letter?
     {
-        let query = NoticesQuery(after: job.subject - 1, countMax: 1)
-        guard let notice = try await files.notices(query, job.owner).notices.first,
-            notice.sequence == job.subject
-        else { return nil }
-        if let alert = notice.row.alert {
+        guard let notice = try await notice(of: job) else { return nil }
+        if let alert = notice.alert {
             return Letter(
                 subject: "Security alert in \(configuration.title)",
                 text: """
@@ -171,10 +181,10 @@ package struct MailJobs: JobHandler {
         return Letter(
             subject: "Security alert for your \(configuration.title) account",
             text: """
-                \(await files.sentence(for: notice.row)).
+                \(await files.sentence(for: notice)).
 
                 Account: \(name)
-                Time: \(WallTime(stored: notice.row.time).httpText)
+                Time: \(WallTime(stored: notice.time).httpText)
 
                 If you didn't expect this, tell your administrator, and check your password,
                 sessions and access tokens: \(configuration.page)/drive/settings

@@ -120,6 +120,7 @@ package struct Files: Sendable {
         request: IdempotencyKey? = nil, checked: UInt64? = nil, isIndependent: Bool = false
     ) async throws -> DriveAnswer {
         if caller.isReadOnly { throw ServiceError.readOnly }
+        let caller = try await authenticator.rechecked(caller)
         // A later query of this request must see the change, so it needs a new barrier.
         _ = caller.takeReadPoint(for: drive)
         let transaction = DriveTransaction(

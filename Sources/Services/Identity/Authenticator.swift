@@ -15,7 +15,7 @@ package import World
 /// 2. A wrong password and an unknown name get the same response, after the same time.
 /// 3. Guessing is limited twice. Each gateway throttles networks and links (`PasswordGuessThrottle`), and
 ///    the control group locks accounts.
-/// 4. Only a session manages credentials, and only if its login is recent or it repeats all factors.
+/// 4. Only a session with a recent login manages credentials or changes anything as an administrator.
 ///    So a stolen token can't be turned into lasting access.
 package final class Authenticator: Sendable {
     package struct Options: Sendable {
@@ -30,8 +30,6 @@ package final class Authenticator: Sendable {
         }
         /// Sends requests to the identity provider.
         package var providerTransport: ProviderTransport = { _, _, _ in throw CancellationError() }
-        /// Whether changes of credentials are reported in the account's drive. That needs shards.
-        package var notifiesOwners = false
         /// Answers the cluster's own queries about accounts, settings and keys in place of the
         /// control group. The simulator uses it for clusters that consist of shards only.
         package var directory: (any ControlClient)?
@@ -187,16 +185,13 @@ package final class Authenticator: Sendable {
 
     /// Runs a command that has to check something first. A retry gets the first answer without
     /// these checks, so a password that the first attempt replaced doesn't count as a failed login.
-    /// `alert` is the security notification that the user gets for the command.
+
     func command(
         from sender: CommandIssuer, request: IdempotencyKey?,
-        alert: (event: SecurityEvent, user: Caller)? = nil,
+
         preparing prepare: () async throws -> ControlCommandBody
     ) async throws -> ControlAnswer {
-        if let first = try await firstAnswer(to: request, from: sender) {
-            if let alert { await report(alert.event, by: alert.user) }
-            return first
-        }
+        if let first = try await firstAnswer(to: request, from: sender) { return first }
         let body: ControlCommandBody
         do { body = try await prepare() } catch {
             // Look for a stored answer again, because an earlier attempt of this request may have
@@ -204,15 +199,7 @@ package final class Authenticator: Sendable {
             guard let first = try await firstAnswer(to: request, from: sender) else { throw error }
             return first
         }
-        guard let alert, options.notifiesOwners else {
-            return try await command(body, from: sender, request: request)
-        }
-        // A client that disconnects cancels its own task, which mustn't suppress the alert.
-        return try await Task {
-            let answer = try await command(body, from: sender, request: request)
-            await report(alert.event, by: alert.user)
-            return answer
-        }.value
+        return try await command(body, from: sender, request: request)
     }
 
     private func firstAnswer(to request: IdempotencyKey?, from sender: CommandIssuer) async throws

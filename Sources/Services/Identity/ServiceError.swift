@@ -77,7 +77,7 @@ extension ControlError: ServiceErrorConvertible {
         case .noHold: .notFound
         case .onHold, .tooManyHolds: .conflict
         case .requestReused: .keyReused
-        case .accountContained, .administratorProtected: .forbidden
+        case .accountContained, .administratorProtected, .notProvisioned, .identityFixed: .forbidden
         case .noPasskey: .notFound
         case .identityTaken: .conflict
         case .challengeUsed, .ssoRequired, .otherIdentity, .tooManyPasskeys: .forbidden

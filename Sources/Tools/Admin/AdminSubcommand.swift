@@ -20,7 +20,7 @@ package enum AdminSubcommand: Sendable {
     case alerts, userContain, scimToken
     case settingsGet, settingsSet, settingsReset
     case mailSet, mailTest, mailShow, mailOff
-    case ssoSet, ssoShow, ssoCheck, ssoOff, ssoUnlink
+    case ssoSet, ssoShow, ssoCheck, ssoOff, ssoLink, ssoUnlink, ssoAdopt
     case upgradeStatus, upgradeFinish
     case backupCreate, backupList, backupVerify, backupRemove, backupRestore, backupExport
     case backupKeyList, backupKeyAdd, backupKeyRemove
@@ -79,7 +79,7 @@ package enum AdminSubcommand: Sendable {
             try await SettingsCommands(admin: AdminCommands(settings)).run(self)
         case .mailSet, .mailTest, .mailShow, .mailOff:
             try await MailCommands(admin: AdminCommands(settings)).run(self)
-        case .ssoSet, .ssoShow, .ssoCheck, .ssoOff, .ssoUnlink:
+        case .ssoSet, .ssoShow, .ssoCheck, .ssoOff, .ssoLink, .ssoUnlink, .ssoAdopt:
             try await SingleSignOnCommands(admin: AdminCommands(settings)).run(self)
         case .upgradeStatus, .upgradeFinish:
             try await UpgradeCommands(admin: AdminCommands(settings)).run(self)

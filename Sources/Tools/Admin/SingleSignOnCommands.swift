@@ -30,6 +30,9 @@ struct SingleSignOnCommands {
         optional: "admin-group", .string,
         help: "The group in that claim whose members are administrators.", reach: .flag)
     private static let user = Key(required: "name", .string, help: "The username.")
+    private static let subject = Key(
+        required: "subject", .string, help: "The user's ID at the provider: SCIM's externalId.")
+    private static let adopted = Key(required: "name", .string, help: "A username, or group:NAME.")
 
     static let command = AdminCLICommand(
         group: "sso", summary: "Manage single sign-on.",
@@ -65,6 +68,15 @@ struct SingleSignOnCommands {
                 discussion: "With SCIM, it also checks that SCIM manages every linked account.",
                 sections: [ClusterConnectionFlags.section], action: .ssoCheck),
             Command(
+                "link", summary: "Link an account to a user at the provider.",
+                discussion: "That user can then log in to the account, and SCIM can manage it.",
+                arguments: [user, subject],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoLink),
+            Command(
+                "adopt", summary: "Let SCIM manage an account or a group that it didn't create.",
+                arguments: [adopted],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoAdopt),
+            Command(
                 "unlink", summary: "Unlink an account from its user at the provider.",
                 discussion: "That user's next login creates a new account, unless SCIM is on.",
                 arguments: [user],
@@ -90,6 +102,8 @@ struct SingleSignOnCommands {
         switch job {
         case .ssoSet: try await set(replacing: stored.provider, values)
         case .ssoCheck: try await check(stored.provider, values)
+        case .ssoLink: try await link()
+        case .ssoAdopt: try await adopt()
         case .ssoUnlink: try await unlink()
         case .ssoOff:
             if try await change(.setProvider(SetIdentityProvider()), "turn single sign-on off") {
@@ -230,6 +244,31 @@ struct SingleSignOnCommands {
         throw AdminCommands.Refused(
             description: "no active administrator is named \"\(name)\", so nobody could log in "
                 + "during an outage of the provider; set sso.local-administrator to one")
+    }
+
+    private func link() async throws {
+        let name = admin.settings[Self.user]
+        let assign = AssignIdentity(
+            account: try await account(name).account, subject: admin.settings[Self.subject])
+        guard try await change(.assign(assign), "link \(name)") else { return }
+        admin.say("\(name) is linked.", object([("done", .boolean(true))]))
+    }
+
+    private func adopt() async throws {
+        let name = admin.settings[Self.adopted]
+        var adopt = AdoptProvisioned(kind: .group, number: 0)
+        if !name.hasPrefix("group:") {
+            (adopt.kind, adopt.number) = (.user, try await account(name).account)
+        } else if case .groups(let found) = try await admin.cluster.control(
+            .group(GroupQuery(name: String(name.dropFirst(6)))))
+        {
+            adopt.number = found.groups.first?.group ?? 0
+        }
+        guard
+            try await admin.change(
+                .provision(Provision(step: .adopt(adopt))), "hand \(name) to SCIM") != nil
+        else { return }
+        admin.say("SCIM can manage \(name) now.", object([("done", .boolean(true))]))
     }
 
     private func unlink() async throws {

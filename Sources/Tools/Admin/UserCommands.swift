@@ -82,7 +82,9 @@ struct UserCommands {
                         HelpSection("Legal holds", [auditor]),
                         ClusterConnectionFlags.section,
                     ], action: .userSet),
-                one("disable", "Disable an account, and end its sessions.", .userDisable),
+                one(
+                    "disable", "Disable an account, and revoke its sessions and tokens.",
+                    .userDisable),
                 one("enable", "Enable a disabled account.", .userEnable),
                 ContainCommand.command,
                 Command(
@@ -94,21 +96,20 @@ struct UserCommands {
                         ClusterConnectionFlags.section,
                     ], action: .userRemove),
                 Command(
-                    "revoke", summary: "Revoke an account's sessions and API tokens.",
-                    discussion: "Admin tokens stay valid; `--token-number` revokes a single "
-                        + "session or token, of any kind.",
+                    "revoke", summary: "Revoke all of an account's sessions, tokens and keys.",
+                    discussion: "`--token-number` revokes a single one.",
                     arguments: [user],
                     sections: [
                         HelpSection("Options", [tokenNumber, AdminCommands.dryRun]),
                         ClusterConnectionFlags.section,
                     ], action: .userRevoke),
                 one("token", "Create another admin token.", .userToken),
-                one("tokens", "List the sessions and tokens of an account.", .userTokens),
+                one("tokens", "List every way into an account.", .userTokens),
                 Command(
                     "password",
                     summary: "Create a password reset link.",
                     discussion:
-                        "The account's password, sessions and API tokens are revoked at once.",
+                        "Every other way into the account is closed at once, admin tokens included.",
                     arguments: [user],
                     sections: [
                         HelpSection("Options", [page, AdminCommands.dryRun]),
@@ -289,7 +290,7 @@ struct UserCommands {
             account: found.account, revision: found.row.revision,
             password: try PasswordHash.make(password, isTemporary: true), revokesTokens: true)
         let step =
-            "\(found.row.name) gets a new password, and its sessions and API tokens are revoked"
+            "\(found.row.name) gets a new password, and every other way in is closed"
         guard try await admin.change(.setPassword(set), step) != nil else { return }
         await say(password, of: found.account, at: page, "Reset the password of \(found.row.name).")
     }
@@ -337,11 +338,14 @@ struct UserCommands {
 
     private func listTokens() async throws {
         let account = try await named().account.account
-        let query = AccountTokensQuery(account: account)
+        let query = AccountTokensQuery(account: account, wantsLogins: true)
         guard
             case .accountTokens(let answer) = try await admin.cluster.control(.accountTokens(query))
         else { throw ControlError(code: .noAccount, subject: account) }
         var table = Table(["token", "kind", "name", "created", "expires", "from"])
+        for login in answer.logins {
+            table.add(["", "\(login.kind)", login.name, login.created.map(date) ?? "", "", ""])
+        }
         for item in answer.tokens {
             table.add([
                 "\(item.token)", "\(item.row.kind)", item.row.name, date(item.row.created),
@@ -352,16 +356,20 @@ struct UserCommands {
             table.text,
             JSONValue(
                 array(
-                    answer.tokens.map { item in
-                        object([
-                            ("token", number(item.token)), ("kind", .string("\(item.row.kind)")),
-                            ("name", .string(item.row.name)),
-                            ("created", .string(date(item.row.created))),
-                            ("expires", item.row.expires.map { .string(date($0)) } ?? .null),
-                            ("is_read_only", .boolean(item.row.isReadOnly)),
-                            ("origin", item.row.origin.map { .string($0) } ?? .null),
-                        ])
-                    })))
+                    answer.logins.map {
+                        object([("kind", .string("\($0.kind)")), ("name", .string($0.name))])
+                    }
+                        + answer.tokens.map { item in
+                            object([
+                                ("token", number(item.token)),
+                                ("kind", .string("\(item.row.kind)")),
+                                ("name", .string(item.row.name)),
+                                ("created", .string(date(item.row.created))),
+                                ("expires", item.row.expires.map { .string(date($0)) } ?? .null),
+                                ("is_read_only", .boolean(item.row.isReadOnly)),
+                                ("origin", item.row.origin.map { .string($0) } ?? .null),
+                            ])
+                        })))
     }
 
     private func change(

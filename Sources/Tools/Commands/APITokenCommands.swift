@@ -10,6 +10,9 @@ struct APITokenCommands {
     private static let id = Key(
         required: "id", .string, help: "An ID or a name from `cairn api-token list`.")
     static let isReadOnly = Key(flag: "read-only", help: "Allow no changes.")
+    private static let isAdministrative = Key(
+        flag: "admin",
+        help: "Also read what an administrator or auditor may. Such a token lasts 90 days.")
     static let confirmation = HelpSection(
         "Confirmation, if your login is more than ten minutes old",
         [LoginCommand.password, LoginCommand.code])
@@ -19,15 +22,16 @@ struct APITokenCommands {
         commands: [
             Command(
                 "create", summary: "Create an API token for a script or an app.",
-                discussion: "The token is printed once, and is valid until it is revoked. It can't "
-                    + "create or revoke tokens, or change your password.",
+                discussion: "The token is printed once, and is valid until it is revoked. It opens "
+                    + "only files: it can't manage tokens, passwords or the cluster.",
                 examples: [
                     Example(
                         "cairn api-token create backup --read-only",
                         "Prints a token for CAIRN_TOKEN.")
                 ], arguments: [name],
                 sections: [
-                    HelpSection("Options", [isReadOnly]), confirmation, FileCommands.connection,
+                    HelpSection("Options", [isReadOnly, isAdministrative]), confirmation,
+                    FileCommands.connection,
                 ],
                 action: CommandAction { try APITokenCommands($0).create() }),
             Command(
@@ -55,7 +59,8 @@ struct APITokenCommands {
         var request = API.CreateToken()
         request.name = settings[Self.name]
         request.isReadOnly = settings[Self.isReadOnly]
-        let created = try call(request, confirming: \.confirmation)
+        if settings[Self.isAdministrative] { request.scope = .administration }
+        let created = try call(request)
         settings.say(Terminal.escaped(created.token), created.json)
     }
 
@@ -67,10 +72,13 @@ struct APITokenCommands {
                 switch token.kind {
                 case .program: "API token"
                 case .accessKey: "access key"
-                case .session, .administrator: token.kind.rawValue
+                default: token.kind.rawValue
                 }
             let notes = [
-                kind, token.isReadOnly ? "read-only" : nil, "created \(token.created.text)",
+                kind, token.isReadOnly ? "read-only" : nil,
+                token.created.map { "created \($0.text)" },
+                token.kind == .program && token.scope == .administration ? "administration" : nil,
+                token.isBlocked ? "blocked: created without a second factor" : nil,
                 token.address.map { "from \($0)" }, token.isCurrent ? "in use here" : nil,
             ]
             let line =
@@ -97,34 +105,28 @@ struct APITokenCommands {
                     : "several are named \"\(wanted)\"; use one of the IDs "
                         + found.map(\.id).joined(separator: ", "))
         }
-        try call(API.RevokeToken { $0.token = found[0].id }, confirming: \.confirmation)
+        try call(API.RevokeToken { $0.token = found[0].id })
         settings.sayDone("Revoked.")
     }
 
-    /// Sends the request, and adds each credential (password, one-time code) that the server
-    /// demands.
+    /// Sends the request. If the server demands a recent login, asks for the password first.
     @discardableResult
-    func call<Operation: APIOperation>(
-        _ request: Operation, confirming fields: WritableKeyPath<Operation, API.Confirmation>
-    ) throws -> Operation.Output {
-        var request = request
-        while true {
-            do { return try client.call(request) } catch let error as APIClient.Refused {
-                let sent = request[keyPath: fields]
-                if error.code == "confirmation_required", sent.password == nil {
-                    request[keyPath: fields].password =
-                        try settings[LoginCommand.password]
-                        ?? Prompt.secret(
-                            "Password: ",
-                            orElse: "this needs a recent login; log in again, or set CAIRN_PASSWORD"
-                        )
-                } else if error.code == "code_required", sent.code == nil {
-                    request[keyPath: fields].code =
-                        try settings[LoginCommand.code] ?? LoginCommand.promptForCode()
-                } else {
-                    throw error
-                }
-            }
+    func call<Operation: APIOperation>(_ request: Operation) throws -> Operation.Output {
+        do { return try client.call(request) } catch let error as APIClient.Refused
+            where error.code == "confirmation_required"
+        {}
+        var confirm = API.ConfirmLogin()
+        confirm.password =
+            try settings[LoginCommand.password]
+            ?? Prompt.secret(
+                "Password: ",
+                orElse: "this needs a recent login; log in again, or set CAIRN_PASSWORD")
+        do { try client.call(confirm) } catch let error as APIClient.Refused
+            where error.code == "code_required"
+        {
+            confirm.code = try settings[LoginCommand.code] ?? LoginCommand.promptForCode()
+            try client.call(confirm)
         }
+        return try client.call(request)
     }
 }

@@ -45,7 +45,7 @@ extension APITokenCommands {
         var request = API.CreateAccessKey()
         request.name = settings[Self.keyName]
         request.isReadOnly = settings[Self.isReadOnly]
-        let key = try call(request, confirming: \.confirmation)
+        let key = try call(request)
         settings.say(
             "AWS_ACCESS_KEY_ID=\(Terminal.escaped(key.id))\n"
                 + "AWS_SECRET_ACCESS_KEY=\(Terminal.escaped(key.secret))", key.json)

@@ -75,8 +75,7 @@ struct HoldCommands {
         }
         let isDryRun = settings[FileCommands.dryRun]
         _ = try APITokenCommands(settings).call(
-            API.AddHold { ($0.caseName, $0.name, $0.isDryRun) = (caseName, name, isDryRun) },
-            confirming: \.confirmation)
+            API.AddHold { ($0.caseName, $0.name, $0.isDryRun) = (caseName, name, isDryRun) })
         guard !isDryRun else { return settings.plan(["hold the drive of \(name)"]) }
         settings.sayDone("The drive of \(name) is on hold for \(caseName).")
     }
@@ -96,8 +95,7 @@ struct HoldCommands {
         let confirming = try APITokenCommands(settings)
         for hold in holds {
             _ = try confirming.call(
-                API.ReleaseHold { ($0.caseName, $0.account) = (caseName, hold.account) },
-                confirming: \.confirmation)
+                API.ReleaseHold { ($0.caseName, $0.account) = (caseName, hold.account) })
         }
         settings.sayDone("\(caseName) no longer holds \(list).")
     }

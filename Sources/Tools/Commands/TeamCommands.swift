@@ -45,13 +45,17 @@ struct TeamCommands {
                             "Creates team:design.")
                     ], arguments: [name],
                     sections: [
-                        HelpSection("Options", [manager, quota, region, dryRun]), connection,
+                        HelpSection("Options", [manager, quota, region, dryRun]),
+                        APITokenCommands.confirmation, connection,
                     ],
                     action: CommandAction { try TeamCommands($0).create() }),
                 Command(
                     "set", summary: "Change a team drive's quota. For administrators.",
                     arguments: [name],
-                    sections: [HelpSection("Options", [newQuota, dryRun]), connection],
+                    sections: [
+                        HelpSection("Options", [newQuota, dryRun]), APITokenCommands.confirmation,
+                        connection,
+                    ],
                     action: CommandAction { try TeamCommands($0).setQuota() }),
                 policyCommand,
                 Command(
@@ -64,11 +68,13 @@ struct TeamCommands {
                     "delete", summary: "Delete a team drive. For administrators.",
                     discussion: "Its members and links lose access at once. It can be restored for "
                         + "30 days, or as the setting `teams.restore-time` says.",
-                    arguments: [name], sections: [confirmed, connection],
+                    arguments: [name],
+                    sections: [confirmed, APITokenCommands.confirmation, connection],
                     action: CommandAction { try TeamCommands($0).delete() }),
                 Command(
                     "restore", summary: "Restore a deleted team drive. For administrators.",
-                    arguments: [name], sections: [options, connection],
+                    arguments: [name],
+                    sections: [options, APITokenCommands.confirmation, connection],
                     action: CommandAction { try TeamCommands($0).restore() }),
                 Command(
                     "empty-trash", summary: "Empty a team drive's trash. For its managers.",
@@ -111,7 +117,7 @@ struct TeamCommands {
             }
             return settings.plan(["create team:\(name)"])
         }
-        let team = try client.call(
+        let team = try APITokenCommands(settings).call(
             API.CreateTeam {
                 $0.region = settings[Self.region]
                 ($0.name, $0.manager, $0.quota) = (
@@ -128,7 +134,7 @@ struct TeamCommands {
         guard try proceed(to: "set the quota of team:\(name) to \(shortByteCount(quota))") else {
             return
         }
-        try client.call(API.UpdateTeam { ($0.name, $0.quota) = (name, quota) })
+        try APITokenCommands(settings).call(API.UpdateTeam { ($0.name, $0.quota) = (name, quota) })
         settings.sayDone()
     }
 
@@ -136,20 +142,20 @@ struct TeamCommands {
         let user = settings[Self.user]
         guard try proceed(to: "make \(user) a manager of team:\(name)") else { return }
         _ = try APITokenCommands(settings).call(
-            API.AppointManager { ($0.name, $0.user) = (name, user) }, confirming: \.confirmation)
+            API.AppointManager { ($0.name, $0.user) = (name, user) })
         settings.sayDone("\(user) is a manager of team:\(name).")
     }
 
     private func delete() throws {
         guard try proceed(to: "delete team:\(name)") else { return }
         try settings.confirmOnTerminal("deletes team:\(name) for all its members")
-        try client.call(API.DeleteTeam { $0.name = name })
+        try APITokenCommands(settings).call(API.DeleteTeam { $0.name = name })
         settings.sayDone("Deleted team:\(name). `cairn team restore \(name)` brings it back.")
     }
 
     private func restore() throws {
         guard try proceed(to: "restore team:\(name)") else { return }
-        try client.call(API.RestoreTeam { $0.name = name })
+        try APITokenCommands(settings).call(API.RestoreTeam { $0.name = name })
         settings.sayDone("Restored team:\(name).")
     }
 

@@ -75,6 +75,10 @@ package struct OperationDefinition: Sendable {
         self.retryWithoutKey = retryWithoutKey
     }
 
+    package var needsRecentLogin: Bool {
+        access == .recentLogin || access == .administrator && method != .get
+    }
+
     package var acceptsIdempotencyKey: Bool { method != .get && retryWithoutKey == nil }
 
     /// The `retryWithoutKey` of a POST that changes nothing.
@@ -93,6 +97,9 @@ package enum Access: Sendable {
     case twoFactorSetup
     /// Accepts a login session, but no API token. For operations that manage credentials.
     case session
+    /// Accepts a session whose user has logged in, or confirmed their login, in the last ten minutes.
+    /// For operations that could turn a stolen session into lasting access.
+    case recentLogin
     /// Accepts a login session or an API token.
     case read
     /// Accepts a login session, or an API token that isn't read-only.
@@ -101,7 +108,8 @@ package enum Access: Sendable {
     case readOrLink
     /// Accepts a login session, an API token that isn't read-only, or a public link.
     case writeOrLink
-    /// An administrator's session or API token. Read-only tokens may only use GET.
+    /// A GET accepts an administrator's session or administrative token. Every other method grants
+    /// access or destroys data sooner or later, and so needs a recent login.
     case administrator
 
     package var acceptsLinks: Bool { self == .readOrLink || self == .writeOrLink }

@@ -54,6 +54,7 @@ package struct OpenAPIDocument {
             ("operationId", .string(Operation.name)), ("summary", .string(definition.summary)),
             ("security", Self.security(for: definition.access)),
         ]
+        if definition.needsRecentLogin { members.append(("x-needs-recent-login", .boolean(true))) }
         if let retry = definition.retryWithoutKey {
             members.append(("description", .string("Ignores `Idempotency-Key`. " + retry)))
         }

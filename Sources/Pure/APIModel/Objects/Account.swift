@@ -104,17 +104,22 @@ extension API {
         ]
     }
 
-    /// A session or a token, without its secret.
+    /// A way into an account, without its secret. Only sessions, tokens and keys have an id.
     package struct Token: APIObject {
         package enum Kind: String, APIEnumeration {
-            case session, program, administrator
+            case session, program, administrator, password, passkey
+            case identity = "sso_identity"
             case accessKey = "access_key"
         }
+
+        package enum Scope: String, APIEnumeration { case files, administration }
 
         package var id = ""
         package var kind = Kind.session
         package var name = ""
-        package var created = WallTime.zero
+        package var scope = Scope.files
+        package var isBlocked = false
+        package var created: WallTime?
         package var address: String?
         package var expires: WallTime?
         package var isReadOnly = false
@@ -125,7 +130,11 @@ extension API {
             .required("token_id", \.id),
             .required("kind", \.kind),
             .required("name", \.name),
-            .required("created_at", \.created),
+            .required("scope", \.scope),
+            .required(
+                "is_blocked", \.isBlocked,
+                "Its login lacks the second factor that the cluster requires."),
+            .nullable("created_at", \.created),
             .nullable("address", \.address, "The address from which it was created."),
             .nullable("expires_at", \.expires),
             .required("is_read_only", \.isReadOnly),
@@ -168,19 +177,4 @@ extension API {
         ]
     }
 
-    /// The fields with which a session whose login isn't recent authenticates again, in order to
-    /// create or remove credentials.
-    package struct Confirmation: FieldTable {
-        package var password: String?
-        package var code: String?
-
-        package init() {}
-        package static let fields: [Field<Self>] = [
-            .optional(
-                "current_password", \.password,
-                "Your own password. Needed if your login is more than ten minutes old."),
-            .optional(
-                "code", \.code, "Your two-factor code or a recovery code, with `current_password`."),
-        ]
-    }
 }

@@ -52,6 +52,10 @@ extension API {
         package var uploadCount: Int?
         package var isDisabled: Bool?
         package var blockedBy: String?
+        package var url: String?
+        package var code: String?
+        package var isEnded: Bool?
+        package var members: [String]?
         package var expires: WallTime?
         package var grantedBy = ""
         package var granted = WallTime.zero
@@ -71,6 +75,15 @@ extension API {
                 "The result of all shares for this recipient."),
             .optional("has_password", \.hasPassword), .clearable("download_limit", \.downloadLimit),
             .optional("download_count", \.downloadCount), .optional("is_disabled", \.isDisabled),
+            .optional(
+                "share_link", \.url,
+                "Only for the link's creator and for owners, and not with a read-only token."),
+            .optional("short_code", \.code),
+            .optional(
+                "is_ended", \.isEnded,
+                "Its creator has lost access, so it gives none until it is adopted."),
+            .optional(
+                "members", \.members, "The users in a group. Only in a team's list of shares."),
             .optional("blocked_by", \.blockedBy, "The policy that keeps the link from working."),
             .clearable("upload_limit", \.uploadLimit, uploadLimitSummary),
             .clearable("upload_file_limit", \.uploadFileLimit, uploadFileLimitSummary),
@@ -96,14 +109,12 @@ extension API {
 
     package struct NewLink: APIObject {
         package var share = Share()
-        package var url = ""
-        package var code = ""
+        package var url: String { share.url ?? "" }
+        package var code: String { share.code ?? "" }
 
         package init() {}
         package static let fields: [Field<Self>] =
-            Field.embedding(\.share, Share.fields) + [
-                .required("share_link", \.url), .required("short_code", \.code),
-            ]
+            Field.embedding(\.share, Share.fields)
     }
 
     /// Who has access to an item.
@@ -142,6 +153,7 @@ extension API {
         package var permission = SharePermission.read
         package var sharedBy = ""
         package var sharedByUser: String?
+        package var sharedByID: String?
         package var isTeam: Bool?
         package var shared = WallTime.zero
         package var expires: WallTime?
@@ -152,6 +164,7 @@ extension API {
             .required("permission", \.permission),
             .required("shared_by", \.sharedBy, "The sharer's display name."),
             .nullable("shared_by_user", \.sharedByUser, "The sharer's unique user name."),
+            .optional("shared_by_id", \.sharedByID),
             .optional("is_team", \.isTeam, "The item is the root of the team drive `name`."),
             .required("shared_at", \.shared), .nullable("expires_at", \.expires),
         ]

@@ -77,7 +77,27 @@ extension API {
             .optional(
                 "code", \.code,
                 "A two-factor code or a recovery code. Not needed after a recent login."),
-            .defaulted("revoke_tokens", \.revokesTokens, "Also revoke all API tokens."),
+            .defaulted(
+                "revoke_tokens", \.revokesTokens,
+                "Also close every other way in: tokens, keys, passkeys and a linked identity."),
+        ]
+    }
+
+    package struct ConfirmLogin: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .post, "me/confirm",
+            "Enter your password again, after the error `confirmation_required`. The login then counts as recent for ten minutes.",
+            access: .session, retryWithoutKey: "A retry needs a new two-factor code.")
+
+        package var password = ""
+        package var code: String?
+
+        package init() {}
+
+        package static let fields: [Field<Self>] = [
+            .required("password", \.password),
+            .optional("code", \.code, "A two-factor code or a recovery code."),
         ]
     }
 
@@ -135,56 +155,81 @@ extension API {
         package static let fields: [Field<Self>] = []
     }
 
+    package struct ListCredentials: APIOperation {
+        package typealias Output = ResultPage<Token>
+        package static let definition = OperationDefinition(
+            .get, "me/credentials", "List every way into your account.", access: .anyLogin)
+
+        package init() {}
+
+        package static let fields: [Field<Self>] = []
+    }
+
+    package struct ListAccountCredentials: APIOperation {
+        package typealias Output = ResultPage<Token>
+        package static let definition = OperationDefinition(
+            .get, "admin/users/{user_id}/credentials", "List every way into an account.",
+            access: .administrator)
+
+        package var user = ""
+
+        package init() {}
+
+        package static let fields: [Field<Self>] = [.path("user_id", \.user)]
+    }
+
     package struct CreateToken: APIOperation {
         package typealias Output = NewToken
         package static let definition = OperationDefinition(
-            .post, "me/tokens", "Create an API token. It is shown only once.", access: .session,
+            .post, "me/tokens", "Create an API token. It is shown only once.", access: .recentLogin,
             status: 201)
 
         package var name = ""
         package var isReadOnly = false
-        package var confirmation = Confirmation()
+        package var scope = Token.Scope.files
 
         package init() {}
         package static let fields: [Field<Self>] =
             [
                 .required("name", \.name),
                 .defaulted("is_read_only", \.isReadOnly),
-            ] + Field.embedding(\.confirmation, Confirmation.fields)
+                .defaulted(
+                    "scope", \.scope,
+                    "`administration` also reads what an administrator or auditor may, for 90 days."
+                ),
+            ]
     }
 
     package struct CreateAccessKey: APIOperation {
         package typealias Output = NewAccessKey
         package static let definition = OperationDefinition(
             .post, "me/access-keys", "Create an access key for S3. It is shown only once.",
-            access: .session, status: 201)
+            access: .recentLogin, status: 201)
 
         package var name = ""
         package var isReadOnly = false
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
             [
                 .required("name", \.name),
                 .defaulted("is_read_only", \.isReadOnly),
-            ] + Field.embedding(\.confirmation, Confirmation.fields)
+            ]
     }
 
     package struct RevokeToken: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "me/tokens/{token_id}", "Revoke a session, token or access key.",
-            access: .session)
+            access: .recentLogin)
 
         package var token = ""
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
             [
                 .path("token_id", \.token)
-            ] + Field.embedding(\.confirmation, Confirmation.fields)
+            ]
     }
 
     package struct FindRecipients: APIOperation {

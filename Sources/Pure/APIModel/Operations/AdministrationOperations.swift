@@ -32,8 +32,7 @@ extension API {
         package typealias Output = Invitation
         package static let definition = OperationDefinition(
             .post, "admin/users",
-            "Create an account. Its first login link is shown only once. Creating an "
-                + "administrator needs a session with a recent login, or `current_password`.",
+            "Create an account. Its first login link is shown only once.",
             access: .administrator, status: 201)
 
         package var name = ""
@@ -41,7 +40,6 @@ extension API {
         package var email: String?
         package var isAdministrator = false
         package var quota: Int?
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -51,7 +49,7 @@ extension API {
                 .optional("email", \.email),
                 .defaulted("is_administrator", \.isAdministrator),
                 .optional("quota", \.quota),
-            ] + Field.embedding(\.confirmation, Confirmation.fields)
+            ]
     }
 
     package struct UpdateAccount: APIOperation {
@@ -66,7 +64,6 @@ extension API {
         package var quota: Int??
         package var isAuditor: Bool?
         package var resetsPassword = false
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -78,9 +75,8 @@ extension API {
                 .optional("is_auditor", \.isAuditor, "Appointing an auditor needs a recent login."),
                 .defaulted(
                     "reset_password", \.resetsPassword,
-                    "Also revokes the sessions and API tokens of the account. Needs a session with "
-                        + "a recent login, or `current_password`."),
-            ] + Field.embedding(\.confirmation, Confirmation.fields)
+                    "Also closes every other way into the account."),
+            ]
     }
 
     package struct ListGroups: APIOperation {

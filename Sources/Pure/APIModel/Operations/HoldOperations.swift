@@ -34,12 +34,11 @@ extension API {
         package static let definition = OperationDefinition(
             .post, "holds",
             "Put a drive on legal hold. For auditors. From the response on, the drive loses nothing.",
-            access: .session)
+            access: .recentLogin)
 
         package var caseName = ""
         package var name = ""
         package var isDryRun = false
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -47,7 +46,7 @@ extension API {
                 .required("case", \.caseName, "Lowercase letters, digits, dots and hyphens."),
                 .required("name", \.name, "A user's name, or `team:NAME`."),
                 .defaulted("dry_run", \.isDryRun, "Only checks the request."),
-            ] + Field.embedding(\.confirmation, Confirmation.fields)
+            ]
     }
 
     package struct ReleaseHold: APIOperation {
@@ -55,16 +54,14 @@ extension API {
         package static let definition = OperationDefinition(
             .post, "holds/{case}/accounts/{account_id}/release",
             "Release a hold. For auditors. After its last hold, a drive drops its expired data.",
-            access: .session)
+            access: .recentLogin)
 
         package var caseName = ""
         package var account = ""
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
             [.path("case", \.caseName), .path("account_id", \.account)]
-            + Field.embedding(\.confirmation, Confirmation.fields)
     }
 
     package enum RecordType: String, APIEnumeration {
@@ -186,11 +183,10 @@ extension API {
             access: .administrator)
 
         package var user = ""
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
-            [.path("user_id", \.user)] + Field.embedding(\.confirmation, Confirmation.fields)
+            [.path("user_id", \.user)]
     }
 
     package struct EraseAccount: APIOperation {
@@ -201,11 +197,10 @@ extension API {
             access: .administrator)
 
         package var user = ""
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
-            [.path("user_id", \.user)] + Field.embedding(\.confirmation, Confirmation.fields)
+            [.path("user_id", \.user)]
     }
 }
 

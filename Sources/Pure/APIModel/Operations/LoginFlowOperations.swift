@@ -33,15 +33,13 @@ extension API {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "me/login-flows", "Let an app fetch an API token for your account.",
-            access: .session)
+            access: .recentLogin)
 
         package var flow = ""
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
             [.required("flow", \.flow, "The fragment of the address that the app has opened.")]
-            + Field.embedding(\.confirmation, Confirmation.fields)
     }
 
     package struct NewLoginFlow: APIObject {

@@ -77,13 +77,10 @@ extension API {
         package typealias Output = PasskeyChallenge
         package static let definition = OperationDefinition(
             .post, "me/passkeys/challenge", "Get the challenge for a new passkey.",
-            access: .session, retryWithoutKey: OperationDefinition.changesNothing)
-
-        package var confirmation = Confirmation()
+            access: .recentLogin, retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}
-        package static let fields: [Field<Self>] = Field.embedding(
-            \.confirmation, Confirmation.fields)
+        package static let fields: [Field<Self>] = []
     }
 
     package struct AddPasskey: APIOperation {
@@ -110,15 +107,14 @@ extension API {
     package struct RemovePasskey: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "me/passkeys/{passkey_id}", "Remove a passkey.", access: .session)
+            .delete, "me/passkeys/{passkey_id}", "Remove a passkey.", access: .recentLogin)
 
         package var id = ""
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
             [
                 .path("passkey_id", \.id)
-            ] + Field.embedding(\.confirmation, Confirmation.fields)
+            ]
     }
 }

@@ -68,11 +68,9 @@ extension API {
             access: .administrator)
 
         package var policy = Policy()
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
             Field.embedding(\.policy, Policy.fields)
-            + Field.embedding(\.confirmation, Confirmation.fields)
     }
 }

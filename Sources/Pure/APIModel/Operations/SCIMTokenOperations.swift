@@ -4,14 +4,11 @@ extension API {
         package typealias Output = SCIMToken
         package static let definition = OperationDefinition(
             .post, "admin/scim-token",
-            "Create the SCIM token, and revoke the previous one. Needs a session with a recent "
-                + "login, or `current_password`.", access: .administrator, status: 201)
-
-        package var confirmation = Confirmation()
+            "Create the SCIM token, and revoke the previous one. It lasts a year.",
+            access: .administrator, status: 201)
 
         package init() {}
-        package static let fields: [Field<Self>] = Field.embedding(
-            \.confirmation, Confirmation.fields)
+        package static let fields: [Field<Self>] = []
     }
 
     package struct RevokeSCIMToken: APIOperation {

@@ -44,7 +44,7 @@ extension API {
     package struct CreateLink: APIOperation {
         package typealias Output = NewLink
         package static let definition = OperationDefinition(
-            .post, "shares/public", "Create a public link. It is shown only once.", access: .write,
+            .post, "shares/public", "Create a public link.", access: .write,
             status: 201)
 
         package var item = ""
@@ -92,12 +92,16 @@ extension API {
         package var uploadLimit: Int??
         package var uploadFileLimit: Int??
         package var isDisabled: Bool?
+        package var adopts = false
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .path("share_id", \.id), .optional("permission", \.permission),
             .clearable("expiry", \.expires), .clearable("password", \.password),
             .clearable("download_limit", \.downloadLimit), .optional("is_disabled", \.isDisabled),
+            .defaulted(
+                "adopt", \.adopts,
+                "Take the share over from its creator. That revives an ended one."),
             .clearable("upload_limit", \.uploadLimit, Share.uploadLimitSummary),
             .clearable("upload_file_limit", \.uploadFileLimit, Share.uploadFileLimitSummary),
         ]
@@ -120,9 +124,82 @@ extension API {
             .get, "shared-with-me", "List the items that are shared with you.", access: .read)
 
         package var paging = Paging()
+        package var isDeclined = false
 
         package init() {}
-        package static let fields: [Field<Self>] = Field.embedding(\.paging, Paging.fields)
+        package static let fields: [Field<Self>] =
+            Field.embedding(\.paging, Paging.fields) + [
+                .defaulted(
+                    "declined", \.isDeclined, in: .query,
+                    "List the shares that you have declined instead.")
+            ]
+    }
+
+    package struct UpdateIncomingShare: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .patch, "shared-with-me/{file_id}", "Decline a share, or take that back.",
+            access: .write)
+
+        package var item = ""
+        package var isDeclined = true
+
+        package init() {}
+
+        package static let fields: [Field<Self>] = [
+            .path("file_id", \.item), .required("is_declined", \.isDeclined),
+        ]
+    }
+
+    package struct ListBlockedUsers: APIOperation {
+        package typealias Output = ResultPage<UserName>
+        package static let definition = OperationDefinition(
+            .get, "me/blocked-users", "List the users that you have blocked.", access: .read)
+
+        package init() {}
+
+        package static let fields: [Field<Self>] = []
+    }
+
+    package struct BlockUser: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .put, "me/blocked-users/{user_id}", "Hide a user's shares and requests for access.",
+            access: .write)
+
+        package var user = ""
+
+        package init() {}
+
+        package static let fields: [Field<Self>] = [.path("user_id", \.user)]
+    }
+
+    package struct UnblockUser: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "me/blocked-users/{user_id}", "Show a user's shares again.", access: .write)
+
+        package var user = ""
+
+        package init() {}
+
+        package static let fields: [Field<Self>] = [.path("user_id", \.user)]
+    }
+
+    package struct ListTeamShares: PagedOperation {
+        package typealias Output = ResultPage<OutgoingShare>
+        package static let definition = OperationDefinition(
+            .get, "teams/{name}/shares",
+            "List everybody who can reach anything in a team drive. For its managers.",
+            access: .read)
+
+        package var name = ""
+        package var paging = Paging()
+
+        package init() {}
+
+        package static let fields: [Field<Self>] =
+            [.path("name", \.name)] + Field.embedding(\.paging, Paging.fields)
     }
 
     package struct ListSharedByMe: PagedOperation {

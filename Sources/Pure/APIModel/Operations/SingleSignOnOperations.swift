@@ -35,13 +35,10 @@ extension API {
         package typealias Output = ProviderRedirect
         package static let definition = OperationDefinition(
             .post, "me/sso", "Begin a login that links your account to the identity provider.",
-            access: .session, retryWithoutKey: OperationDefinition.changesNothing)
-
-        package var confirmation = Confirmation()
+            access: .recentLogin, retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}
-        package static let fields: [Field<Self>] = Field.embedding(
-            \.confirmation, Confirmation.fields)
+        package static let fields: [Field<Self>] = []
     }
 
     package struct FinishProviderLogin: APIOperation {
@@ -69,13 +66,11 @@ extension API {
     package struct UnlinkIdentity: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "me/sso", "Unlink your account from the identity provider.", access: .session)
-
-        package var confirmation = Confirmation()
+            .delete, "me/sso", "Unlink your account from the identity provider.",
+            access: .recentLogin)
 
         package init() {}
-        package static let fields: [Field<Self>] = Field.embedding(
-            \.confirmation, Confirmation.fields)
+        package static let fields: [Field<Self>] = []
     }
 
     package struct BackChannelLogOut: APIOperation {
@@ -132,7 +127,6 @@ extension API {
         package var groupsClaim = ""
         package var administratorGroup = ""
         package var secret: String?
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -145,7 +139,7 @@ extension API {
                 .defaulted("groups_claim", \.groupsClaim),
                 .defaulted("admin_group", \.administratorGroup),
                 .optional("client_secret", \.secret, "If absent, the stored secret stays."),
-            ] + Field.embedding(\.confirmation, Confirmation.fields)
+            ]
     }
 
     package struct RemoveIdentityProvider: APIOperation {
@@ -153,11 +147,8 @@ extension API {
         package static let definition = OperationDefinition(
             .delete, "admin/sso", "Turn single sign-on off.", access: .administrator)
 
-        package var confirmation = Confirmation()
-
         package init() {}
-        package static let fields: [Field<Self>] = Field.embedding(
-            \.confirmation, Confirmation.fields)
+        package static let fields: [Field<Self>] = []
     }
 
     package struct CheckIdentityProvider: APIOperation {

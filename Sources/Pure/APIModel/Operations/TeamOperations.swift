@@ -112,17 +112,14 @@ extension API {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "teams/{name}/managers",
-            "Appoint a manager, and notify all managers. Needs a session with a recent login, "
-                + "or `current_password`.", access: .administrator)
+            "Appoint a manager, and notify all managers.", access: .administrator)
 
         package var name = ""
         package var user = ""
-        package var confirmation = Confirmation()
 
         package init() {}
         package static let fields: [Field<Self>] =
             [.path("name", \.name), .required("user", \.user)]
-            + Field.embedding(\.confirmation, Confirmation.fields)
     }
 
     package struct ListTeamTrash: PagedOperation {

@@ -8,22 +8,30 @@ internal import Schema
 // 2. An expired token matches no account, and a sweep removes it.
 // 3. A password or a session that has been revoked creates no token, even if the gateway checked it
 //    before the revocation.
+// 4. A token records whether its login has proved a second factor, and passes that on.
+// 5. An administrative API token expires.
 extension Transaction {
     func createAccountToken(
-        _ create: CreateAccountToken, method: LoginMethod? = nil, logoutKeys: [LogoutKey] = []
+        _ create: CreateAccountToken, method: LoginMethod? = nil, _ new: NewSession? = nil
     ) throws(Failure) -> ControlAnswer {
         let account = try account(create.account)
         guard account.status == .active else { throw refusal(.accountNotActive, create.account) }
         if create.kind == .administrator, !account.isAdministrator {
             throw refusal(.forbidden, create.account)
         }
-        if let checked = create.password, try credentials(of: create.account).password != checked {
-            throw refusal(.changed, create.account)
+        if let checked = create.password {
+            guard try credentials(of: create.account).password == checked,
+                create.isSecondFactorProved == true || !account.hasSecondFactor
+            else { throw refusal(.changed, create.account) }
         }
-        if let session = create.session,
-            try bytes(at: ControlKeys.accountToken(session, of: create.account)) == nil
-        {
-            throw refusal(.noAccountToken, session)
+        var isProved =
+            create.kind == .session && (create.isSecondFactorProved == true || method != nil)
+        if let parent = create.session ?? create.replaces {
+            let key = ControlKeys.accountToken(parent, of: create.account)
+            guard let row = try row(AccountTokenRow.self, at: key) else {
+                throw refusal(.noAccountToken, parent)
+            }
+            isProved = row.isSecondFactorProved == true
         }
         _ = try Names.checked(display: create.name)
         if try bytes(at: ControlKeys.accountToken(withHash: create.hash)) != nil {
@@ -36,12 +44,24 @@ extension Transaction {
             let end = time + (try number(of: .sessionTime))
             expires = min(expires ?? end, end)
         }
+        if create.isAdministrative == true {
+            guard account.isAdministrator || account.isAuditor == true else {
+                throw refusal(.forbidden, create.account)
+            }
+            expires = min(expires ?? .max, time + ControlLimits.administrativeTokenTime)
+        }
         if let replaced = create.replaces { try redeem(replaced, of: create.account) }
         try makeSpace(for: create)
-        let token = AccountTokenRow(
+        var token = AccountTokenRow(
             kind: create.kind, hash: create.hash, name: create.name, created: time,
             expires: expires, isReadOnly: create.isReadOnly, origin: origin, method: method,
-            logoutKeys: logoutKeys)
+            logoutKeys: new?.logoutKeys ?? [], confirmed: new?.authenticated.map { min($0, time) })
+        token.isAdministrative = create.isAdministrative == true ? true : nil
+        token.isSecondFactorProved = isProved ? true : nil
+        // The approval of an app is reported, so the token that replaces it needn't be.
+        if create.kind != .session, actor != 0 {
+            try notify(create.account, of: .tokenCreated, name: create.name)
+        }
         var next = cluster.accountTokenNext ?? revision
         let number = takeUniqueNumber(from: &next, at: time)
         cluster.accountTokenNext = next
@@ -82,7 +102,7 @@ extension Transaction {
 
     func revokeSessions(_ revoke: RevokeSessions) throws(Failure) -> ControlAnswer {
         let account = try account(revoke.account)
-        try removeTokens(of: revoke.account) { $0.kind != .administrator }
+        try removeTokens(of: revoke.account) { _ in true }
         return try record(.sessionsRevoked, revoke.account, name: account.name)
     }
 

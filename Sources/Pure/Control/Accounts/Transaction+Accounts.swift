@@ -7,7 +7,7 @@ internal import Schema
 // 1. A number is never reused. Names and addresses are unique; those of a deleted account are free
 //    again.
 // 2. Once the cluster has an active administrator it keeps one.
-// 3. Deactivating an account in any way, or changing its password, ends all of its sessions.
+// 3. Changing an account's password ends its sessions. Deactivating it in any way ends all tokens.
 // 4. A deleted account has no credentials, tokens, address or groups. It can't be restored.
 extension Transaction {
     func createAccount(_ create: CreateAccount) throws(Failure) -> ControlAnswer {
@@ -59,6 +59,9 @@ extension Transaction {
         if let email = update.email {
             account.email = email.isEmpty ? nil : try Names.checked(email: email)
             if let email = account.email { try requireFree(email: email, for: update.account) }
+            if let old = before.email, old != account.email {
+                try notify(update.account, of: .emailChanged, name: old)
+            }
         }
         if let isAdministrator = update.isAdministrator {
             account.isAdministrator = isAdministrator
@@ -86,7 +89,7 @@ extension Transaction {
         var account = before
         account.status = set.status
         if set.status == .active { account.containment?.end(at: time) }
-        if set.status != .active { try removeTokens(of: set.account) { $0.kind != .administrator } }
+        if set.status != .active { try removeTokens(of: set.account) { _ in true } }
         if set.status == .deleted { try erase(&account, set.account) }
         try replace(before, with: account, set.account)
         return try record(
@@ -96,7 +99,7 @@ extension Transaction {
     /// Removes a deleted account's credentials, tokens, email address and groups (invariant 4).
     func erase(_ account: inout AccountRow, _ number: UInt64) throws(Failure) {
         account.email = nil
-        account.identity = nil
+        (account.identity, account.isSelfLinked) = (nil, nil)
         account.isAdministrator = false
         account.isAuditor = nil
         account.hasSecondFactor = false

@@ -55,9 +55,9 @@ extension Transaction {
 
     func addMembers(_ add: AddMembers) throws(Failure) -> ControlAnswer {
         var group = try group(add.group)
-        var count: UInt32 = 0
+        var (count, first) = (0 as UInt32, nil as String?)
         for account in add.accounts.map(\.account) {
-            _ = try self.account(account)
+            let name = try self.account(account).name
             let key = ControlKeys.member(account, of: add.group)
             guard try bytes(at: key) == nil else { continue }
             guard group.memberCount < limits.memberCountOfGroupMax else {
@@ -73,6 +73,12 @@ extension Transaction {
             put(bytes: [], at: ControlKeys.membership(of: account, in: add.group))
             group.memberCount += 1
             count += 1
+            first = first ?? name
+        }
+        if let first {
+            let users = count == 1 ? first : "\(first) and \(count - 1) more"
+            try notify(
+                add.group, of: .groupJoined, detail: "\(users) joined the group \(group.name)")
         }
         return try put(group, add.group, .membersAdded, count)
     }

@@ -15,22 +15,24 @@ extension Transaction {
     func setPassword(_ set: SetPassword) throws(Failure) -> ControlAnswer {
         let before = try account(set.account, at: set.revision)
         try check(set.password)
+        let wasTemporary = try credentials(of: set.account).password?.isTemporary == true
+        var account = before
+        if set.revokesTokens == true { try recover(&account, set.account, keeping: set.session) }
         var credentials = try credentials(of: set.account)
-        credentials.password = set.password
-        // A reset must also lock out an intruder who has added a passkey.
-        if set.revokesTokens == true || set.password?.isTemporary == true {
-            credentials.passkeys = []
+        let isReset = set.revokesTokens == true && !isSelfService
+        // Choosing the first password is no news to the owner.
+        if isReset || !wasTemporary && credentials.password != nil {
+            try notify(set.account, of: isReset ? .passwordReset : .passwordChanged)
         }
+        credentials.password = set.password
         try put(credentials, of: set.account)
         var login = try login(of: set.account)
         login.failureCount = 0
         login.lockedUntil = nil
         login.networks = login.networks.filter(\.isKnown).map { .known($0.name) }
         try put(login, of: set.account)
-        try removeTokens(of: set.account, but: set.session) {
-            $0.kind == .session || $0.kind != .administrator && set.revokesTokens == true
-        }
-        try replace(before, with: before, set.account)
+        try removeTokens(of: set.account, but: set.session) { $0.kind == .session }
+        try replace(before, with: account, set.account)
         return try record(.passwordSet, set.account, name: before.name)
     }
 
@@ -52,6 +54,19 @@ extension Transaction {
         var account = before
         account.hasSecondFactor = set.secondFactor != nil
         try replace(before, with: account, set.account)
+        try removeTokens(of: set.account, but: set.session) {
+            $0.kind == .session && $0.method == nil
+        }
+        if let number = set.session {
+            var session = try session(AccountSession(account: set.account, session: number))
+            session.isSecondFactorProved =
+                account.hasSecondFactor || session.method != nil ? true : nil
+            try put(session, at: ControlKeys.accountToken(number, of: set.account))
+        }
+        if account.hasSecondFactor || before.hasSecondFactor {
+            try notify(
+                set.account, of: account.hasSecondFactor ? .twoFactorEnabled : .twoFactorDisabled)
+        }
         return try record(.secondFactorSet, set.account, name: account.name)
     }
 

@@ -18,6 +18,7 @@ extension Transaction {
         guard actor == 0 else { throw refusal(.forbidden, actor) }
         switch change.step {
         case .raise(let alert): try raise(alert)
+        case .clearNotice(let notice): remove(ControlKeys.pending(notice))
         case .markDelivered(let mark):
             var log = try alertLog()
             log.delivered = max(log.delivered, min(mark.last, log.last))
@@ -81,6 +82,7 @@ extension Transaction {
 
     func alerts(_ query: AlertsQuery) throws(Failure) -> AlertsAnswer {
         var answer = AlertsAnswer(log: try alertLog())
+        answer.notices = try pendingNotices(after: query.noticesAfter)
         guard answer.log.last > query.after else { return answer }
         for kind in AlertKind.allCases { answer.alerts += try alerts(of: kind, after: query.after) }
         answer.alerts.sort { $0.sequence < $1.sequence }

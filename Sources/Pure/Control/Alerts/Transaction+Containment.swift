@@ -3,9 +3,10 @@ package import Schema
 
 // Containing an account that may have been taken over.
 //
-// 1. The account is disabled, which suspends its links. It loses its password, passkeys and tokens.
+// 1. The account is disabled, which suspends its links. Every way into it is closed.
 // 2. Only an administrator can enable it again. An identity provider can't.
-// 3. The links that it created during the takeover never work again.
+// 3. The links that it created or changed during the takeover never work again. Its shares from
+//    that time end, until an owner adopts them.
 extension Transaction {
     private static let suspectPeriodCountMax = 8
 
@@ -22,11 +23,9 @@ extension Transaction {
         var account = before
         account.status = .disabled
         account.containment = Containment(isActive: true, periods: periods + [period])
+        try recover(&account, contain.account)
         try replace(before, with: account, contain.account)
-        try removeTokens(of: contain.account) { _ in true }
-        var credentials = try credentials(of: contain.account)
-        (credentials.password, credentials.passkeys) = (nil, [])
-        try put(credentials, of: contain.account)
+        try notify(contain.account, of: .contained)
         return try record(.accountContained, contain.account, name: account.name)
     }
 }

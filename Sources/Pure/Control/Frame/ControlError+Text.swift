@@ -83,6 +83,8 @@ extension ControlErrorCode {
         case .lastAdministrator: "last_administrator"
         case .accountContained: "account_contained"
         case .administratorProtected: "administrator_protected"
+        case .notProvisioned: "not_provisioned"
+        case .identityFixed: "identity_fixed"
         case .tooManyAccounts: "too_many_accounts"
         case .displayNameMalformed: "display_name_malformed"
         case .emailMalformed: "email_malformed"
@@ -296,8 +298,12 @@ extension ControlError: CustomStringConvertible {
         case .accountContained:
             "\(account) is contained; release it with `cairn admin user contain --undo`"
         case .administratorProtected:
-            "\(account) is an administrator or auditor, which provisioning can't take over; "
+            "\(account) is the local administrator, which provisioning can't change; "
                 + "change it with `cairn admin user set`"
+        case .notProvisioned:
+            "provisioning didn't create \(name); an administrator can hand it over with `cairn admin sso adopt \(name)`"
+        case .identityFixed:
+            "provisioning can't change who logs in as \(name); an administrator can, with `cairn admin sso link \(name) EXTERNAL_ID`"
         case .tooManyAccountTokens:
             "\(account) has \(limit) tokens, the most allowed; revoke some"
         case .requestReused:

@@ -109,6 +109,7 @@ final class Transaction: TypedRows {
             cluster.selfServiceCount = (cluster.selfServiceCount ?? 0) + 1
         }
         cluster.changeNext += 1
+        try noteAccessChange(kind)
         // Remove more rows than are added, so that the trail shrinks after its limit was lowered.
         try trimTrail(countMax: 2)
         return ControlAnswer(number: subject, revision: revision)

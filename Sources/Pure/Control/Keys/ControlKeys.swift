@@ -56,6 +56,7 @@ internal import Schema
 ///   122  suspect networks                     → SuspectNetworksRow
 ///   123  provisioned      | kind (1) | number → ProvisionedRow; kind 0 has the token's SHA-256
 ///   124  provisioned name | kind (1) | 0 and folded name, or 1 and external id → number
+///   125  pending notice   | subject | event | revision → PendingNotice
 enum ControlKeys {
     enum Table: UInt8, CaseIterable {
         case cluster = 0
@@ -110,6 +111,7 @@ enum ControlKeys {
         case suspectNetworks = 122
         case provisioned = 123
         case provisionedName = 124
+        case pendingNotice = 125
     }
 
     static let cluster = table(.cluster)

@@ -22,6 +22,7 @@ extension Transaction {
         passkey.created = time
         credentials.passkeys.append(passkey)
         try put(credentials, of: number)
+        try notify(number, of: .passkeyAdded)
         return try record(.passkeyAdded, number, name: account.name)
     }
 

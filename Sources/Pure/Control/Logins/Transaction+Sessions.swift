@@ -22,17 +22,21 @@ extension Transaction {
         case .passkeyLogin(let step): try passkeyLogin(step)
         case .refresh(let step): try refreshSession(step)
         case .endReusedSession(let step): try endReusedSession(step)
+        case .confirm(let step):
+            try confirm(step.owner, isSecondFactorProved: step.isSecondFactorProved)
+        case .assign(let step): try assignIdentity(step)
         }
     }
 
     func authorise(_ change: ChangeLogins, by account: AccountRow) throws(Failure) {
         let isAllowed =
             switch change.step {
-            case .setProvider: account.isAdministrator
+            case .setProvider, .assign: account.isAdministrator
             case .unlink(let step): step.account == actor || account.isAdministrator
             case .addPasskey(let step): step.owner.account == actor
             case .removePasskey(let step): step.account == actor
-            case .providerLogin, .providerLogout, .link, .passkeyLogin, .refresh, .endReusedSession:
+            case .providerLogin, .providerLogout, .link, .passkeyLogin, .refresh, .endReusedSession,
+                .confirm:
                 false
             }
         guard isAllowed else { throw refusal(.forbidden, actor) }
@@ -76,14 +80,21 @@ extension Transaction {
             return try createAccountToken(
                 CreateAccountToken(
                     account: account, kind: .session, hash: new.hash, name: new.name,
-                    isReadOnly: false), method: method, logoutKeys: new.logoutKeys)
+                    isReadOnly: false), method: method, new)
         case .confirm(let owner):
             guard owner.account == account else { throw refusal(.otherIdentity) }
-            var session = try session(owner)
-            session.confirmed = time
-            try put(session, at: ControlKeys.accountToken(owner.session, of: account))
-            return ControlAnswer(number: owner.session)
+            return try confirm(owner, isSecondFactorProved: true)
         }
+    }
+
+    private func confirm(_ owner: AccountSession, isSecondFactorProved: Bool) throws(Failure)
+        -> ControlAnswer
+    {
+        var session = try session(owner)
+        session.confirmed = time
+        if isSecondFactorProved { session.isSecondFactorProved = true }
+        try put(session, at: ControlKeys.accountToken(owner.session, of: owner.account))
+        return ControlAnswer(number: owner.session)
     }
 
     /// Loads a session, and refuses one that has ended.

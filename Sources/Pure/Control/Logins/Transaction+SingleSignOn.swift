@@ -57,7 +57,9 @@ extension Transaction {
 
     /// Links an account to a user of the current provider, or to none. The sessions of its former
     /// identity end.
-    func link(_ number: UInt64, toSubject subject: String?) throws(Failure) {
+    func link(_ number: UInt64, toSubject subject: String?, isSelfLinked: Bool = false)
+        throws(Failure)
+    {
         if let subject, let other = try account(withSubject: subject), other != number {
             throw refusal(.identityTaken, other)
         }
@@ -65,6 +67,10 @@ extension Transaction {
         var account = before
         account.identity = subject.map { ExternalIdentity(issuer: issuer, subject: $0) }
         guard indexes(of: account, number) != indexes(of: before, number) else { return }
+        if subject != before.identity?.subject || isSelfLinked {
+            account.isSelfLinked = isSelfLinked ? true : nil
+            if subject != nil, before.created != time { try notify(number, of: .identityLinked) }
+        }
         try removeTokens(of: number) { $0.method == .provider }
         try replace(before, with: account, number)
     }
@@ -78,8 +84,17 @@ extension Transaction {
         guard try account(number).identity?.issuer != step.identity.issuer else {
             throw refusal(.otherIdentity)
         }
-        try link(number, toSubject: step.identity.subject)
+        try link(number, toSubject: step.identity.subject, isSelfLinked: true)
         return try record(.identityLinked, number, name: account(number).name)
+    }
+
+    func assignIdentity(_ step: AssignIdentity) throws(Failure) -> ControlAnswer {
+        guard !step.subject.isEmpty else { throw refusal(.malformed) }
+        try link(step.account, toSubject: step.subject)
+        var account = try account(step.account)
+        account.isSelfLinked = nil
+        try replace(account, with: account, step.account)
+        return try record(.identityLinked, step.account, name: account.name)
     }
 
     func unlinkIdentity(_ step: UnlinkIdentity) throws(Failure) -> ControlAnswer {

@@ -7,10 +7,12 @@ extension Transaction {
     private static let provisionedPageCountMax: UInt32 = 100
 
     func provisioned(_ query: ProvisionedQuery) throws(Failure) -> ProvisionedAnswer {
-        guard try bytes(at: ControlKeys.provisioningToken) == [UInt8](query.token) else {
+        guard let stored = try bytes(at: ControlKeys.provisioningToken),
+            stored.starts(with: [UInt8](query.token))
+        else {
             throw refusal(.noAccountToken)
         }
-        var answer = ProvisionedAnswer(count: 0)
+        var answer = ProvisionedAnswer(count: 0, tokenExpires: try Self.number(stored.suffix(8)))
         guard let kind = query.kind else { return answer }
         let countMax = min(query.countMax ?? 1, Self.provisionedPageCountMax)
         let found = try candidates(kind, query)

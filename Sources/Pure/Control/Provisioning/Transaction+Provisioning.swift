@@ -8,8 +8,9 @@ package import Schema
 // 2. Only an external id identifies a person. A new user never gets an existing account because of
 //    a matching name or email address.
 // 3. Deactivating or deleting a user disables the account and revokes all its tokens. Files stay.
-// 4. The provider can't change a local administrator, or the identity of any administrator or
-//    auditor. So its token doesn't lead to control of the cluster.
+// 4. The provider changes only accounts and groups that it has created, that are linked to the same
+//    user, or that an administrator has handed to it. It never changes the local administrator.
+// 5. It links only an account that has never had a way in. So its token opens nobody's drive.
 extension Transaction {
     func provision(_ command: Provision) throws(Failure) -> ControlAnswer {
         switch command.step {
@@ -18,15 +19,23 @@ extension Transaction {
                 remove(ControlKeys.provisioningToken)
                 return try record(.scimTokenRevoked)
             }
-            put(bytes: [UInt8](hash), at: ControlKeys.provisioningToken)
+            let expires = time + ControlLimits.provisioningTokenTime
+            put(bytes: [UInt8](hash) + [UInt8](fixed: expires), at: ControlKeys.provisioningToken)
             return try record(.scimTokenCreated)
         case .put(var put):
             _ = try Names.checked(display: put.row.name)
             put.row.isRemoved = nil
             return try put.kind == .user ? provisionUser(put) : provisionGroup(put)
         case .remove(let remove):
-            return try remove.kind == .user
-                ? deprovisionUser(remove.number) : removeGroup(RemoveGroup(group: remove.number))
+            guard remove.kind == .group else { return try deprovisionUser(remove.number) }
+            try requireManageable(group: remove.number)
+            return try removeGroup(RemoveGroup(group: remove.number))
+        case .adopt(let adopt):
+            let row = try requireVisible(adopt.kind, adopt.number).row
+            try requireUnique(row, adopt.kind, adopt.number)
+            try replaceProvisioned(adopt.kind, adopt.number, with: row)
+            return try record(
+                adopt.kind == .user ? .accountUpdated : .groupUpdated, adopt.number, name: row.name)
         }
     }
 
@@ -57,17 +66,16 @@ extension Transaction {
         return answer
     }
 
-    /// Links the account for single sign-on. An identity that its owner has linked stays, because
-    /// not every provider sends the subject as the external id.
+    /// Links a new account for single sign-on (invariant 5). Any other identity stays, because not every
+    /// provider sends the subject as the external id.
     private func follow(externalID: String?, of number: UInt64) throws(Failure) {
-        let former = try provisionedRow(.user, number)?.externalId
-        let linked = try account(number).identity?.subject
-        guard let externalID, externalID != former, linked == nil || linked == former else {
-            return
-        }
-        // Whoever logs in as an auditor can read every drive.
-        guard try account(number).isAuditor != true || externalID == linked else {
-            throw refusal(.administratorProtected, number)
+        let (account, former) = (try account(number), try provisionedRow(.user, number)?.externalId)
+        let linked = account.identity?.subject
+        guard let externalID, externalID != former, externalID != linked,
+            linked == nil || linked == former
+        else { return }
+        guard account.created == time else {
+            throw refusal(.identityFixed, number, name: account.name)
         }
         try link(number, toSubject: externalID)
     }
@@ -94,7 +102,7 @@ extension Transaction {
 
     private func setActive(_ isActive: Bool, _ number: UInt64) throws(Failure) {
         if isActive, try account(number).isContained { throw refusal(.accountContained, number) }
-        if !isActive { try removeTokens(of: number) { _ in true } }
+
         beginPart()
         _ = try setAccountStatus(
             SetAccountStatus(account: number, status: isActive ? .active : .disabled))
@@ -102,13 +110,20 @@ extension Transaction {
 
     /// Enforces invariant 4.
     private func requireManageable(_ number: UInt64, as externalID: String?) throws(Failure) {
-        let (account, row) = (try account(number), try provisionedRow(.user, number))
-        guard account.isAdministrator else { return }
-        let subject = account.identity?.subject
-        guard try !isLocalAdministrator(account), row != nil || subject != nil,
-            externalID == row?.externalId || externalID == subject
-        else {
+        let account = try account(number)
+        guard try !isLocalAdministrator(account) else {
             throw refusal(.administratorProtected, number)
+        }
+        guard
+            try provisionedRow(.user, number) != nil
+                || externalID != nil && externalID == account.identity?.subject
+        else { throw refusal(.notProvisioned, number, name: account.name) }
+    }
+
+    private func requireManageable(group number: UInt64) throws(Failure) {
+        let name = try group(number).name
+        guard try provisionedRow(.group, number) != nil else {
+            throw refusal(.notProvisioned, number, name: "group:\(name)")
         }
     }
 
@@ -118,6 +133,7 @@ extension Transaction {
         try requireUnique(put.row, .group, put.number)
         let answer: ControlAnswer
         if let number = put.number {
+            try requireManageable(group: number)
             var update = UpdateGroup(group: number, revision: put.revision)
             if try requireVisible(.group, number).row.name != put.row.name {
                 update.name = try freeName(for: put.row.name, .group, number)

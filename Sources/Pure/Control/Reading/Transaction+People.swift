@@ -50,7 +50,7 @@ extension Transaction {
             rewindTime: try number(of: .rewindTime),
             domainDrive: knownDomain.map(SharedWithMeDrives.drive(ofDomain:)),
             token: try query.token.map { (hash) throws(Failure) in try accountToken(hash).item },
-            needsSecondFactor: isFactorWanted && !item.row.hasSecondFactor ? true : nil,
+            needsSecondFactor: isFactorWanted ? true : nil,
             areLinksForbidden: try value(of: .linksAllowed).flag == false ? true : nil,
             policy: try drivePolicy(),
             auditsReads: try value(of: .auditReads).flag == true ? true : nil,
@@ -58,8 +58,10 @@ extension Transaction {
     }
 
     func accountTokens(_ query: AccountTokensQuery) throws(Failure) -> AccountTokensAnswer {
-        _ = try accountOrTeam(query.account)
-        return AccountTokensAnswer(tokens: try tokens(of: query.account))
+        let account = try accountOrTeam(query.account)
+        return AccountTokensAnswer(
+            tokens: try tokens(of: query.account),
+            logins: query.wantsLogins == true ? try logins(of: query.account, account) : [])
     }
 
     func credentials(_ query: CredentialsQuery) throws(Failure) -> CredentialsAnswer {

@@ -14,12 +14,13 @@ package import Schema
 //    none below a denial, unless an owner grants access again between the two. Expired grants don't
 //    count.
 // 3. A link gives its role on its item and below, down to items where links are denied. It gives
-//    nothing below a denial, unless an owner created it. An editor's link gives nothing once its
-//    creator could no longer create it. With both a link and an account, the higher role counts.
+//    nothing below a denial, unless an owner created it. An editor's link gives nothing on an
+//    item that its creator can't edit. With both a link and an account, the higher role counts.
 // 4. A user who has trashed an item may edit it in the trash, and so restore it. This holds as long
 //    as invariant 2 lets them edit it in its former place. In a team drive, it holds for every
 //    editor of that place.
 // 5. Grants on a file count for its conflicted copies too, as `Transaction+Copies` says.
+// 6. A grant that has ended gives nothing, but still restricts. See `Transaction+Delegation`.
 extension Transaction {
     func role(on walk: AncestorWalk) throws(Failure) -> AccessRole? {
         guard !walk.isDoomed else { return nil }
@@ -98,27 +99,36 @@ extension Transaction {
     }
 
     /// The access that grants give the actor; nil if there is none, or it is denied. Ignores the
-    /// grant to the actor's account on the item `except`.
-    func grantedRight(on walk: AncestorWalk, exceptOwnOn except: UInt64? = nil) throws(Failure)
-        -> AccessRight?
-    {
+    /// grant to the actor's account on the item `except`. Grants from `depthEnd` on can only restrict.
+    func grantedRight(
+        on walk: AncestorWalk, exceptOwnOn except: UInt64? = nil, below depthEnd: UInt32 = .max
+    ) throws(Failure) -> AccessRight? {
         guard actor.user != 0, try !isExcludedByPolicy() else { return nil }
+        func right(by places: [GrantSource]) throws(Failure) -> AccessRight? {
+            var deepest: UInt32 = 0
+            let right = try self.right(by: places, exceptOwnOn: except, below: nil, &deepest)
+            guard right != nil, deepest >= depthEnd else { return right }
+            return .lower(
+                right, try self.right(by: places, exceptOwnOn: except, below: depthEnd, &deepest))
+        }
         let places = try grantSources(on: walk)
-        let right = try right(by: places, exceptOwnOn: except)
-        guard right != nil, places.contains(where: \.isDeleted) else { return right }
-        return .lower(
-            // Invariant 5: a deleted file's grants can only restrict access to its conflicted
-            // copies.
-            right, try self.right(by: places.filter { !$0.isDeleted }, exceptOwnOn: except))
+        let all = try right(by: places)
+        guard all != nil, places.contains(where: \.isDeleted) else { return all }
+        // Invariant 5: a deleted file's grants can only restrict access to its conflicted copies.
+        return .lower(all, try right(by: places.filter { !$0.isDeleted }))
     }
 
+    /// `deepest` is raised to the rank of each grant that counts.
     private func right(
-        by places: [GrantSource], exceptOwnOn except: UInt64?
+        by places: [GrantSource], exceptOwnOn except: UInt64?, below depthEnd: UInt32?,
+        _ deepest: inout UInt32
     ) throws(Failure) -> AccessRight? {
         var (firm, added, counted) = (nil as AccessRight?, nil as AccessRight?, [] as [Principal])
         var addedBelowFirm: AccessRight?
         for place in places {
-            let found = try rights(on: place.number, withOwn: place.number != except)
+            let found = try rights(
+                on: place.number, withOwn: place.number != except, below: depthEnd)
+            deepest = max(deepest, found.deepest)
             guard !found.isClosed else { return .higher(firm, addedBelowFirm) }
             for (principal, right) in found.firm where !counted.contains(principal) {
                 counted.append(principal)
@@ -156,11 +166,13 @@ extension Transaction {
         var added: AccessRight?
         /// Whether the upward search for grants stops at this item and ignores its ancestors.
         var isLast = false
+        var deepest: UInt32 = 0
         var isClosed: Bool { isLast && firm.isEmpty }
         var isEmpty: Bool { firm.isEmpty && added == nil && !isLast }
 
         mutating func add(_ grant: GrantRow, to principal: Principal) {
             let right = AccessRight(role: grant.role, expires: grant.expires)
+            deepest = max(deepest, grant.rank)
             if grant.isFirm == true {
                 firm.append((principal, right))
             } else {
@@ -169,30 +181,40 @@ extension Transaction {
         }
     }
 
-    func rights(on item: UInt64, withOwn: Bool = true) throws(Failure) -> ItemRights {
-        guard withOwn else { return try readRights(on: item, withOwn: false) }
+    func rights(on item: UInt64, withOwn: Bool = true, below depthEnd: UInt32? = nil)
+        throws(Failure) -> ItemRights
+    {
+        guard withOwn, depthEnd == nil else {
+            return try readRights(on: item, withOwn: withOwn, below: depthEnd)
+        }
         if let known = knownRights[item] { return known }
-        let rights = try readRights(on: item, withOwn: true)
+        let rights = try readRights(on: item, withOwn: true, below: nil)
         knownRights[item] = rights
         return rights
     }
 
-    private func readRights(on item: UInt64, withOwn: Bool) throws(Failure) -> ItemRights {
+    private func readRights(on item: UInt64, withOwn: Bool, below depthEnd: UInt32?) throws(Failure)
+        -> ItemRights
+    {
+        func grant(to principal: Principal) throws(Failure) -> GrantRow? {
+            guard let grant = try liveGrant(to: principal, on: item) else { return nil }
+            return depthEnd.map { grant.rank >= $0 } == true ? nil : grant
+        }
         var rights = ItemRights()
         let own = Principal.user(actor.user)
-        if withOwn, let grant = try liveGrant(to: own, on: item) {
+        if withOwn, let grant = try grant(to: own) {
             rights.isLast = grant.isFirm == true
             guard grant.role != .denied else { return rights }
             rights.add(grant, to: own)
             if rights.isLast { return rights }
         }
         for group in actor.groups.map({ Principal.group($0.group) }) {
-            guard let grant = try liveGrant(to: group, on: item) else { continue }
+            guard let grant = try grant(to: group) else { continue }
             guard grant.role != .denied else { return ItemRights(isLast: true) }
             rights.add(grant, to: group)
         }
         guard let domain = actor.domain.map(Principal.domain),
-            let grant = try liveGrant(to: domain, on: item)
+            let grant = try grant(to: domain)
         else { return rights }
         if grant.role == .denied {
             rights.isLast = true
@@ -262,7 +284,11 @@ extension Transaction {
                 return nil
             }
         }
-        return isBelow ? link.role : nil
+        guard isBelow else { return nil }
+        // Only grants between the link's item and this one can change the creator's role.
+        let between = walk.steps.prefix { $0.number != link.item }
+        guard between.contains(where: { !$0.item.inheritsAllRights }) else { return link.role }
+        return try isBacked(link, on: walk) ? link.role : nil
     }
 
     /// Returns the link if it is enabled and its password was given.
@@ -274,16 +300,17 @@ extension Transaction {
         return link
     }
 
-    /// Whether the link's creator still has the rights to create it. The gateway supplies the
-    /// creator's groups.
-    private func isBacked(_ link: LinkRow) throws(Failure) -> Bool {
-        // A manager who has left a team must not keep access through a link.
-        guard link.isFirm != true || drive.team != nil, link.grantedBy != drive.owner else {
-            return true
-        }
-        let maker = Actor(
+    /// The user whose rights the link depends on, if any. The gateway supplies their groups.
+    func backer(of link: LinkRow) -> Actor? {
+        guard link.grantedBy != drive.owner else { return nil }
+        return Actor(
             user: link.grantedBy, groups: actor.link?.groups ?? [], domain: actor.link?.domain)
-        let walk = try walk(from: link.item)
+    }
+
+    /// Whether the link's creator could still share its item, or an item below it.
+    func isBacked(_ link: LinkRow, on below: AncestorWalk? = nil) throws(Failure) -> Bool {
+        guard let maker = backer(of: link) else { return true }
+        let walk = if let below { below } else { try self.walk(from: link.item) }
         return try asked(as: maker) { () throws(Failure) in
             isOwner ? true : try grantedRight(on: walk)?.role.includes(.editor) == true
         }

@@ -33,22 +33,28 @@ extension Transaction {
             ? true
             : try requireMayAdmit(
                 grant.principal, grant.role, until: grant.expires, on: walk)
-        let key = keys.grants(on: walk.number) + principalKey
-        let before = try row(GrantRow.self, at: key)
+        let before = try row(GrantRow.self, at: keys.grants(on: walk.number) + principalKey)
         if let before, !isOver(before.expires), !isAppointment {
             try requireMayChange(before, on: walk)
         }
-        if before == nil || isOver(before?.expires), !isAppointment {
+        if before == nil || isOver(before?.expires) || before?.isEnded == true, !isAppointment {
             try checkPolicy(forNew: grant, on: walk)
         }
         var change = before == nil ? 1 : 0
         if before == nil, Int(walk.item.grantCount ?? 0) >= limits.grantCountMax {
             change -= try removeGrants(on: walk.number, onlyExpired: true)
         }
+        // The new grant must not rest on the one that it replaces.
+        if let before { try removeGrant(before, on: walk.number) }
+        let depth = try isAppointment ? nil : depth(of: grant, isFirm: isFirm, on: walk)
         let granted = GrantRow(
             principal: grant.principal, role: grant.role, expires: grant.expires,
-            grantedBy: actor.user, granted: time, told: grant.tell, isFirm: isFirm ? true : nil)
-        try put(granted, at: key)
+            grantedBy: actor.user, granted: time, told: grant.tell, isFirm: isFirm ? true : nil,
+            depth: depth,
+            isForMember: try depth != nil ? (isMember(grant.principal) ? true : nil) : nil)
+        try putGrant(granted, on: walk.number)
+        try noteDelegator()
+        wantsDelegationCheck = true
         try updateManagers(on: walk, grant.principal, granted)
         try audit(of: walk, .granted, grant.principal, grant.role)
         try tell(of: walk, before, granted)
@@ -66,18 +72,30 @@ extension Transaction {
             throw refusal(.noGrant, item: walk.number)
         }
         if try !mayGiveUp(grant, on: walk) { try requireMayChange(grant, on: walk) }
-        try remove(key)
+        try removeGrant(grant, on: walk.number)
+        wantsDelegationCheck = true
         try updateManagers(on: walk, revoke.principal, nil)
         try audit(of: walk, .revoked, revoke.principal, grant.role)
         try tell(of: walk, grant, nil)
         return try changeAccess(of: walk, grants: -1, revoke.principal)
     }
 
+    /// Stores a grant that has ended, or whose expiry was brought forward.
+    func replace(_ grant: GrantRow, with changed: GrantRow, on walk: AncestorWalk) throws(Failure) {
+        try putGrant(changed, on: walk.number)
+        if changed.isEnded == true {
+            try updateManagers(on: walk, grant.principal, nil)
+            try audit(of: walk, .revoked, grant.principal, grant.role)
+            try tell(of: walk, grant, nil)
+        }
+        _ = try changeAccess(of: walk, grants: 0, grant.principal)
+    }
+
     /// Notifies the principal that gained or lost access.
     func tell(
         of walk: AncestorWalk, _ before: GrantRow?, _ after: GrantRow?
     ) throws(Failure) {
-        let after = after?.role == .denied ? nil : after
+        let after = after?.givesAccess == true ? after : nil
         if let told = before?.told, told != after?.told {
             try tell(told, of: walk.number, nil, before?.principal)
         }
@@ -125,9 +143,8 @@ extension Transaction {
         entry.hasAccess = grants.isEmpty ? nil : true
         let result = try add(item, entry)
         for var grant in grants {
-            guard let principal = grant.principal.keyBytes else { continue }
             grant.told = nil
-            try put(grant, at: keys.grants(on: entry.item) + principal, isNew: true)
+            try putGrant(grant, on: entry.item)
         }
         if !grants.isEmpty { drive.grantCount = (drive.grantCount ?? 0) + UInt64(grants.count) }
         return result
@@ -213,7 +230,7 @@ extension Transaction {
     }
 
     /// Checks that the actor may change or revoke this grant (invariant 1).
-    private func requireMayChange(_ grant: GrantRow, on walk: AncestorWalk) throws(Failure) {
+    func requireMayChange(_ grant: GrantRow, on walk: AncestorWalk) throws(Failure) {
         let own = try requireMayGrant(grant.role, on: walk)
         guard own.role == .owner || grant.isFirm != true else {
             throw refusal(.roleTooHigh, item: walk.number)
@@ -233,6 +250,7 @@ extension Transaction {
     /// former location, and `folder` is its destination.
     func requireMayMove(_ walk: AncestorWalk, to folder: AncestorWalk) throws(Failure) {
         if isOwner { return }
+        try requireMayEdit(allBelow: self.walk(from: walk.number))
         if try grantedRight(on: walk)?.role == .owner { return }
         let old = Array(walk.steps.dropFirst())
         let kept = Set(old.map(\.number)).intersection(folder.steps.map(\.number))
@@ -327,12 +345,22 @@ extension Transaction {
                 uploadByteCountMax: put.uploadByteCountMax,
                 uploadFileCountMax: put.uploadFileCountMax,
                 uploadedByteCount: before?.uploadedByteCount,
-                uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount),
+                uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount,
+                sealedCode: put.sealedCode ?? before?.sealedCode,
+                changed: before == nil ? nil : time),
             at: keys.link(put.token))
+        try noteDelegator()
         try self.put(bytes: [], at: keys.linked(walk.number, put.token))
         if before == nil { try countNewLink() }
         try audit(of: walk, .linkPut, put.token, put.isUploadOnly == true ? nil : put.role)
         return try changeAccess(of: walk, grants: 0)
+    }
+
+    func requireMayChange(_ link: LinkRow, on walk: AncestorWalk) throws(Failure) {
+        let own = try requireMayGrant(link.role, on: walk)
+        guard own.role == .owner || link.isFirm != true else {
+            throw refusal(.roleTooHigh, item: walk.number)
+        }
     }
 
     func remove(_ remove: RemoveLink) throws(Failure) -> DriveResult {
@@ -341,10 +369,7 @@ extension Transaction {
         }
         let walk = try visible(link.item)
         try requireInTreeOrRoot(walk)
-        let own = try requireMayGrant(link.role, on: walk)
-        guard own.role == .owner || link.isFirm != true else {
-            throw refusal(.roleTooHigh, item: walk.number)
-        }
+        try requireMayChange(link, on: walk)
         replaceFee(link.fee, with: nil)
         try self.remove(keys.link(remove.token))
         try self.remove(keys.linked(link.item, remove.token))
@@ -425,7 +450,8 @@ extension Transaction {
         }
     }
 
-    /// Describes a link, without its password.
+    /// Describes a link, without its password. Only its creator and owners get its code. Any other
+    /// editor would keep their access that way, through a link that doesn't end with theirs.
     func info(
         ofLink token: FixedBytes<32>, on walk: AncestorWalk
     ) throws(Failure) -> ShareLinkInfo {
@@ -442,9 +468,14 @@ extension Transaction {
         let role = try asked(as: visitor) { () throws(Failure) in
             walk.isInTree ? try linkRole(on: walk) : nil
         }
+        let isEnded = try isEnded(link)
+        let own = try isOwner ? .owner : grantedRight(on: self.walk(from: link.item))?.role
+        if own?.includes(isOwn ? .editor : .owner) != true { link.sealedCode = nil }
         link.password = link.password.map { _ in [] }
         link.expires = expiry(of: link)
-        return ShareLinkInfo(token: token, link: link, role: role, blockedBy: rule(blocking: link))
+        return ShareLinkInfo(
+            token: token, link: link, role: role, blockedBy: rule(blocking: link),
+            isEnded: isEnded ? true : nil)
     }
 
     func asked<Result>(
@@ -490,14 +521,14 @@ extension Transaction {
     /// grant counts.
     private func removeGrants(on number: UInt64, onlyExpired: Bool) throws(Failure) -> Int {
         let prefix = keys.grants(on: number)
-        var removed: [(key: [UInt8], grant: GrantRow)] = []
+        var removed: [GrantRow] = []
         try scan(prefix) { (rest, value) throws(Failure) in
             let grant = try decode(GrantRow.self, value, at: prefix + rest)
-            if !onlyExpired || isOver(grant.expires) { removed.append((prefix + rest, grant)) }
+            if !onlyExpired || isOver(grant.expires) { removed.append(grant) }
             return true
         }
-        for (key, grant) in removed {
-            try remove(key)
+        for grant in removed {
+            try removeGrant(grant, on: number)
             if let told = grant.told { try tell(told, of: number, nil, grant.principal) }
         }
         return removed.count

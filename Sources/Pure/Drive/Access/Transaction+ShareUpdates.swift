@@ -3,7 +3,8 @@ internal import Schema
 
 // Changes single fields of a grant or a link. The drive fills in the other fields, so concurrent
 // updates don't undo each other, and an update can't bring back a revoked share. The result needs the
-// same rights as a new share.
+// same rights as a new share. An update that repeats the stored values changes nothing, not even who
+// has created the share.
 extension Transaction {
     func update(_ update: UpdateGrant) throws(Failure) -> DriveResult {
         let walk = try shareable(update.item)
@@ -11,10 +12,23 @@ extension Transaction {
         guard let old = try liveGrant(to: update.principal, on: walk.number) else {
             throw refusal(.noGrant, item: walk.number)
         }
-        return try grant(
-            GrantAccess(
-                item: update.item, principal: update.principal, role: update.role ?? old.role,
-                expires: update.expires.map(\.value) ?? old.expires, tell: old.told))
+        let new = GrantAccess(
+            item: update.item, principal: update.principal, role: update.role ?? old.role,
+            expires: expiry(update.expires, stored: old.expires, shown: old.expires), tell: old.told
+        )
+        guard update.adopts != true, new.role == old.role, new.expires == old.expires else {
+            return try grant(new)
+        }
+        try requireMayChange(old, on: walk)
+        return result(walk.number, walk.item.name, try entry(of: walk))
+    }
+
+    /// Clients are shown whole seconds, and an expiry that a policy may have brought forward.
+    private func expiry(_ wanted: OptionalNumber?, stored: UInt64?, shown: UInt64?) -> UInt64? {
+        guard let wanted,
+            wanted.value.map({ $0 / 1_000_000_000 }) != shown.map({ $0 / 1_000_000_000 })
+        else { return stored }
+        return wanted.value
     }
 
     func update(_ update: UpdateLink) throws(Failure) -> DriveResult {
@@ -23,17 +37,28 @@ extension Transaction {
         else { throw refusal(.noLink) }
         let password = update.password ?? old.password
         let isUploadOnly = update.isUploadOnly ?? old.isUploadOnly
-        return try putLink(
-            PutLink(
-                item: update.item, token: update.token, role: update.role ?? old.role,
-                expires: update.expires.map(\.value) ?? old.expires,
-                password: update.password == [] ? nil : password,
-                downloadCountMax: update.downloadCountMax.map(\.value) ?? old.downloadCountMax,
-                isDisabled: update.isDisabled ?? old.isDisabled,
-                isUploadOnly: isUploadOnly == true ? true : nil,
-                uploadByteCountMax: update.uploadByteCountMax.map(\.value)
-                    ?? old.uploadByteCountMax,
-                uploadFileCountMax: update.uploadFileCountMax.map(\.value) ?? old.uploadFileCountMax
-            ))
+        let new = PutLink(
+            item: update.item, token: update.token, role: update.role ?? old.role,
+            expires: expiry(update.expires, stored: old.expires, shown: expiry(of: old)),
+            password: update.password == [] ? nil : password,
+            downloadCountMax: update.downloadCountMax.map(\.value) ?? old.downloadCountMax,
+            isDisabled: update.isDisabled ?? old.isDisabled,
+            isUploadOnly: isUploadOnly == true ? true : nil,
+            uploadByteCountMax: update.uploadByteCountMax.map(\.value)
+                ?? old.uploadByteCountMax,
+            uploadFileCountMax: update.uploadFileCountMax.map(\.value) ?? old.uploadFileCountMax)
+        guard update.adopts != true,
+            (new.role, new.expires, new.password, new.isDisabled) == (
+                old.role, old.expires, old.password, old.isDisabled
+            ),
+            (new.isUploadOnly == true, new.downloadCountMax) == (
+                old.isUploadOnly == true, old.downloadCountMax
+            ),
+            (new.uploadByteCountMax, new.uploadFileCountMax) == (
+                old.uploadByteCountMax, old.uploadFileCountMax
+            )
+        else { return try putLink(new) }
+        try requireMayChange(old, on: walk)
+        return result(walk.number, walk.item.name, try entry(of: walk))
     }
 }

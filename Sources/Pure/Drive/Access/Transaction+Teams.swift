@@ -47,7 +47,8 @@ extension Transaction {
         try addManager(set.firstManager)
         for var grant in former where grant.principal != .user(set.firstManager.user) {
             if grant.role == .owner, managerRefusal(of: grant) != nil { grant.role = .editor }
-            try put(grant, at: keys.grant(root.number, grant.principal))
+            grant.depth = nil
+            try putGrant(grant, on: root.number)
             try updateManagers(on: root, grant.principal, grant)
             try tell(of: root, nil, grant)
         }
@@ -77,7 +78,7 @@ extension Transaction {
     ) throws(Failure) {
         guard drive.team != nil, walk.number == WellKnownItem.root else { return }
         drive.team?.managers.removeAll { principal == .user($0.user) }
-        if let grant, grant.role == .owner {
+        if let grant, grant.role == .owner, grant.givesAccess {
             if let refusal = managerRefusal(of: grant) { throw refusal }
             drive.team?.managers.append(TeamManager(user: principal.number ?? 0, drive: grant.told))
         }

@@ -33,7 +33,18 @@ extension ConsistencyChecker {
         try forEach(.copied) { (_, _, _) throws(Failure) in copiedCount += 1 }
         if copiedCount != copyCounts.count { report("copies are counted that aren't there") }
         var grantCount: UInt64 = 0
-        try forEach(.grant) { (_, _, _) throws(Failure) in grantCount += 1 }
+        var restrictionCount = 0
+        try forEach(.grant) { (key, value, fullKey) throws(Failure) in
+            grantCount += 1
+            let grant = try rows.decode(GrantRow.self, value, at: fullKey)
+            guard grant.mayRestrict, let number = key.ordered() else { return }
+            restrictionCount += 1
+            if try rows.bytes(at: rows.keys.restriction(number, grant.principal)) == nil {
+                report("a restriction on \(number) isn't indexed")
+            }
+        }
+        try forEach(.restriction) { (_, _, _) throws(Failure) in restrictionCount -= 1 }
+        if restrictionCount < 0 { report("\(-restrictionCount) restrictions of no grant") }
         if grantCount != counted || grantCount != rows.drive.grantCount ?? 0 {
             report("\(grantCount) grants, \(counted) of them on items")
         }
@@ -46,7 +57,8 @@ extension ConsistencyChecker {
     private func auditManagers() throws(Failure) {
         guard let team = rows.drive.team, rows.drive.deleted == nil else { return }
         let granted = try rows.liveGrants(on: WellKnownItem.root)
-            .filter { $0.role == .owner && $0.expires == nil }.compactMap(\.principal.number)
+            .filter { $0.role == .owner && $0.expires == nil && $0.givesAccess }.compactMap(
+                \.principal.number)
         if granted.isEmpty || granted.sorted() != team.managers.map(\.user).sorted() {
             report("the managers are \(granted), listed \(team.managers)")
         }

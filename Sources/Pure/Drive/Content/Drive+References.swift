@@ -107,7 +107,8 @@ extension Drive {
         case .setRetention: []
         case .transaction(let transaction): ids(in: transaction)
         case .importRows(let piece): piece.rows.flatMap { ids(in: $0) }
-        case .createDrive, .sweep, .setQuota, .setTeam, .deliver, .clear, .deleteDrive, .openSlots,
+        case .createDrive, .sweep, .setQuota, .setTeam, .setDelegator, .deliver, .clear,
+            .deleteDrive, .openSlots,
             .stepSlot,
             .job, nil:
             []

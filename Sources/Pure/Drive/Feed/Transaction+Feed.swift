@@ -191,7 +191,7 @@ extension Transaction {
             var reader = KeyReader(rest)
             guard let number = reader.ordered() else { throw damaged("a grant", prefix + rest) }
             let grant = try decode(GrantRow.self, value, at: prefix + rest)
-            if isActor(grant.principal), grant.role != .denied, !isOver(grant.expires),
+            if isActor(grant.principal), grant.givesAccess, !isOver(grant.expires),
                 try item(number) != nil
             {
                 isFound = try !walk(from: number).isDoomed

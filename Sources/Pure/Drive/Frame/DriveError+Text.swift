@@ -99,6 +99,7 @@ extension DriveErrorCode {
         case .lastManager: "last_manager"
         case .managerInvalid: "manager_invalid"
         case .tooManyManagers: "too_many_managers"
+        case .tooManyBlocked: "too_many_blocked"
         case .outboxFull: "outbox_full"
         case .deliveryGap: "delivery_gap"
         case .slotFrozen: "slot_frozen"
@@ -183,6 +184,8 @@ extension DriveError: CustomStringConvertible {
         case .readLimit:
             "the request would read more than \(limit) rows; use a smaller `limit`, or change "
                 + "fewer items at once"
+        case .forbidden where self.value == 1:
+            "the folder contains items that you may not change; ask the owner"
         case .forbidden: "permission denied; ask the owner for access"
         case .cursorInvalid: "the cursor doesn't belong to this list; start again without one"
         case .resync:
@@ -281,6 +284,7 @@ extension DriveError: CustomStringConvertible {
         case .managerInvalid:
             "a manager must be a single user without an expiry date; choose a user, or another role"
         case .tooManyManagers: "the team drive has \(limit) managers, the most allowed; remove one"
+        case .tooManyBlocked: "you have blocked \(limit) users, the most allowed; unblock some"
         case .accessKept:
             "the move would change who owns the item or is denied access to it; ask an owner"
         case .fileTooLarge: "the file has \(value) bytes, and the limit is \(limit); split it"

@@ -38,6 +38,8 @@ final class Transaction: TypedRows {
     var isReplacingSave = false
     /// The earliest time for which this command has requested a cleanup sweep.
     var sweepWanted: UInt64?
+    /// Whether this command may have ended delegated grants.
+    var wantsDelegationCheck = false
     /// Whether this command has removed the last row of a deleted drive.
     var isDriveGone = false
     let ancestors: AncestorCache?
@@ -131,6 +133,7 @@ final class Transaction: TypedRows {
         (made, changedKeys) = ([], [])
         (changedRowCount, comparedGrantCount) = (0, 0)
         sweepWanted = nil
+        wantsDelegationCheck = false
         knownDigests = [:]
         knownLocks = [:]
         knownRights = [:]
@@ -145,7 +148,10 @@ final class Transaction: TypedRows {
             try noteChanges()
             return Changes(workspace.rows, ancestors)
         }
-        if drive.isCreated, drive.deleted == nil { try finishFeed() }
+        if drive.isCreated, drive.deleted == nil {
+            if wantsDelegationCheck { try beginDelegationCheck() }
+            try finishFeed()
+        }
         adoptRetentionTimes()
         try updateSweepDue()
         if let driveBefore { try notifyOfQuota(usedBefore: driveBefore.byteCountUsed) }
@@ -384,6 +390,8 @@ final class Transaction: TypedRows {
             throw refusal(.readLimit, limit: UInt64(limits.readRowCountMax))
         }
     }
+
+    var workCount: Int { lookupCount + readRowCount + 10 * changedRowCount }
 
     private func checkQueryWork() throws(Failure) {
         guard let queryWorkMax, lookupCount + readRowCount > queryWorkMax else { return }

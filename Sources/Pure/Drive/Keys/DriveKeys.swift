@@ -35,6 +35,11 @@ internal import Schema
 ///    23  incoming | drive (8)                    → series (8) | sequence: the last one accepted
 ///    24  shared   | drive (8) | item             → SharedRow
 ///    25  early    | drive (8) | item             → DeliveryRow: until the drive is created
+///   140  delegator | user (8)                    → DelegatorRow
+///   141  restriction | principal | 0 | item      → nothing: a firm grant of less than editing
+///   142  share mark | drive (8) | item           → ShareMark
+///   143  share name | folded name                → nothing: the name has been used
+///   144  incoming shares                         → IncomingSharesRow
 ///    30  audit    | sequence                     → DriveAuditRow
 ///    31  notice   | sequence                     → NoticeRow
 ///    32  download | sequence                     → DriveAuditRow: a download through a link
@@ -136,6 +141,11 @@ package struct DriveKeys: Sendable {
         case pauses = 200
         case textArrival = 53
         case vectors = 75
+        case delegator = 140
+        case restriction = 141
+        case shareMark = 142
+        case shareName = 143
+        case incomingShares = 144
     }
 
     static let space: UInt8 = 1
@@ -357,6 +367,20 @@ package struct DriveKeys: Sendable {
     func incoming(_ drive: UInt64) -> [UInt8] { key(.incoming, of: drive) }
 
     func shared(_ drive: UInt64, _ item: UInt64) -> [UInt8] { key(.shared, of: drive, item) }
+
+    func shareMark(_ drive: UInt64, _ item: UInt64) -> [UInt8] { key(.shareMark, of: drive, item) }
+
+    func delegator(_ user: UInt64) -> [UInt8] { key(.delegator, of: user) }
+
+    func restrictions(of principal: Principal) -> [UInt8] {
+        table(.restriction) + (principal.keyBytes ?? []) + [0]
+    }
+
+    func restriction(_ item: UInt64, _ principal: Principal) -> [UInt8] {
+        var key = restrictions(of: principal)
+        key.append(ordered: item)
+        return key
+    }
 
     func early(_ drive: UInt64, _ item: UInt64) -> [UInt8] { key(.early, of: drive, item) }
 

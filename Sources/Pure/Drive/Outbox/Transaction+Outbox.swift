@@ -57,10 +57,28 @@ extension Transaction {
         }
         try put(next, at: key)
         if drive.isCreated {
+            guard try hasPlace(for: delivery, in: .shared, limits.sharedCountPerDriveMax) else {
+                return
+            }
             try take(delivery.delivery, from: delivery.source)
         } else {
+            guard try hasPlace(for: delivery, in: .early, limits.sharedCountPerDriveMax / 2) else {
+                return
+            }
             try keep(delivery.delivery, from: delivery.source)
         }
+    }
+
+    /// Whether the sender's part of a list has room. A share that is left out can still be opened.
+    private func hasPlace(for delivery: DeliverToDrive, in table: DriveKeys.Table, _ countMax: Int)
+        throws(Failure) -> Bool
+    {
+        guard let shared = delivery.delivery.shared, shared.isTeam != true else { return true }
+        var item: [UInt8] = []
+        item.append(ordered: delivery.delivery.item)
+        let listed = try rows(
+            behind: keys.table(table) + [UInt8](fixed: delivery.source), countMax: countMax)
+        return listed.count < countMax || listed.contains { $0.key == item }
     }
 
     private func take(_ delivery: DeliveryRow, from source: UInt64) throws(Failure) {
@@ -80,8 +98,8 @@ extension Transaction {
             // be opened.
             guard wasThere || count < limits.sharedCountMax else { return }
             try put(shared, at: key)
-            if !wasThere {
-                count += 1
+            if !wasThere { count += 1 }
+            if !wasThere, try shared.isTeam == true ? true : !isBlocked(shared.grantedBy) {
                 try notify(
                     NoticeRow(
                         kind: .shared, time: time, user: shared.grantedBy, drive: source,
@@ -154,6 +172,7 @@ extension Transaction {
     /// The items that are shared with the owner, or with the actor if the drive isn't created yet.
     func shared(_ query: SharedQuery) throws(Failure) -> SharedAnswer {
         guard isOwningAccount || !drive.isCreated else { throw refusal(.noDrive) }
+        if query.wantsMarks == true { return try shareMarks(after: query.cursor) }
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         let prefix = keys.table(drive.isCreated ? .shared : .early)
         var answer = SharedAnswer()

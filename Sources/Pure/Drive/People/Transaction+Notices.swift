@@ -52,7 +52,7 @@ extension Transaction {
 
     /// Asks the owner for access (invariant 3).
     func requestAccess(_ request: RequestAccess) throws(Failure) -> DriveResult {
-        guard actor.user != 0, !isOwner else { return DriveResult() }
+        guard actor.user != 0, !isOwner, try !isBlocked(actor.user) else { return DriveResult() }
         let unseen = try latestNotices(after: drive.noticeSeen ?? 0).filter {
             $0.row.kind == .accessRequested && $0.row.user == actor.user
                 // Nobody marks a team drive's own notifications as seen.

@@ -51,7 +51,8 @@ extension Transaction {
     /// Whether the actor's grants don't count, because the actor is no member (invariant 4).
     func isExcludedByPolicy() throws(Failure) -> Bool {
         guard isMembersOnly else { return false }
-        let rights = try rights(on: WellKnownItem.root)
+        var rights = try rights(on: WellKnownItem.root)
+        if rights.deepest == .max { rights = try self.rights(on: WellKnownItem.root, below: .max) }
         return rights.firm.isEmpty && rights.added == nil
     }
 

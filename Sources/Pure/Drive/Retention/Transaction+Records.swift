@@ -64,7 +64,7 @@ extension Transaction {
         case .grant: row = .grant(try stored())
         case .link:
             var link: LinkRow = try stored()
-            link.password = link.password.map { _ in [] }
+            (link.password, link.sealedCode) = (link.password.map { _ in [] }, nil)
             (subject, row) = (link.item, .link(link))
         case .audit, .download:
             let audit: DriveAuditRow = try stored()

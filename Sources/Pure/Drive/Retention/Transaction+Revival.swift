@@ -114,7 +114,8 @@ extension Transaction {
             guard case .grant(var grant) = row.record.row else { throw damaged("a grant", prefix) }
             try removeRetained(row, at: prefix + pair.key)
             grant.told = nil
-            try put(grant, at: keys.grants(on: number) + pair.key)
+            try putGrant(grant, on: number)
+            wantsDelegationCheck = true
             drive.grantCount = (drive.grantCount ?? 0) + 1
         }
         return denials.isEmpty ? nil : UInt32(clamping: denials.count)

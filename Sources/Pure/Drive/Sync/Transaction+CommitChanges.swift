@@ -286,7 +286,9 @@ extension Transaction {
         let deletion = try entry(of: top.number, top.item).revision
         for (depth, step) in former.steps.enumerated() {
             let own = try liveGrant(to: .user(actor.user), on: step.number)
-            let isEditor = own.map { $0.role.includes(.editor) && $0.granted <= mark.time } ?? false
+            let isEditor =
+                own.map { $0.role.includes(.editor) && $0.givesAccess && $0.granted <= mark.time }
+                ?? false
             // An owner's grant to the account precedes all other grants on its item.
             if isEditor, own?.isFirm == true { return former }
             let isAbove = depth >= walk.steps.count - 1

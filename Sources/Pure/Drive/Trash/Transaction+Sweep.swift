@@ -9,6 +9,7 @@ internal import Schema
 // drive's next sweep.
 extension Transaction {
     func sweep() throws(Failure) {
+        try continueDelegationCheck()
         try sweepRewinds()
         try sweepWrongDates()
         try sweepUploads(expiredBefore: uploadDate)
@@ -80,7 +81,9 @@ extension Transaction {
         }
         // Work remains, so the next sweep is due now. That queues it behind drives that have waited
         // longer.
-        guard !isAnyDoomed, drive.uploadCheck == nil, drive.agingCheck == nil else {
+        guard !isAnyDoomed, drive.uploadCheck == nil, drive.agingCheck == nil,
+            drive.delegationCheck == nil
+        else {
             return provenTime
         }
         guard try nextErasure() == nil else { return provenTime }

@@ -15,6 +15,7 @@ extension Transaction {
         }
         try requireInTree(walk)
         try require(.editor, on: walk)
+        try requireMayEdit(allBelow: walk)
         var item = walk.item
         item.parent = WellKnownItem.trash
         item.trashed = TrashMark(time: time, user: actor.user, parent: walk.item.parent)

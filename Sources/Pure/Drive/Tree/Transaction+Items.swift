@@ -116,6 +116,10 @@ extension Transaction {
         } else {
             try leaveFolder(number, item, entry)
             try enterFolder(number, newItem, newEntry)
+            let isRemoved = [WellKnownItem.trash, WellKnownItem.doomed].contains(newItem.parent)
+            if !isRemoved, entry.folder != nil || item.grantCount != nil {
+                wantsDelegationCheck = true
+            }
         }
     }
 

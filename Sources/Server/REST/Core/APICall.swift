@@ -51,6 +51,7 @@ final class APICall {
             body = try await readBody(
                 isAnonymous: definition.access == .anonymous,
                 charging: authenticator.admission.memory)
+            caller = try await authenticator.rechecked(caller)
             try input.read(body: Self.json(body), .reject)
         }
         if definition.acceptsIdempotencyKey, let text = request.header("Idempotency-Key"),

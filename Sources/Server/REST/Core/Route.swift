@@ -68,12 +68,15 @@ final class Route: Sendable {
         case .anyLogin: AuthRequirement([account, .restrictedSession], writes: false)
         case .twoFactorSetup: AuthRequirement([.session, .restrictedSession], writes: true)
         case .session: AuthRequirement(.session, writes: true)
+        case .recentLogin: AuthRequirement(.session, writes: true, needsRecentLogin: true)
         case .read: AuthRequirement(account, writes: false)
         case .write: AuthRequirement(account, writes: true)
         case .readOrLink: AuthRequirement([account, .link], writes: false)
         case .writeOrLink: AuthRequirement([account, .link], writes: true)
-        case .administrator:
-            AuthRequirement(account, writes: definition.method != .get, needsAdministrator: true)
+        case .administrator where definition.needsRecentLogin:
+            AuthRequirement(
+                .session, writes: true, needsAdministrator: true, needsRecentLogin: true)
+        case .administrator: AuthRequirement(account, writes: false, needsAdministrator: true)
         }
     }
 }

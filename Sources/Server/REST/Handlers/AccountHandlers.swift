@@ -9,6 +9,7 @@ extension RESTService {
         Route(logIn), Route(getLoginLink), Route(logOut), Route(getMe), Route(changePassword),
         Route(createTwoFactorSecret), Route(enableTwoFactor), Route(disableTwoFactor),
         Route(listTokens), Route(createToken), Route(revokeToken), Route(findRecipients),
+        Route(confirmLogin), Route(listCredentials), Route(listAccountCredentials),
         Route(createAccessKey), Route(getPush), Route(subscribeToPush), Route(unsubscribeFromPush),
     ]
 
@@ -109,6 +110,14 @@ extension RESTService {
         return API.NoContent()
     }
 
+    private func confirmLogin(_ input: API.ConfirmLogin, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await authenticator.confirmLogin(
+            password: input.password, code: input.code, for: call.caller)
+        return API.NoContent()
+    }
+
     private func createTwoFactorSecret(_: API.CreateTwoFactorSecret, _ call: APICall) async throws
         -> API.TwoFactorSecret
     {
@@ -140,11 +149,30 @@ extension RESTService {
         return API.ResultPage(tokens.map { API.Token($0) }, total: tokens.count)
     }
 
+    private func listCredentials(_: API.ListCredentials, _ call: APICall) async throws
+        -> API.ResultPage<API.Token>
+    {
+        try await credentials(of: call.caller.account, call)
+    }
+
+    private func listAccountCredentials(_ input: API.ListAccountCredentials, _ call: APICall)
+        async throws -> API.ResultPage<API.Token>
+    {
+        try await credentials(of: AccountID(parameter: input.user), call)
+    }
+
+    private func credentials(of account: AccountID, _ call: APICall) async throws
+        -> API.ResultPage<API.Token>
+    {
+        let all = try await authenticator.listCredentials(of: account, for: call.caller)
+        return API.ResultPage(all.map { API.Token($0) }, total: all.count)
+    }
+
     private func createToken(_ input: API.CreateToken, _ call: APICall) async throws -> API.NewToken
     {
         let (id, secret) = try await authenticator.createToken(
             input.name, isReadOnly: input.isReadOnly,
-            confirmation: Confirmation(input.confirmation),
+            isAdministrative: input.scope == .administration,
             for: call.caller)
         return API.NewToken { ($0.id, $0.token) = ("\(id)", secret) }
     }
@@ -154,7 +182,7 @@ extension RESTService {
     {
         let key = try await authenticator.createAccessKey(
             input.name, isReadOnly: input.isReadOnly,
-            confirmation: Confirmation(input.confirmation), for: call.caller)
+            for: call.caller)
         return API.NewAccessKey {
             ($0.token, $0.id, $0.secret) = ("\(key.token)", key.id, key.secret)
         }
@@ -165,14 +193,9 @@ extension RESTService {
     {
         // An invalid token ID becomes 0, which matches no token.
         try await authenticator.revokeToken(
-            UInt64(input.token) ?? 0, confirmation: Confirmation(input.confirmation),
-            for: call.caller)
+            UInt64(input.token) ?? 0, for: call.caller)
         return API.NoContent()
     }
-}
-
-extension Confirmation {
-    init(_ fields: API.Confirmation) { self.init(password: fields.password, code: fields.code) }
 }
 
 extension API.User {
@@ -199,13 +222,17 @@ extension API.UserName {
 extension API.Token {
     fileprivate init(_ token: TokenInfo) {
         self.init()
-        id = "\(token.id)"
+        id = token.id.map { "\($0)" } ?? ""
+        (scope, isBlocked) = (token.isAdministrative ? .administration : .files, token.isBlocked)
         kind =
             switch token.kind {
             case .session: .session
             case .apiToken: .program
             case .administrator: .administrator
             case .accessKey: .accessKey
+            case .password: .password
+            case .passkey: .passkey
+            case .identity: .identity
             }
         name = token.name
         created = token.created

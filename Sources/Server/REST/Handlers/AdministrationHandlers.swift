@@ -39,7 +39,7 @@ extension RESTService {
         new.isAdministrator = input.isAdministrator
         new.quota = input.quota.map { UInt64($0) }
         let invitation = try await authenticator.createAccount(
-            new, confirmation: Confirmation(input.confirmation), for: call.caller)
+            new, for: call.caller)
         var output = API.Invitation(invitation, at: call.origin)
         output.name = input.name
         return output
@@ -56,7 +56,7 @@ extension RESTService {
         change.resetsPassword = input.resetsPassword
         let account = AccountID(parameter: input.user)
         let invitation = try await authenticator.updateAccount(
-            account, change, confirmation: Confirmation(input.confirmation), for: call.caller)
+            account, change, for: call.caller)
         guard let invitation else { return API.Invitation { $0.id = "\(account)" } }
         return API.Invitation(invitation, at: call.origin)
     }

@@ -31,7 +31,7 @@ extension RESTService {
     private func addHold(_ input: API.AddHold, _ call: APICall) async throws -> API.NoContent {
         try await authenticator.addHold(
             input.caseName, on: input.name, isDryRun: input.isDryRun,
-            confirmation: Confirmation(input.confirmation), for: call.caller)
+            for: call.caller)
         return API.NoContent()
     }
 
@@ -40,7 +40,7 @@ extension RESTService {
     {
         try await authenticator.releaseHold(
             input.caseName, on: AccountID(parameter: input.account),
-            confirmation: Confirmation(input.confirmation), for: call.caller)
+            for: call.caller)
         return API.NoContent()
     }
 
@@ -103,8 +103,7 @@ extension RESTService {
         -> API.NoContent
     {
         try await authenticator.purgeDeletedData(
-            of: AccountID(parameter: input.user), confirmation: Confirmation(input.confirmation),
-            for: call.caller)
+            of: AccountID(parameter: input.user), for: call.caller)
         return API.NoContent()
     }
 
@@ -112,8 +111,7 @@ extension RESTService {
         -> API.NoContent
     {
         try await authenticator.eraseAccount(
-            AccountID(parameter: input.user), confirmation: Confirmation(input.confirmation),
-            for: call.caller)
+            AccountID(parameter: input.user), for: call.caller)
         return API.NoContent()
     }
 }

@@ -21,7 +21,7 @@ extension RESTService {
         -> API.NoContent
     {
         try await authenticator.approveLoginFlow(
-            code: input.flow, confirmation: Confirmation(input.confirmation), for: call.caller)
+            code: input.flow, for: call.caller)
         return API.NoContent()
     }
 

@@ -39,7 +39,7 @@ extension RESTService {
         -> API.PasskeyChallenge
     {
         let challenge = try await authenticator.beginAddingPasskey(
-            confirmation: Confirmation(input.confirmation), for: call.caller)
+            for: call.caller)
         return API.PasskeyChallenge { $0.challenge = challenge }
     }
 
@@ -57,7 +57,7 @@ extension RESTService {
         -> API.NoContent
     {
         try await authenticator.removePasskey(
-            input.id, confirmation: Confirmation(input.confirmation), for: call.caller)
+            input.id, for: call.caller)
         return API.NoContent()
     }
 }

@@ -29,7 +29,7 @@ extension RESTService {
         -> API.NoContent
     {
         try await files.changeClusterPolicy(
-            input.policy.changes, confirmation: Confirmation(input.confirmation), for: call.caller)
+            input.policy.changes, for: call.caller)
         return API.NoContent()
     }
 }

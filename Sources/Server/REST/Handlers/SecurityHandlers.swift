@@ -43,7 +43,7 @@ extension RESTService {
         -> API.SCIMToken
     {
         let token = try await authenticator.createProvisioningToken(
-            confirmation: Confirmation(input.confirmation), for: call.caller)
+            for: call.caller)
         return API.SCIMToken { ($0.url, $0.token) = ("\(call.origin.url)/scim/v2", token) }
     }
 

@@ -10,7 +10,8 @@ extension RESTService {
         Route(listShares), Route(createShares), Route(createLink), Route(getShare),
         Route(updateShare), Route(revokeShare), Route(listSharedWithMe), Route(listSharedByMe),
         Route(getLink), Route(openLink), Route(listAuditTrail), Route(listLinkLog),
-        Route(listAllLinks), Route(revokeAnyLink),
+        Route(listAllLinks), Route(revokeAnyLink), Route(updateIncomingShare),
+        Route(listBlockedUsers), Route(blockUser), Route(unblockUser), Route(listTeamShares),
     ]
 
     private func listShares(_ input: API.ListShares, _ call: APICall) async throws -> API.AccessList
@@ -20,7 +21,7 @@ extension RESTService {
         return API.AccessList {
             ($0.owner.id, $0.owner.name) = ("\(list.owner)", ownerName)
             $0.permission = API.SharePermission(list.role)
-            $0.items = list.shares.map { API.Share($0) }
+            $0.items = list.shares.map { API.Share($0, at: call.origin) }
             $0.isTruncated = list.isTruncated
         }
     }
@@ -37,7 +38,7 @@ extension RESTService {
         let shares = try await files.share(
             call.item(input.item), with: input.recipients, as: role, until: input.expires,
             for: call.caller
-        ).map { API.Share($0) }
+        ).map { API.Share($0, at: call.origin) }
         return API.NewShares { ($0.first, $0.items) = (shares[0], shares) }
     }
 
@@ -48,26 +49,25 @@ extension RESTService {
             uploadLimit: input.uploadLimit.map { UInt64($0) },
             uploadFileLimit: input.uploadFileLimit.map { UInt64($0) })
         let link = try await files.createLink(to: call.item(input.item), settings, for: call.caller)
-        return API.NewLink {
-            $0.share = API.Share(link.share)
-            ($0.url, $0.code) = ("\(call.origin.url)/s/\(link.code)", link.code)
-        }
+        return API.NewLink { $0.share = API.Share(link.share, at: call.origin) }
     }
 
     private func getShare(_ input: API.GetShare, _ call: APICall) async throws -> API.Share {
-        API.Share(try await files.share(call.share(input.id), for: call.caller))
+        API.Share(try await files.share(call.share(input.id), for: call.caller), at: call.origin)
     }
 
     private func updateShare(_ input: API.UpdateShare, _ call: APICall) async throws -> API.Share {
-        let settings = ShareSettings(
+        var settings = ShareSettings(
             access: input.permission.map { ShareAccess($0) }, expires: input.expires,
             password: input.password,
             downloadLimit: input.downloadLimit.map { $0.map { UInt64($0) } },
             isDisabled: input.isDisabled,
             uploadLimit: input.uploadLimit.map { $0.map { UInt64($0) } },
             uploadFileLimit: input.uploadFileLimit.map { $0.map { UInt64($0) } })
+        settings.adopts = input.adopts
         return API.Share(
-            try await files.updateShare(call.share(input.id), settings, for: call.caller))
+            try await files.updateShare(call.share(input.id), settings, for: call.caller),
+            at: call.origin)
     }
 
     private func revokeShare(_ input: API.RevokeShare, _ call: APICall) async throws
@@ -80,7 +80,8 @@ extension RESTService {
     private func listSharedWithMe(_ input: API.ListSharedWithMe, _ call: APICall) async throws
         -> API.ResultPage<API.IncomingShare>
     {
-        let page = try await files.sharedWithMe(PageRequest(input.paging), for: call.caller)
+        let page = try await files.sharedWithMe(
+            PageRequest(input.paging), declined: input.isDeclined, for: call.caller)
         return await API.ResultPage(page) { share in
             var described = API.IncomingShare()
             (described.id, described.name) = ("\(share.item)", share.name)
@@ -88,23 +89,74 @@ extension RESTService {
             described.permission = API.SharePermission(share.role)
             if share.isTeam { described.isTeam = true }
             described.sharedBy = await directory.name(of: share.sharedBy)
+            described.sharedByID = "\(share.sharedBy)"
             described.sharedByUser = await directory.userName(of: share.sharedBy)
             (described.shared, described.expires) = (share.shared, share.expires)
             return described
         }
     }
 
+    private func updateIncomingShare(_ input: API.UpdateIncomingShare, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await files.setDeclined(input.isDeclined, call.item(input.item), for: call.caller)
+        return API.NoContent()
+    }
+
+    private func listBlockedUsers(_: API.ListBlockedUsers, _ call: APICall) async throws
+        -> API.ResultPage<API.UserName>
+    {
+        var users: [API.UserName] = []
+        for id in try await files.blockedUsers(for: call.caller) {
+            let (name, displayName) = (
+                await directory.userName(of: id), await directory.name(of: id)
+            )
+            users.append(
+                API.UserName {
+                    ($0.id, $0.name, $0.displayName) = ("\(id)", name ?? "", displayName)
+                })
+        }
+        return API.ResultPage(users, total: users.count)
+    }
+
+    private func blockUser(_ input: API.BlockUser, _ call: APICall) async throws -> API.NoContent {
+        try await files.setBlocked(true, AccountID(parameter: input.user), for: call.caller)
+        return API.NoContent()
+    }
+
+    private func unblockUser(_ input: API.UnblockUser, _ call: APICall) async throws
+        -> API.NoContent
+    {
+        try await files.setBlocked(false, AccountID(parameter: input.user), for: call.caller)
+        return API.NoContent()
+    }
+
     private func listSharedByMe(_ input: API.ListSharedByMe, _ call: APICall) async throws
         -> API.ResultPage<API.OutgoingShare>
     {
         let page = try await files.sharedByMe(PageRequest(input.paging), for: call.caller)
-        return await API.ResultPage(page) { shared in
-            API.OutgoingShare {
-                $0.item = API.Item(shared.item)
-                $0.shared = shared.shares.map(\.granted).max() ?? .zero
-                $0.shares = shared.shares.map { API.Share($0) }
+        return await API.ResultPage(page) { API.OutgoingShare($0, at: call.origin) }
+    }
+
+    private func listTeamShares(_ input: API.ListTeamShares, _ call: APICall) async throws
+        -> API.ResultPage<API.OutgoingShare>
+    {
+        let manager = try await files.manager(ofTeam: input.name, call.caller)
+        let page = try await files.sharedByMe(PageRequest(input.paging), for: manager)
+        var members: [String: [String]] = [:]
+        for share in page.elements.flatMap(\.shares)
+        where share.recipient == .group && members[share.recipientName] == nil {
+            members[share.recipientName] = try await files.members(of: share)
+        }
+        var listed = await API.ResultPage(page) { API.OutgoingShare($0, at: call.origin) }
+        // Each group's members are listed once a page, which bounds its size.
+        for item in listed.items.indices.reversed() {
+            for (place, share) in listed.items[item].shares.enumerated() where share.kind == .group
+            {
+                listed.items[item].shares[place].members = members.removeValue(forKey: share.name)
             }
         }
+        return listed
     }
 
     private func getLink(_ input: API.GetLink, _ call: APICall) async throws -> API.LinkDescription
@@ -145,7 +197,7 @@ extension RESTService {
         -> API.ResultPage<API.Share>
     {
         let page = try await files.allLinks(PageRequest(input.paging), for: call.caller)
-        return await API.ResultPage(page) { API.Share($0) }
+        return await API.ResultPage(page) { API.Share($0, at: call.origin) }
     }
 
     private func revokeAnyLink(_ input: API.RevokeAnyLink, _ call: APICall) async throws
@@ -196,9 +248,19 @@ extension API.SharePermission {
     }
 }
 
-extension API.Share {
-    init(_ share: Share) {
+extension API.OutgoingShare {
+    fileprivate init(_ found: OutgoingShare, at origin: RequestOrigin) {
         self.init()
+        item = API.Item(found.item)
+        shared = found.shares.map(\.granted).max() ?? .zero
+        shares = found.shares.map { API.Share($0, at: origin) }
+    }
+}
+
+extension API.Share {
+    init(_ share: Share, at origin: RequestOrigin) {
+        self.init()
+        isEnded = share.isEnded ? true : nil
         (id, item, itemName) = ("\(share.id)", "\(share.id.item)", share.itemName)
         switch share.recipient {
         case .user(let account): (kind, user) = (.user, "\(account)")
@@ -212,6 +274,7 @@ extension API.Share {
         if let link = share.link {
             (hasPassword, isDisabled) = (link.hasPassword, link.isDisabled)
             blockedBy = link.blockedBy
+            (code, url) = (link.code, link.code.map { "\(origin.url)/s/\($0)" })
             downloadLimit = .some(link.downloadLimit.map { Int(clamping: $0) })
             downloadCount = Int(clamping: link.downloadCount)
             uploadLimit = .some(link.uploadLimit.map { Int(clamping: $0) })

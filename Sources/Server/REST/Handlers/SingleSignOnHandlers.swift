@@ -32,7 +32,7 @@ extension RESTService {
     {
         API.ProviderRedirect(
             try await authenticator.beginLinking(
-                confirmation: Confirmation(input.confirmation), for: call.caller))
+                for: call.caller))
     }
 
     private func finishProviderLogin(_ input: API.FinishProviderLogin, _ call: APICall) async throws
@@ -50,7 +50,7 @@ extension RESTService {
         -> API.NoContent
     {
         try await authenticator.unlinkIdentity(
-            confirmation: Confirmation(input.confirmation), for: call.caller)
+            for: call.caller)
         return API.NoContent()
     }
 
@@ -81,8 +81,7 @@ extension RESTService {
         settings.groupsClaim = input.groupsClaim
         settings.administratorGroup = input.administratorGroup
         try await authenticator.setProvider(
-            settings, secret: input.secret, confirmation: Confirmation(input.confirmation),
-            for: call.caller)
+            settings, secret: input.secret, for: call.caller)
         return API.NoContent()
     }
 
@@ -90,7 +89,7 @@ extension RESTService {
         async throws -> API.NoContent
     {
         try await authenticator.setProvider(
-            nil, confirmation: Confirmation(input.confirmation), for: call.caller)
+            nil, for: call.caller)
         return API.NoContent()
     }
 

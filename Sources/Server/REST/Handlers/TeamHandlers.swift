@@ -57,8 +57,7 @@ extension RESTService {
         -> API.NoContent
     {
         try await files.appointManager(
-            input.user, ofTeam: input.name, confirmation: Confirmation(input.confirmation),
-            for: call.caller)
+            input.user, ofTeam: input.name, for: call.caller)
         return API.NoContent()
     }
 

@@ -177,7 +177,11 @@ package final class Download {
             return try await receive(buffer, 0..<bytes.count)
         }
         try await finishingReads {
-            var revocation = isCounted ? RevocationCheck(of: caller, files.authenticator) : nil
+            var revocation =
+                isCounted
+                ? RevocationCheck(
+                    of: caller, reading: (content.id.drive, content.id.number), files.authenticator)
+                : nil
             while true {
                 if reads.isEmpty {
                     guard let chunk = try await nextChunk() else { return }

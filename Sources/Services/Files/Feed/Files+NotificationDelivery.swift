@@ -63,6 +63,9 @@ extension NoticeRow {
             case .accessRequested: "\(user) requests access to \(item)"
             case .infected: "A virus was found in \(item)" + (detail.map { ": \($0)" } ?? "")
             case .security where event == .managerAppointed: "\(securityText) by \(user)"
+            case .security where event == .groupJoined: securityText
+            case .security where event == .sharesEnded:
+                "Shares that \(user) created have ended; check them under Shared by me, or in the team's list of shares"
             case .security: securityText + (detail.map { " from \($0)" } ?? "")
             case .damaged where name == nil:
                 "More files are damaged; your administrator has the list"
@@ -94,6 +97,11 @@ extension NoticeRow {
         case .identityLinked: "Your account was linked to single sign-on"
         case .tokenCreated: "The access token \"\(name ?? "")\" was created"
         case .backupsOverdue: "Backups are overdue or failing; see the Administration page"
+        case .emailChanged: "Your email address was changed, and is no longer \(name ?? "")"
+        case .contained:
+            "An administrator has secured your account, because it may have been taken over"
+        case .groupJoined: "\(detail ?? ""), which is a member of the team \"\(name ?? "")\""
+        case .sharesEnded: "Shares have ended"
         case .alert: "Security alert"
         case nil: "Your credentials were changed"
         }

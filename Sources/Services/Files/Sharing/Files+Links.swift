@@ -23,14 +23,12 @@ package struct LinkDescription: Sendable {
 
 // Public links.
 extension Files {
-    /// Creates a public link. Its secret code is returned only here, and to retries of the same
-    /// request.
+    /// Creates a public link. The drive stores its code in encrypted form.
     package func createLink(to id: ItemID, _ settings: ShareSettings, for caller: Caller)
         async throws -> (share: Share, code: String)
     {
         let secret = PublicLinkSecret(for: id.drive.rawValue, random: authenticator.random)
-        let request = try caller.request?.keeping(secret.text)
-        let answer = try await change(in: id.drive, caller, request: request) {
+        let answer = try await change(in: id.drive, caller, request: caller.request) {
             guard try await authenticator.allowsLinks else {
                 throw DriveError(violating: .noLinks)
             }
@@ -43,11 +41,13 @@ extension Files {
                 isDisabled: settings.isDisabled ?? false,
                 isUploadOnly: settings.access == .uploadOnly ? true : nil,
                 uploadByteCountMax: settings.uploadLimit ?? nil,
-                uploadFileCountMax: settings.uploadFileLimit ?? nil)
+                uploadFileCountMax: settings.uploadFileLimit ?? nil,
+                sealedCode: try await authenticator.sealer().seal(secret))
             return [DriveOperation(wantsOutcome: true, action: .putLink(put))]
         }
-        let code = try request?.secret(in: answer.memo) ?? secret.text
-        return (try await shares(changedBy: answer, in: id.drive)[0], code)
+        let share = try await shares(changedBy: answer, in: id.drive, caller)[0]
+        guard let code = share.link?.code else { throw ServiceError.unexpectedAnswer }
+        return (share, code)
     }
 
     /// Hashes a link's password. Returns nil if the password is absent or empty.
@@ -81,11 +81,10 @@ extension Files {
     {
         let id = ItemID(drive: drive, number: row.item)
         guard row.isUploadOnly == true else { return try await item(id, for: guest) }
-        // An upload-only link can't read, so its folder is looked up as the drive's owner, or as
-        // the editor who created the link.
+        // An upload-only link can't read, so its folder is looked up as the link's creator.
         var backer = guest
         backer.actor = Schema.Actor(
-            user: row.isFirm == true ? drive.owner.rawValue : row.grantedBy,
+            user: row.grantedBy,
             groups: guest.actor.link?.groups ?? [], domain: guest.actor.link?.domain)
         let folder = try await item(id, for: backer)
         guard folder.details?.role ?? .denied >= .editor else { throw Authenticator.noLink }
@@ -97,7 +96,7 @@ extension Files {
     /// Lists the links of all accounts, without their secrets.
     package func allLinks(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<Share>
     {
-        try requireLinkAdministrator(caller)
+        try caller.requireAdministrator()
         let scope = CursorScope("all-links", [], for: caller)
         // The cursor holds the last fully listed account and, optionally, a position in the next
         // account's drive.
@@ -119,7 +118,7 @@ extension Files {
                 owner.actor.policy = caller.actor.policy
                 let found = try await sharedItems(
                     in: drive, before: before.take(), page.limit, owner)
-                let names = try await names(in: [], found.items.flatMap(\.links))
+                let names = try await names(in: [], found.items.flatMap(\.links), for: nil)
                 for shared in found.items {
                     let itemNames = [shared.info.entry.item: shared.info.name]
                     links += shares([], shared.links, in: drive, itemNames: itemNames, names)
@@ -135,7 +134,7 @@ extension Files {
 
     /// Removes any user's link. The drive's audit trail names the administrator.
     package func revokeAnyLink(_ id: ShareID, for caller: Caller) async throws {
-        try requireLinkAdministrator(caller)
+        try caller.requireAdministrator()
         guard !caller.isReadOnly else { throw ServiceError.readOnly }
         guard case .link = id.target else { throw DriveError(code: .noLink) }
         var owner = Caller(actingAsOwnerOf: id.item.drive)
@@ -144,12 +143,6 @@ extension Files {
         try await revokeShare(id, for: owner)
     }
 
-    private func requireLinkAdministrator(_ caller: Caller) throws {
-        guard caller.isAdministrator else {
-            throw ServiceError(
-                .forbidden, "forbidden", "only administrators of the cluster may do that")
-        }
-    }
 }
 
 extension Caller {

@@ -103,13 +103,13 @@ extension Files {
 
     /// Changes one policy of the cluster. Several settings can't be changed atomically.
     package func changeClusterPolicy(
-        _ changes: [PolicyChange], confirmation: Confirmation, for caller: Caller
+        _ changes: [PolicyChange], for caller: Caller
     ) async throws {
         guard changes.count == 1 else {
             throw ServiceError(.invalid, "bad_field", "name exactly one setting to change")
         }
         try await authenticator.setClusterPolicy(
-            changes[0].command(under: nil), confirmation: confirmation, for: caller)
+            changes[0].command(under: nil), for: caller)
     }
 
     /// Applies grants. A drive that admits only members doesn't know the groups of users, so after

@@ -16,6 +16,8 @@ package struct IncomingShare: Sendable {
     package let sharedBy: AccountID
     package let shared: WallTime
     package let expires: WallTime?
+    /// The name that the share has been given in the user's tree.
+    fileprivate(set) var treeName: String?
 
     fileprivate init(_ found: SharedItem) {
         item = ItemID(drive: DriveID(rawValue: found.drive), number: found.item)
@@ -40,12 +42,16 @@ package struct IncomingShare: Sendable {
 // All lists have the same order, so one position serves to merge them.
 extension Files {
     /// Lists the items that other drives share with the caller, each once, with its highest role.
-    package func sharedWithMe(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<
-        IncomingShare
-    > {
+    /// With `declined`, it lists those that the caller has declined instead.
+    package func sharedWithMe(_ page: PageRequest, declined: Bool = false, for caller: Caller)
+        async throws -> ResultPage<
+            IncomingShare
+        >
+    {
         let scope = CursorScope("shared-with-me", [], for: caller)
         let found = try await incomingShares(
-            after: position(of: page.cursor, in: scope), countMax: page.limit, for: caller)
+            after: position(of: page.cursor, in: scope), countMax: page.limit, declined: declined,
+            for: caller)
         // A deleted team keeps its grants, because it may be restored.
         let drives = Set(found.shares.map(\.item.drive)).sorted { $0.rawValue < $1.rawValue }
         let areDeleted = try await concurrently(drives) {
@@ -70,32 +76,91 @@ extension Files {
 
     /// One page of `sharedWithMe`, ordered by drive. `next` is nil on the last page.
     func incomingShares(
-        after position: [UInt8]? = nil, countMax: Int = 1_000, for caller: Caller
-    ) async throws -> (shares: [IncomingShare], next: [UInt8]?) {
-        guard caller.account != .guest else { return ([], nil) }
+        after position: [UInt8]? = nil, countMax: Int = 1_000, declined: Bool = false,
+        for caller: Caller
+    ) async throws -> (shares: [IncomingShare], next: [UInt8]?, marks: [ShareMark]) {
+        guard caller.account != .guest else { return ([], nil, []) }
         let lists = Self.shareLists(of: caller)
         // Each of the caller's groups has its own list of shares. With many lists, read less of
         // each, to bound the memory of a page.
         let count = max(1, min(countMax, 8_000 / lists.count))
         let question = SharedQuery(countMax: UInt32(count), cursor: position)
-        let pages = try await concurrently(lists) { list in
-            let answer = try await query(.shared(question), in: list, caller)
-            guard case .shared(let page) = answer else { throw ServiceError.unexpectedAnswer }
-            return page
-        }
+        let questions =
+            lists.map { ($0, question) } + [
+                (caller.drive, SharedQuery(countMax: 0, cursor: position, wantsMarks: true))
+            ]
+        let pages = try await concurrently(questions) { try await shared($1, in: $0, caller) }
+        let blocked = Set(pages.flatMap(\.blocked).map { AccountID(rawValue: $0.user) })
+        let marks = Dictionary(
+            pages.flatMap(\.marks).map {
+                (ItemID(drive: DriveID(rawValue: $0.drive), number: $0.item), $0)
+            }
+        ) { first, _ in first }
         // The merged list is complete only up to the earliest position at which one source list's
         // page ends.
         let end = pages.compactMap(\.cursor).min { $0.lexicographicallyPrecedes($1) }
         var byPosition: [[UInt8]: IncomingShare] = [:]
-        for share in pages.flatMap(\.items).map({ IncomingShare($0) })
+        for var share in pages.flatMap(\.items).map({ IncomingShare($0) })
         where share.item.drive != caller.drive {
             let key = share.position
-            guard end?.lexicographicallyPrecedes(key) != true else { continue }
+            let mark = marks[share.item]
+            guard end?.lexicographicallyPrecedes(key) != true,
+                (mark?.isDeclined == true) == declined,
+                share.isTeam || blocked.isDisjoint(with: [share.sharedBy, share.item.drive.owner])
+            else { continue }
+            share.treeName = mark?.name
             if byPosition[key].map({ $0.role < share.role }) ?? true { byPosition[key] = share }
         }
         let shares = byPosition.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map(\.value)
-        guard shares.count > countMax else { return (shares, end) }
+        guard shares.count > countMax else { return (shares, end, pages.flatMap(\.marks)) }
         let kept = Array(shares.prefix(countMax))
-        return (kept, kept.last?.position)
+        return (kept, kept.last?.position, pages.flatMap(\.marks))
+    }
+
+    private func shared(_ question: SharedQuery, in list: DriveID, _ caller: Caller) async throws
+        -> SharedAnswer
+    {
+        guard case .shared(let page) = try await query(.shared(question), in: list, caller) else {
+            throw ServiceError.unexpectedAnswer
+        }
+        return page
+    }
+
+    // MARK: Declining
+
+    /// Hides a share from the caller's lists, or shows it again.
+    package func setDeclined(_ isDeclined: Bool, _ id: ItemID, for caller: Caller) async throws {
+        guard id.drive != caller.drive else { throw DriveError(code: .noGrant, item: id.number) }
+        if isDeclined, id == .root(of: id.drive),
+            await directory.userName(of: id.drive.owner)?.hasPrefix(TeamMark.prefix) == true
+        {
+            throw ServiceError(
+                .conflict, "is_team", "a team drive can't be declined; leave the team instead")
+        }
+        // Only an item that the caller can see gets a mark.
+        if isDeclined { _ = try await item(id, for: caller) }
+        try await change(
+            .decline(ShareMark(drive: id.drive.rawValue, item: id.number, isDeclined: isDeclined)),
+            caller)
+    }
+
+    /// Hides all that a user shares with the caller, now and later, or ends that.
+    package func setBlocked(_ isBlocked: Bool, _ user: AccountID, for caller: Caller) async throws {
+        let sender = BlockedSender(user: user.rawValue)
+        try await change(isBlocked ? .block(sender) : .unblock(sender), caller)
+    }
+
+    package func blockedUsers(for caller: Caller) async throws -> [AccountID] {
+        let question = SharedQuery(
+            countMax: 0, cursor: [UInt8](repeating: .max, count: 9), wantsMarks: true)
+        return try await shared(question, in: caller.drive, caller).blocked.map {
+            AccountID(rawValue: $0.user)
+        }
+    }
+
+    private func change(_ step: ChangeIncomingSharesStep, _ caller: Caller) async throws {
+        _ = try await change(
+            .changeIncomingShares(ChangeIncomingShares(step: step)), in: caller.drive, caller,
+            request: caller.request)
     }
 }

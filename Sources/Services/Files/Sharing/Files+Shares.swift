@@ -37,7 +37,7 @@ extension Files {
         }
         var itemNames = [id.number: found.name]
         for (number, name) in zip(ancestors, ancestorNames) { itemNames[number] = name }
-        let names = try await names(in: access.grants, access.links)
+        let names = try await names(in: access.grants, access.links, for: caller)
         return AccessList(
             owner: AccountID(rawValue: access.owner), role: found.details?.role ?? .viewer,
             shares: shares(access.grants, access.links, in: id.drive, itemNames: itemNames, names),
@@ -51,7 +51,7 @@ extension Files {
         }
         let links = access.links.filter { $0.link.item == number && id.target == .link($0.token) }
         let itemNames = [number: try await item(id.item, for: caller).name]
-        let names = try await names(in: grants, links)
+        let names = try await names(in: grants, links, for: caller)
         guard
             let share = shares(grants, links, in: id.item.drive, itemNames: itemNames, names).first
         else {
@@ -74,7 +74,8 @@ extension Files {
         let scope = CursorScope("shared-by-me", [], for: caller)
         let before = try await number(of: page.cursor, in: scope)
         let found = try await sharedItems(in: caller.drive, before: before, page.limit, caller)
-        let names = try await names(in: found.items.flatMap(\.grants), found.items.flatMap(\.links))
+        let names = try await names(
+            in: found.items.flatMap(\.grants), found.items.flatMap(\.links), for: caller)
         let elements = found.items.map { shared in
             OutgoingShare(
                 item: Item(shared.info, in: caller.drive),
@@ -84,6 +85,18 @@ extension Files {
         }
         return ResultPage(
             elements: elements, cursor: try await cursor(atNumber: found.before, in: scope))
+    }
+
+    /// The names of a group's first members, for the owner of an item that is shared with it.
+    package func members(of share: Share) async throws -> [String]? {
+        guard case .principal(let principal) = share.id.target, principal.kind == .group else {
+            return nil
+        }
+        let question = MembersQuery(group: principal.number ?? 0, after: 0, countMax: 1_000)
+        guard case .accounts(let page) = try await directory.ask(.members(question)) else {
+            return []
+        }
+        return page.accounts.map(\.row.name) + (page.hasMore ? ["…"] : [])
     }
 
     func sharedItems(in drive: DriveID, before: UInt64?, _ limit: Int, _ caller: Caller)
@@ -129,7 +142,7 @@ extension Files {
                 return DriveOperation(wantsOutcome: true, action: .grantAccess(grant))
             }
         }
-        return try await shares(changedBy: answer, in: id.drive)
+        return try await shares(changedBy: answer, in: id.drive, caller)
     }
 
     /// Changes the given settings, and keeps the others.
@@ -139,7 +152,7 @@ extension Files {
         let answer = try await change(in: id.item.drive, caller, request: caller.request) {
             [DriveOperation(wantsOutcome: true, action: try await update(of: id, settings, caller))]
         }
-        return try await shares(changedBy: answer, in: id.item.drive)[0]
+        return try await shares(changedBy: answer, in: id.item.drive, caller)[0]
     }
 
     private func update(of id: ShareID, _ settings: ShareSettings, _ caller: Caller) async throws
@@ -155,7 +168,8 @@ extension Files {
             return .updateGrant(
                 UpdateGrant(
                     item: id.item.reference, principal: principal,
-                    role: settings.access?.storedRole, expires: expires))
+                    role: settings.access?.storedRole, expires: expires,
+                    adopts: settings.adopts ? true : nil))
         case .link(let token):
             var checked = settings
             if settings.limitsUploads, settings.access == nil {
@@ -170,6 +184,7 @@ extension Files {
                 isUploadOnly: settings.access.map { $0 == .uploadOnly },
                 uploadByteCountMax: settings.uploadLimit.map { OptionalNumber(value: $0) },
                 uploadFileCountMax: settings.uploadFileLimit.map { OptionalNumber(value: $0) })
+            if settings.adopts { update.adopts = true }
             if let password = settings.password {
                 update.password = try await hash(ofLinkPassword: password, caller) ?? []
             }
@@ -189,13 +204,15 @@ extension Files {
     }
 
     /// Returns the shares as a command left them, one for each operation. The list is never empty.
-    func shares(changedBy answer: DriveAnswer, in drive: DriveID) async throws -> [Share] {
+    func shares(changedBy answer: DriveAnswer, in drive: DriveID, _ caller: Caller) async throws
+        -> [Share]
+    {
         let outcomes = answer.results.compactMap(\.access)
         let (grants, links) = (outcomes.flatMap(\.grants), outcomes.flatMap(\.links))
         guard let result = answer.results.first, let item = result.item,
             !grants.isEmpty || !links.isEmpty
         else { throw ServiceError.unexpectedAnswer }
-        let names = try await names(in: grants, links)
+        let names = try await names(in: grants, links, for: caller)
         return shares(grants, links, in: drive, itemNames: [item: result.name ?? ""], names)
     }
 }

@@ -87,6 +87,8 @@ package struct Share: Sendable {
     }
 
     package struct Link: Sendable {
+        /// Nil unless the caller has created the link or owns its item, and may write.
+        package let code: String?
         package let hasPassword: Bool
         package let downloadLimit: UInt64?
         package let downloadCount: UInt64
@@ -113,6 +115,8 @@ package struct Share: Sendable {
     package let expires: WallTime?
     package let grantedByName: String
     package let granted: WallTime
+    /// The share gives no access, because its creator has lost theirs.
+    package let isEnded: Bool
 }
 
 /// The settings of a new share, or a change to a share. Nil keeps a setting, or chooses its default,
@@ -125,6 +129,8 @@ package struct ShareSettings: Sendable {
     package var isDisabled: Bool?
     package var uploadLimit: UInt64??
     package var uploadFileLimit: UInt64??
+    /// Makes the caller the creator, so that the share no longer depends on the former one.
+    package var adopts = false
 
     package init(
         access: ShareAccess? = nil, expires: WallTime?? = nil, password: String?? = nil,
@@ -144,6 +150,8 @@ package struct ShareSettings: Sendable {
 /// The display names of many principals, which are looked up together.
 struct PrincipalNames {
     private var names: [String: String] = [:]
+    /// The codes of links, by their hash.
+    var codes: [FixedBytes<32>: String] = [:]
 
     init(_ principals: [Principal], _ directory: UserDirectory) async throws {
         var seen: Set<String> = []
@@ -164,12 +172,22 @@ extension Principal {
 }
 
 extension Files {
-    /// Looks up the display names of the principals in these grants and links.
-    func names(in grants: [GrantInfo], _ links: [ShareLinkInfo]) async throws -> PrincipalNames {
+    /// Looks up the display names of the principals in these grants and links. A caller who could
+    /// create links also gets the codes that the drive has handed out.
+    func names(in grants: [GrantInfo], _ links: [ShareLinkInfo], for caller: Caller?) async throws
+        -> PrincipalNames
+    {
         let sharers = grants.map(\.grant.grantedBy) + links.map(\.link.grantedBy)
-        return try await PrincipalNames(
-            grants.map(\.grant.principal) + sharers.map { Principal(account: $0) }
-                + [Principal(kind: .link)], directory)
+        var names = try await PrincipalNames(
+            grants.map(\.grant.principal) + sharers.map { Principal(account: $0) } + [
+                Principal(kind: .link)
+            ], directory)
+        for info in links where caller?.isReadOnly == false {
+            guard let sealed = info.link.sealedCode else { continue }
+            names.codes[info.token] = try await authenticator.sealer().code(
+                ofLink: info.token, sealed: sealed)
+        }
+        return names
     }
 
     func shares(
@@ -185,7 +203,7 @@ extension Files {
                 effectiveRole: Role(info.role ?? .denied), link: nil,
                 expires: grant.expires.map { WallTime(stored: $0) },
                 grantedByName: names[Principal(account: grant.grantedBy)],
-                granted: WallTime(stored: grant.granted))
+                granted: WallTime(stored: grant.granted), isEnded: grant.isEnded == true)
         }
         let linkShares = links.map { info in
             let link = info.link
@@ -195,7 +213,8 @@ extension Files {
                 recipientName: names[Principal(kind: .link)], access: ShareAccess(link),
                 effectiveRole: nil,
                 link: Share.Link(
-                    hasPassword: link.password != nil, downloadLimit: link.downloadCountMax,
+                    code: names.codes[info.token], hasPassword: link.password != nil,
+                    downloadLimit: link.downloadCountMax,
                     downloadCount: link.downloadCount, isDisabled: link.isDisabled,
                     uploadLimit: link.uploadByteCountMax, uploadFileLimit: link.uploadFileCountMax,
                     uploadedByteCount: link.uploadedByteCount ?? 0,
@@ -203,7 +222,7 @@ extension Files {
                     blockedBy: info.blockedBy?.settingName),
                 expires: link.expires.map { WallTime(stored: $0) },
                 grantedByName: names[Principal(account: link.grantedBy)],
-                granted: WallTime(stored: link.granted))
+                granted: WallTime(stored: link.granted), isEnded: info.isEnded == true)
         }
         return grantShares + linkShares
     }

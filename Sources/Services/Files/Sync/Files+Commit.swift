@@ -111,8 +111,9 @@ extension Files {
         _ part: CommitPart, _ folder: ItemID, _ caller: Caller, _ request: IdempotencyKey?,
         _ checked: UInt64?
     ) async throws -> DriveAnswer {
+        let actor = try await authenticator.rechecked(caller).actor
         let transaction = DriveTransaction(
-            drive: folder.drive.rawValue, actor: caller.actor, request: request?.id,
+            drive: folder.drive.rawValue, actor: actor, request: request?.id,
             checked: checked, requestDigest: request?.digest, commit: part)
         do { return try await changeOnce(transaction) } catch let error as DriveError
             where error.code == .noDrive

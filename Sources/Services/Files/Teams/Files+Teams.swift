@@ -40,10 +40,9 @@ extension Files {
         return try await concurrently(teams) { try await teamDrive(of: $0, for: caller) }
     }
 
-    /// Makes a user a manager. The administrator must authenticate again, since this gives access to
-    /// all of the team's files.
+    /// Makes a user a manager, who can then read all of the team's files.
     package func appointManager(
-        _ user: String, ofTeam name: String, confirmation: Confirmation, for caller: Caller
+        _ user: String, ofTeam name: String, for caller: Caller
     ) async throws {
         try caller.requireAdministrator()
         let team = try await authenticator.team(named: name)
@@ -52,7 +51,6 @@ extension Files {
                 .conflict, "team_deleted", "the team drive is deleted; restore it first")
         }
         let account = try await authenticator.manager(named: user)
-        try await authenticator.confirm(confirmation, for: caller)
         let appoint = AppointManager(
             manager: TeamManager(user: account.rawValue, drive: account.drive.rawValue),
             name: await directory.userName(of: account) ?? "\(account)")

@@ -10,10 +10,10 @@ internal import World
 ///
 /// 1. The folder exists while the user's lists of shares aren't empty. If the user's drive has an
 ///    item with its name, the folder's name gets a number.
-/// 2. A share has the name that its item had when it was shared. So its path is found without asking
-///    other sharers' drives, and stays when the owner renames the item.
-/// 3. Of several shares with one name, the oldest keeps it. So a new share never takes over the
-///    path of another.
+/// 2. A share gets its name when it is first seen here, and the user's drive stores it. So its path
+///    is found without asking other sharers' drives, and stays when the owner renames the item.
+/// 3. A name never passes to another share, even after its own has ended. No other share gets the
+///    name of a team.
 /// 4. The folder shows the shares that their drives confirm. A drive that doesn't answer is an error.
 struct ShareFolder: Sendable {
     struct Share: Sendable {
@@ -36,26 +36,21 @@ struct ShareFolder: Sendable {
             if let known { return known }
             throw ServiceError(
                 .forbidden, "too_many_shares",
-                "too many items are shared with you to show them in one folder; use the web page")
+                "too many items are shared with you to show them in one folder; decline some on the web page, or block their senders"
+            )
         }
     }
 
-    fileprivate static func named(_ shares: [IncomingShare]) -> [Share] {
-        var named = shares.map { Share(id: $0.item, name: $0.name) }
-        var taken: Set<String> = []
-        for index in shares.indices.sorted(by: { (shares[$0].shared, $0) < (shares[$1].shared, $1) }
-        ) {
-            let share = shares[index]
-            var (name, attempt) = (share.name, 0)
-            // Many clients' file systems ignore case.
-            while !taken.insert(Names.folded(name)).inserted {
-                attempt += 1
-                let mark = fingerprint(Array("\(share.item) \(attempt)".utf8)) % 1_000_000
-                name = Names.numbered(share.name, mark)
-            }
-            named[index] = Share(id: share.item, name: name)
+    /// A name that needs no storing, because it contains the share's id.
+    fileprivate static func uniqueName(of share: IncomingShare) -> String {
+        Names.marked(share.name, "[\(share.item)]")
+    }
+
+    /// Whether a name could be mistaken for the `uniqueName` of another share.
+    fileprivate static func looksUnique(_ name: String) -> Bool {
+        name.split(separator: "[", omittingEmptySubsequences: false).dropFirst().contains {
+            ItemID(String($0.prefix { $0 != "]" })) != nil
         }
-        return named
     }
 
     /// Describes the folder itself. `children` are the shares that their drives have confirmed.
@@ -96,7 +91,7 @@ extension Files {
     /// `root` is the answer about the root of the caller's drive, with a free name for the folder.
     func shareFolder(beside root: BrowseAnswer, _ caller: Caller) async throws -> ShareFolder? {
         guard root.hasShares == true || Self.shareLists(of: caller).count > 1 else { return nil }
-        let shares = try await allIncomingShares(for: caller)
+        let shares = try await namedShares(for: caller)
         if let shares, shares.isEmpty { return nil }
         guard let name = root.freeName else {
             throw ServiceError(
@@ -104,21 +99,79 @@ extension Files {
                 "too many of your items are named like \"\(ShareFolder.usualName)\"; rename some")
         }
         return ShareFolder(
-            name: name, created: root.item.info.entry.created, known: shares.map(ShareFolder.named))
+            name: name, created: root.item.info.entry.created, known: shares)
     }
 
     /// Returns nil if there are too many.
-    private func allIncomingShares(for caller: Caller) async throws -> [IncomingShare]? {
+    private func namedShares(for caller: Caller) async throws -> [ShareFolder.Share]? {
         var (shares, position) = ([] as [IncomingShare], nil as [UInt8]?)
+        var marked: [UInt64: Set<UInt64>] = [:]
         // The pages are short if the caller is in many groups, and empty if shares have expired.
-        for _ in 0..<200 {
+        for _ in 0..<400 {
             let page = try await incomingShares(after: position, for: caller)
             shares += page.shares
+            for mark in page.marks { marked[mark.drive, default: []].insert(mark.item) }
             guard shares.count <= settings.tree.shareCountMax else { return nil }
-            guard let next = page.next else { return shares }
+            guard let next = page.next else {
+                let names = try await giveNames(
+                    to: shares.filter { $0.treeName == nil }, marked.mapValues(\.count), caller)
+                return shares.map {
+                    ShareFolder.Share(
+                        id: $0.item,
+                        name: $0.treeName ?? names[$0.item] ?? ShareFolder.uniqueName(of: $0))
+                }
+            }
             position = next
         }
         return nil
+    }
+
+    /// Stores names for new shares (invariant 3). `counts` are the names that each drive has used.
+    private func giveNames(to shares: [IncomingShare], _ counts: [UInt64: Int], _ caller: Caller)
+        async throws -> [ItemID: String]
+    {
+        var counts = counts
+        let wanting = shares.sorted {
+            ($0.isTeam ? 0 : 1, $0.shared) < ($1.isTeam ? 0 : 1, $1.shared)
+        }.filter {
+            counts[$0.item.drive.rawValue, default: 0] += 1
+            return $0.isTeam
+                || counts[$0.item.drive.rawValue, default: 0] <= settings.tree.namedShareCountMax
+                    && !ShareFolder.looksUnique($0.name)
+        }
+        // A read-only token must see the same paths.
+        let owner = Caller(
+            account: caller.account, name: caller.name, drive: caller.drive, quota: caller.quota,
+            rewindTime: caller.rewindTime)
+        var names: [ItemID: String] = [:]
+        for start in stride(from: 0, to: wanting.count, by: 100) {
+            let batch = Array(wanting[start...].prefix(100))
+            let operations = try await concurrently(batch) { share in
+                let naming = NameShare(
+                    drive: share.item.drive.rawValue, item: share.item.number,
+                    choices: try await nameChoices(for: share).map { ShareName(name: $0) })
+                return DriveOperation(
+                    action: .changeIncomingShares(ChangeIncomingShares(step: .name(naming))))
+            }
+            let answer = try await change(operations, in: caller.drive, owner, isIndependent: true)
+            for (share, result) in zip(batch, answer.results) { names[share.item] = result.name }
+        }
+        return names
+    }
+
+    private func nameChoices(for share: IncomingShare) async throws -> [String] {
+        var isReserved = false
+        if !share.isTeam {
+            do {
+                _ = try await authenticator.team(named: Names.folded(share.name))
+                isReserved = true
+            } catch let error as ServiceError where error == Team.notFound {}
+        }
+        let sender =
+            share.isTeam ? "team" : await directory.userName(of: share.sharedBy) ?? "shared"
+        return (isReserved ? [] : [share.name]) + [
+            Names.marked(share.name, "(\(sender))"), ShareFolder.uniqueName(of: share),
+        ]
     }
 
     /// Asks the shares' drives for their items, and leaves out those that are gone (invariant 4).

@@ -23,7 +23,7 @@ package struct AccountChange: Sendable {
     package var email: String?
     /// The account's new quota. `.some(nil)` restores the cluster's default.
     package var quota: UInt64??
-    /// Replaces the password with a temporary one, and revokes all sessions and API tokens.
+    /// Replaces the password with a temporary one, and closes every other way in.
     package var resetsPassword = false
 
     package init() {}
@@ -64,13 +64,10 @@ extension Authenticator {
         return (accounts, page.cursor)
     }
 
-    /// Creates an account. Creating an administrator requires the caller to authenticate again,
-    /// since it could turn a stolen token into lasting access.
     package func createAccount(
-        _ new: NewAccount, confirmation: Confirmation = Confirmation(), for caller: Caller
+        _ new: NewAccount, for caller: Caller
     ) async throws -> Invitation {
         let (account, password) = try await invite(for: caller) { verifier in
-            if new.isAdministrator { try await confirm(confirmation, for: caller) }
             return .createAccount(
                 CreateAccount(
                     name: new.name, displayName: new.displayName ?? new.name, email: new.email,
@@ -80,11 +77,9 @@ extension Authenticator {
         return await invitation(for: AccountID(rawValue: account ?? 0), with: password)
     }
 
-    /// Updates an account. A password reset requires the caller to authenticate again, and returns
-    /// an invitation with the temporary password.
+    /// Updates an account. A password reset returns an invitation with the temporary password.
     package func updateAccount(
-        _ id: AccountID, _ change: AccountChange, confirmation: Confirmation = Confirmation(),
-        for caller: Caller
+        _ id: AccountID, _ change: AccountChange, for caller: Caller
     ) async throws -> Invitation? {
         var parts = ChangeAccount()
         parts.status = change.isActive.map {
@@ -102,18 +97,16 @@ extension Authenticator {
                 guard try await account(AccountQuery(account: id.rawValue)) != nil else {
                     throw ControlError(code: .noAccount, subject: id.rawValue)
                 }
-                if change.isAuditor == true { try await confirm(confirmation, for: caller) }
                 return .changeAccount(parts)
             }
             return nil
         }
         let (_, password) = try await invite(for: caller) { verifier in
-            try await confirm(confirmation, for: caller)
             parts.password = SetPassword(
                 account: id.rawValue, password: verifier, revokesTokens: true)
             return .changeAccount(parts)
         }
-        await report(.passwordReset, to: id, by: caller)
+
         return await invitation(for: id, with: password)
     }
 

@@ -34,33 +34,31 @@ extension Authenticator {
 
     /// Returns when the drive's shard has acknowledged the hold.
     package func addHold(
-        _ caseName: String, on name: String, isDryRun: Bool = false, confirmation: Confirmation,
-        for caller: Caller
+        _ caseName: String, on name: String, isDryRun: Bool = false, for caller: Caller
     ) async throws {
         try caller.requireAuditor()
         guard let found = try await account(AccountQuery(name: name)) else {
             throw ControlError(code: .noAccount, name: name)
         }
         let hold = ChangeHold(action: .add, name: caseName, account: found.account.account)
-        guard isDryRun else { return try await change(hold, confirmation, caller) }
+        guard isDryRun else { return try await change(hold, caller) }
         let command = ControlCommand(actor: caller.account.rawValue, body: .changeHold(hold))
         _ = try await query(.trial(TrialQuery(command: command, time: now)), by: caller.account)
     }
 
     package func releaseHold(
-        _ caseName: String, on id: AccountID, confirmation: Confirmation, for caller: Caller
+        _ caseName: String, on id: AccountID, for caller: Caller
     ) async throws {
         try caller.requireAuditor()
         try await change(
-            ChangeHold(action: .release, name: caseName, account: id.rawValue), confirmation, caller
+            ChangeHold(action: .release, name: caseName, account: id.rawValue), caller
         )
     }
 
-    private func change(_ hold: ChangeHold, _ confirmation: Confirmation, _ caller: Caller)
+    private func change(_ hold: ChangeHold, _ caller: Caller)
         async throws
     {
         _ = try await command(from: .administrator(caller), request: caller.request) {
-            try await confirm(confirmation, for: caller)
             return .changeHold(hold)
         }
         guard let found = try await account(AccountQuery(account: hold.account)),
@@ -91,24 +89,23 @@ extension Authenticator {
         return auditor
     }
 
-    package func purgeDeletedData(of id: AccountID, confirmation: Confirmation, for caller: Caller)
+    package func purgeDeletedData(of id: AccountID, for caller: Caller)
         async throws
     {
-        try await erase(EraseData(step: .purge, account: id.rawValue), confirmation, caller)
+        try await erase(EraseData(step: .purge, account: id.rawValue), caller)
     }
 
-    package func eraseAccount(_ id: AccountID, confirmation: Confirmation, for caller: Caller)
+    package func eraseAccount(_ id: AccountID, for caller: Caller)
         async throws
     {
-        try await erase(EraseData(step: .begin, account: id.rawValue), confirmation, caller)
+        try await erase(EraseData(step: .begin, account: id.rawValue), caller)
     }
 
-    private func erase(_ erase: EraseData, _ confirmation: Confirmation, _ caller: Caller)
+    private func erase(_ erase: EraseData, _ caller: Caller)
         async throws
     {
         try caller.requireAdministrator()
         _ = try await command(from: .administrator(caller), request: caller.request) {
-            try await confirm(confirmation, for: caller)
             return .eraseData(erase)
         }
     }
@@ -119,7 +116,8 @@ extension Caller {
         guard isAuditor else {
             throw ServiceError(
                 .forbidden, "forbidden",
-                "only auditors may do that; an administrator appoints one with "
+                "only auditors may do that, with a session or a token for administration; "
+                    + "an administrator appoints one with "
                     + "`cairn admin user set NAME --auditor`")
         }
     }

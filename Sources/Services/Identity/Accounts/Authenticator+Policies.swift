@@ -5,11 +5,10 @@ extension Authenticator {
     /// Stores a rule in its setting. A rule can open links or delete data in every drive, so this
     /// needs a recent login.
     package func setClusterPolicy(
-        _ rule: SetPolicy, confirmation: Confirmation, for caller: Caller
+        _ rule: SetPolicy, for caller: Caller
     ) async throws {
         try caller.requireAdministrator()
         _ = try await command(from: .administrator(caller), request: caller.request) {
-            try await confirm(confirmation, for: caller)
             let name = rule.kind.settingName
             guard let limit = rule.limit else { return .resetSetting(ResetSetting(name: name)) }
             let value =

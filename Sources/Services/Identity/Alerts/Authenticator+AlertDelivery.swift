@@ -21,7 +21,9 @@ extension Authenticator {
                 recipients.insert(account)
             }
             for recipient in recipients.sorted() where failures[recipient] == nil {
-                do { try await notify(recipient, of: row) } catch { failures[recipient] = error }
+                do { try await add(NoticeRow(row.alert), toDriveOf: recipient, for: row) } catch {
+                    failures[recipient] = error
+                }
             }
         }
         if let failure = failures.values.first { throw failure }
@@ -29,15 +31,4 @@ extension Authenticator {
         _ = try await command(.changeAlerts(mark), from: .cluster)
     }
 
-    private func notify(_ recipient: UInt64, of row: AlertRow) async throws {
-        guard let owner = try await account(AccountQuery(account: recipient)),
-            owner.account.row.status != .deleted
-        else { return }
-        let input = encoded(row)
-        let hash = unsafe SHA256.digest(of: input.span.bytes)
-        let key = IdempotencyKey(id: FixedBytes { hash.bytes[$0] })
-        do { try await add(NoticeRow(row.alert), toDriveOf: owner, request: key) } catch let error
-            as DriveError where error.code == .noDrive
-        {}
-    }
 }

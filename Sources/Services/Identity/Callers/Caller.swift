@@ -1,5 +1,6 @@
 internal import KeyValue
 package import Schema
+internal import World
 
 /// The authenticated caller of one request. `Authenticator.admit` makes it, and every use case
 /// takes it.
@@ -46,7 +47,9 @@ package struct Caller: Sendable {
     /// The caller's secret: its token, or the code of a guest's public link. The cluster stores
     /// neither.
     var credential = ""
-    /// Whether the session can only be used to set up two-factor authentication.
+    /// When the credentials were last found to be valid.
+    var checked: Instant?
+    /// Whether the login lacks a required second factor. A session can then only set one up.
     var needsTwoFactorSetup = false
     /// Why the whole cluster is read-only; nil while it is writable.
     var readOnlyReason: String?
@@ -96,7 +99,9 @@ package struct Caller: Sendable {
     package func requireAdministrator() throws {
         guard isAdministrator else {
             throw ServiceError(
-                .forbidden, "forbidden", "only administrators of the cluster may do that")
+                .forbidden, "forbidden",
+                "only administrators of the cluster may do that, with a session or a token for administration"
+            )
         }
     }
 

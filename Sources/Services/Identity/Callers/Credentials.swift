@@ -34,7 +34,7 @@ package struct AuthRequirement: Sendable {
         package init(rawValue: UInt8) { self.rawValue = rawValue }
 
         package static let session = Accepted(rawValue: 1)
-        /// A session of an account that must set up two-factor authentication and hasn't yet.
+        /// A session that hasn't proved the second factor that the cluster requires.
         package static let restrictedSession = Accepted(rawValue: 2)
         /// An API token, or an access key in a protocol that verifies signatures.
         package static let apiToken = Accepted(rawValue: 4)
@@ -45,8 +45,13 @@ package struct AuthRequirement: Sendable {
     /// Whether read-only tokens are refused.
     package let writes: Bool
     package let needsAdministrator: Bool
+    package let needsRecentLogin: Bool
 
-    package init(_ accepted: Accepted, writes: Bool, needsAdministrator: Bool = false) {
+    package init(
+        _ accepted: Accepted, writes: Bool, needsAdministrator: Bool = false,
+        needsRecentLogin: Bool = false
+    ) {
+        self.needsRecentLogin = needsRecentLogin
         self.accepted = accepted
         self.writes = writes
         self.needsAdministrator = needsAdministrator

@@ -22,15 +22,14 @@ package struct NewAccessKey: Sendable {
 extension Authenticator {
     /// Creates an access key, which doesn't expire.
     package func createAccessKey(
-        _ name: String, isReadOnly: Bool, confirmation: Confirmation = Confirmation(),
-        for caller: Caller
+        _ name: String, isReadOnly: Bool, for caller: Caller
     ) async throws -> NewAccessKey {
         _ = try caller.session()
         let sealer = try await sealer()
         let id = try AccessKeyID.draw(from: random.bytes)
         let created = try await create(
             .accessKey, text: id.text, hash: id.hash, name: name, isReadOnly: isReadOnly,
-            confirmation: confirmation, for: caller)
+            for: caller)
         return NewAccessKey(
             token: created.id, id: created.secret,
             secret: sealer.secret(ofAccessKey: created.secret))

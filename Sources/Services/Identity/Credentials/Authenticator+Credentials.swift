@@ -4,33 +4,41 @@ internal import Control
 internal import Schema
 package import World
 
-/// The password and code with which a session authenticates again for a sensitive operation. A
-/// session whose login is recent needs neither.
-package struct Confirmation: Sendable {
-    package let password: String?
-    /// A one-time code or a recovery code, if the account has a second factor.
-    package let code: String?
-
-    package init(password: String? = nil, code: String? = nil) {
-        self.password = password
-        self.code = code
-    }
-}
-
-/// A session or a token, without its secret.
+/// A way into an account, without its secret.
 package struct TokenInfo: Sendable {
-    package enum Kind: Sendable { case session, apiToken, administrator, accessKey }
+    package enum Kind: Sendable {
+        case session, apiToken, administrator, accessKey, password, passkey, identity
+    }
 
-    package let id: UInt64
+    /// The number of a session, token or key.
+    package var id: UInt64?
     package let kind: Kind
     package let name: String
-    package let created: WallTime
+    package let created: WallTime?
     /// The IP address from which the token was created.
-    package let address: String?
-    package let expires: WallTime?
-    package let isReadOnly: Bool
+    package var address: String?
+    package var expires: WallTime?
+    package var isReadOnly = false
+    package var isAdministrative = false
+    /// Whether the cluster requires a second factor that the token's login didn't prove.
+    package var isBlocked = false
     /// Whether the current request was made with this token.
-    package let isCurrent: Bool
+    package var isCurrent = false
+
+    fileprivate init(_ kind: CredentialKind, name: String, created: UInt64?) {
+        self.kind =
+            switch kind {
+            case .session: .session
+            case .apiToken: .apiToken
+            case .adminToken: .administrator
+            case .accessKey: .accessKey
+            case .password: .password
+            case .passkey: .passkey
+            case .identity: .identity
+            }
+        self.name = name
+        self.created = created.map { WallTime(stored: $0) }
+    }
 }
 
 // Users manage their own password and tokens (invariant 4 of `Authenticator`).
@@ -42,7 +50,7 @@ extension Authenticator {
     ) async throws {
         let session = try caller.session()
         _ = try await command(
-            from: .user(caller), request: caller.request, alert: (.passwordChanged, caller)
+            from: .user(caller), request: caller.request
         ) {
             try await checkStrength(of: newPassword, name: caller.name)
             let attempt = Attempt(
@@ -58,81 +66,90 @@ extension Authenticator {
     }
 
     package func listTokens(for caller: Caller) async throws -> [TokenInfo] {
-        let question = AccountTokensQuery(account: caller.account.rawValue)
-        guard case .accountTokens(let found) = try await query(.accountTokens(question)) else {
-            throw ControlError(code: .malformed)
-        }
-        return found.tokens.map { info in
-            let kind: TokenInfo.Kind =
-                switch info.row.kind {
-                case .session: .session
-                case .program: .apiToken
-                case .administrator: .administrator
-                case .accessKey: .accessKey
-                }
-            return TokenInfo(
-                id: info.token, kind: kind, name: info.row.name,
-                created: WallTime(stored: info.row.created), address: info.row.origin,
-                expires: info.row.expires.map { WallTime(stored: $0) },
-                isReadOnly: info.row.isReadOnly, isCurrent: info.token == caller.token?.number)
-        }
+        try await listCredentials(of: caller.account, for: caller).filter { $0.id != nil }
     }
 
-    /// Creates an API token, which doesn't expire.
+    /// Lists every way into an account, for its owner or an administrator.
+    package func listCredentials(of id: AccountID, for caller: Caller) async throws -> [TokenInfo] {
+        if id != caller.account { try caller.requireAdministrator() }
+        let question = AccountTokensQuery(account: id.rawValue, wantsLogins: true)
+        guard case .accountTokens(let found) = try await query(.accountTokens(question)),
+            let owner = try await account(AccountQuery(account: id.rawValue))
+        else { throw ControlError(code: .noAccount, subject: id.rawValue) }
+        return found.logins.map { TokenInfo($0.kind, name: $0.name, created: $0.created) }
+            + found.tokens.map { info in
+                var token = TokenInfo(
+                    CredentialKind(info.row.kind), name: info.row.name, created: info.row.created)
+                (token.id, token.address) = (info.token, info.row.origin)
+                token.expires = info.row.expires.map { WallTime(stored: $0) }
+                (token.isReadOnly, token.isCurrent) = (
+                    info.row.isReadOnly, info.token == caller.token?.number
+                )
+                token.isAdministrative =
+                    info.row.mayAdminister
+                    && (owner.account.row.isAdministrator || owner.account.row.isAuditor == true)
+                token.isBlocked = info.row.lacksSecondFactor(of: owner)
+                return token
+            }
+    }
+
+    /// Creates an API token. Only an administrative one expires.
     package func createToken(
-        _ name: String, isReadOnly: Bool, confirmation: Confirmation = Confirmation(),
-        for caller: Caller
+        _ name: String, isReadOnly: Bool, isAdministrative: Bool = false, for caller: Caller
     ) async throws -> (id: UInt64, secret: String) {
         let token = try BearerToken.draw(from: random.bytes)
         return try await create(
             .program, text: token.text, hash: token.hash, name: name, isReadOnly: isReadOnly,
-            confirmation: confirmation, for: caller)
+            isAdministrative: isAdministrative,
+            for: caller)
     }
 
     /// Stores the hash of `text` as a token. A retry returns the text of the first attempt.
     func create(
         _ kind: AccountTokenKind, text: String, hash: FixedBytes<32>, name: String,
-        isReadOnly: Bool, confirmation: Confirmation, for caller: Caller
+        isReadOnly: Bool, isAdministrative: Bool = false, for caller: Caller
     ) async throws -> (id: UInt64, secret: String) {
         let session = try caller.session()
         let request = try caller.request?.keeping(text)
         do {
-            let answer = try await command(from: .user(caller), request: request) {
-                try await confirm(confirmation, for: caller)
-                return .createAccountToken(
-                    CreateAccountToken(
-                        account: caller.account.rawValue, kind: kind, hash: hash,
-                        name: name, isReadOnly: isReadOnly, session: session.number))
-            }
-            await report(.tokenCreated, named: name, by: caller)
+            let create = CreateAccountToken(
+                account: caller.account.rawValue, kind: kind, hash: hash, name: name,
+                isReadOnly: isReadOnly, session: session.number,
+                isAdministrative: isAdministrative ? true : nil)
+            let answer = try await command(
+                .createAccountToken(create), from: .user(caller), request: request)
             return (answer.number ?? 0, try request?.secret(in: answer.memo) ?? text)
         } catch let error as ControlError where error.code == .noAccountToken {
             throw Self.unauthorized
         }
     }
 
-    /// Revokes a session or a token. Ending the caller's own session needs no re-authentication.
-    package func revokeToken(
-        _ id: UInt64, confirmation: Confirmation = Confirmation(), for caller: Caller
-    ) async throws {
-        let session = try caller.session()
-        _ = try await command(from: .user(caller), request: caller.request) {
-            if id != session.number { try await confirm(confirmation, for: caller) }
-            return .revokeAccountToken(
-                RevokeAccountToken(account: caller.account.rawValue, token: id))
-        }
+    /// Revokes a session or a token.
+    package func revokeToken(_ id: UInt64, for caller: Caller) async throws {
+        _ = try caller.session()
+        let revoke = RevokeAccountToken(account: caller.account.rawValue, token: id)
+        _ = try await command(
+            .revokeAccountToken(revoke), from: .user(caller), request: caller.request)
     }
 
     // MARK: Confirmation
 
-    package func confirm(_ confirmation: Confirmation, for caller: Caller) async throws {
-        let session = try caller.session()
-        if let password = confirmation.password {
-            _ = try await check(Attempt(password: password, code: confirmation.code), for: caller)
-        } else if await !isRecent(session) {
+    /// Checks all factors again, so that the session's login counts as recent.
+    package func confirmLogin(password: String, code: String? = nil, for caller: Caller)
+        async throws
+    {
+        let owner = try AccountSession(caller)
+        let checked = try await check(Attempt(password: password, code: code), for: caller)
+        let confirm = ConfirmSession(
+            owner: owner, isSecondFactorProved: checked.credentials.secondFactor != nil)
+        try await changeLogins(.confirm(confirm), from: caller.address)
+    }
+
+    package func requireRecentLogin(of caller: Caller) async throws {
+        guard await isRecent(try caller.session()) else {
             throw ServiceError(
                 .forbidden, "confirmation_required",
-                "this needs a recent login; log in again, or send `current_password`")
+                "this needs a recent login; log in again, or send your password to `me/confirm`")
         }
     }
 
@@ -143,5 +160,17 @@ extension Authenticator {
     private func isRecent(_ session: Caller.Token) async -> Bool {
         let now = await groups.timeAgreed()
         return Duration.nanoseconds(now - min(now, session.authenticated)) < options.recentLoginTime
+    }
+}
+
+extension AccountTokenRow {
+    /// Whether the token has its account's rights as an administrator or auditor.
+    var mayAdminister: Bool {
+        kind == .session || kind == .administrator || isAdministrative == true
+    }
+
+    /// Tokens for `cairn admin` come from an operator, and not from a login.
+    func lacksSecondFactor(of owner: AccountAnswer) -> Bool {
+        owner.needsSecondFactor == true && isSecondFactorProved != true && kind != .administrator
     }
 }

@@ -3,7 +3,7 @@ internal import Control
 internal import Schema
 internal import World
 
-// Two-factor authentication: logins need a one-time code besides the password. API tokens don't.
+// Two-factor authentication: logins need a one-time code besides the password.
 //
 // 1. Each code is accepted only once, so an observed code is useless.
 // 2. A wrong code is a failed login, like a wrong password.
@@ -24,13 +24,13 @@ extension Authenticator {
     package func enableTwoFactor(
         secret text: String, code: String, password: String, for caller: Caller
     ) async throws -> [String] {
-        _ = try caller.session()
+        let session = try caller.session()
         let codes = try (0..<Self.recoveryCodeCount).map { _ in
             try PasswordHash.draw(groupCount: 3, from: random.bytes)
         }
         let request = try caller.request?.keeping(codes.joined(separator: " "))
         let answer = try await command(
-            from: .user(caller), request: request, alert: (.twoFactorEnabled, caller)
+            from: .user(caller), request: request
         ) {
             guard let secret = OneTimeCode.secret(text),
                 let step = OneTimeCode.step(of: Self.plain(code), secret: secret, at: seconds)
@@ -56,7 +56,7 @@ extension Authenticator {
             return .setSecondFactor(
                 SetSecondFactor(
                     account: account.account, revision: account.row.revision, secondFactor: factor,
-                    step: step))
+                    step: step, session: session.number))
         }
         guard let request else { return codes }
         return try request.secret(in: answer.memo).split(separator: " ").map { String($0) }
@@ -64,14 +64,16 @@ extension Authenticator {
 
     package func disableTwoFactor(password: String, code: String?, for caller: Caller) async throws
     {
-        _ = try caller.session()
+        let session = try caller.session()
         _ = try await command(
-            from: .user(caller), request: caller.request, alert: (.twoFactorDisabled, caller)
+            from: .user(caller), request: caller.request
         ) {
             let account = try await check(Attempt(password: password, code: code), for: caller)
                 .account
             return .setSecondFactor(
-                SetSecondFactor(account: account.account, revision: account.row.revision))
+                SetSecondFactor(
+                    account: account.account, revision: account.row.revision,
+                    session: session.number))
         }
     }
 

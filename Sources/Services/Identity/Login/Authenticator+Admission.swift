@@ -2,6 +2,7 @@ internal import Accounts
 internal import Cluster
 internal import Replication
 internal import Schema
+internal import World
 
 extension Authenticator {
     /// Turns credentials into a caller, or refuses them.
@@ -20,6 +21,7 @@ extension Authenticator {
         }
         try await rateLimiter.admit(caller.account, from: credentials.address)
         try Self.check(caller, requirement)
+        if requirement.needsRecentLogin { try await requireRecentLogin(of: caller) }
         return caller
     }
 
@@ -77,6 +79,7 @@ extension Authenticator {
         }
         guard found.expires.map({ $0 > now }) ?? true else { return nil }
         found.caller.credential = text
+        found.caller.checked = clock.now()
         found.caller.actor.address = credentials.address
         return found.caller
     }
@@ -106,8 +109,8 @@ extension Authenticator {
         caller.token = Caller.Token(
             number: info.token, isSession: isSession,
             authenticated: info.row.confirmed ?? info.row.created)
-        caller.needsTwoFactorSetup =
-            found.needsSecondFactor == true && isSession && info.row.method == nil
+        caller.needsTwoFactorSetup = info.row.lacksSecondFactor(of: found)
+        if !info.row.mayAdminister { (caller.isAdministrator, caller.isAuditor) = (false, false) }
         if let point, isCurrent {
             tokens.set(.init(caller, expires: info.row.expires, at: point.version), for: hash)
         }
@@ -146,6 +149,7 @@ extension Authenticator {
             caller.earlyBarrier = found.barrier
         }
         caller.actor.link = link.actor
+        caller.checked = clock.now()
         (caller.actor.policy, caller.auditsReads) = (link.policy, link.auditsReads)
         caller.actor.scan = link.scan
         caller.readOnlyReason = link.readOnlyReason
@@ -158,6 +162,12 @@ extension Authenticator {
     private static func check(_ caller: Caller, _ requirement: AuthRequirement) throws {
         if caller.isReadOnly, requirement.writes { throw ServiceError.readOnly }
         if caller.needsTwoFactorSetup {
+            guard caller.token?.isSession == true else {
+                throw ServiceError(
+                    .forbidden, "two_factor_required",
+                    "two-factor authentication is required, and this token was created without it; log in again and create a new one"
+                )
+            }
             guard requirement.accepted.contains(.restrictedSession) else {
                 throw ServiceError(
                     .forbidden, "two_factor_required",

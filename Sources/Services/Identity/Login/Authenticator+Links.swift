@@ -54,7 +54,9 @@ extension Authenticator {
     func allows(_ row: LinkRow, in drive: UInt64, by maker: AccountAnswer) -> Bool {
         guard maker.account.row.status == .active, maker.areLinksForbidden != true,
             maker.policy?.rule(blocking: row, at: now) == nil,
-            !maker.account.row.wasSuspect(at: row.granted, now: now)
+            ![row.granted, row.changed].contains(where: {
+                $0.map { maker.account.row.wasSuspect(at: $0, now: now) } == true
+            })
         else { return false }
         // A removed user's links keep working only in the drive that went to a team.
         return maker.account.row.team == nil || maker.drive == drive

@@ -43,7 +43,8 @@ extension Authenticator {
         var change = ChangeAccount(
             token: CreateAccountToken(
                 account: account, kind: .session, hash: token.hash, name: login.clientName,
-                isReadOnly: false, password: checked.credentials.password))
+                isReadOnly: false, password: checked.credentials.password,
+                isSecondFactorProved: checked.credentials.secondFactor != nil))
         if let password = login.newPassword {
             // The password change checks the account's revision, so a temporary password works only
             // once, even for concurrent requests.

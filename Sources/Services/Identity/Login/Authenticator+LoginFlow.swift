@@ -63,13 +63,12 @@ extension Authenticator {
 
     /// Lets the app fetch a token for the caller's account. It has the rules of `createToken`.
     package func approveLoginFlow(
-        code: String, confirmation: Confirmation = Confirmation(), for caller: Caller
+        code: String, for caller: Caller
     ) async throws {
         let session = try caller.session()
         do {
             _ = try await command(from: .user(caller), request: caller.request) {
                 let flow = try await loginFlow(code: code)
-                try await confirm(confirmation, for: caller)
                 return .createAccountToken(
                     CreateAccountToken(
                         account: caller.account.rawValue, kind: .program, hash: flow.approval,
@@ -108,8 +107,7 @@ extension Authenticator {
         {
             return nil
         }
-        let owner = Caller(found, isReadOnly: false, address: guest.address)
-        await report(.tokenCreated, named: approval.row.name, by: owner)
+
         return (found.account.row.name, token.text)
     }
 

@@ -1,10 +1,11 @@
 internal import Coding
 internal import Crypto
+internal import KeyValue
 package import Schema
 package import World
 
 /// The secret at the end of a link's URL: 8 bytes that identify the drive, and 16 random bytes.
-/// Only its hash is stored.
+/// Its hash finds the link, whose row has the secret only in encrypted form.
 package struct PublicLinkSecret: Sendable {
     package let text: String
     let drive: UInt64
@@ -32,5 +33,21 @@ package struct PublicLinkSecret: Sendable {
     func key(forPassword stored: [UInt8]) -> String {
         let bytes = Array("cairn link \(text) ".utf8) + stored
         return unsafe SHA256.digest(of: bytes.span.bytes).description
+    }
+}
+
+extension TokenEncryptor {
+    package func seal(_ secret: PublicLinkSecret) throws -> [UInt8] {
+        try seal(Array(secret.text.utf8), context: Self.context(ofLink: secret.token))
+    }
+
+    package func code(ofLink token: FixedBytes<32>, sealed: [UInt8]) throws -> String? {
+        try open(sealed, context: Self.context(ofLink: token)).map {
+            String(decoding: $0, as: UTF8.self)
+        }
+    }
+
+    private static func context(ofLink token: FixedBytes<32>) -> [UInt8] {
+        Array("link code".utf8) + [UInt8](token)
     }
 }

@@ -1,82 +1,111 @@
 internal import Cluster
+internal import Control
 internal import Schema
 internal import World
 
-/// Ends a long response once the caller's token, account or public link has stopped working.
-///
-/// It identifies the token by its number, which stays the same when a session is refreshed.
+// Access that ends during a request. A slow upload or download must not outlast it.
+extension Authenticator {
+    /// How long a request may rely on the check of its credentials.
+    static let recheckInterval = Duration.seconds(5)
+
+    /// Returns the caller with its current rights, if it was checked a while ago. Throws if its token,
+    /// its account or its link's creator has lost access.
+    ///
+    /// It identifies the token by its number, which stays the same when a session is refreshed.
+    package func rechecked(_ caller: Caller) async throws -> Caller {
+        guard let checked = caller.checked, clock.now() - checked >= Self.recheckInterval else {
+            return caller
+        }
+        return try await recheck(caller, until: deadline)
+    }
+
+    fileprivate func recheck(_ old: Caller, until deadline: Instant) async throws -> Caller {
+        var caller = old
+        caller.checked = clock.now()
+        func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
+            try await directory.ask(question, until: deadline)
+        }
+        if let token = caller.token {
+            let account = caller.account.rawValue
+            guard
+                case .account(let found) = try await ask(.account(AccountQuery(account: account))),
+                case .accountTokens(let list) = try await ask(
+                    .accountTokens(AccountTokensQuery(account: account))),
+                let row = list.tokens.first(where: { $0.token == token.number })?.row,
+                row.expires ?? .max > now,
+                caller.needsTwoFactorSetup || !row.lacksSecondFactor(of: found),
+                caller.actor.isAuditor != true || found.account.row.isAuditor == true
+            else { throw Self.unauthorized }
+            caller.actor.groups = found.groups.map { ActorGroup(group: $0.group) }
+            (caller.actor.domain, caller.actor.policy) = (found.domain, found.policy)
+        }
+        if let drive = caller.link?.drive.rawValue, let link = caller.actor.link {
+            // This ignores the download limit, because this download may be the last one allowed.
+            guard
+                case .link(let found) = try await groups.query(
+                    drive: drive, by: Schema.Actor(user: 0), .link(LinkQuery(token: link.token)),
+                    after: nil, until: deadline),
+                case .account(let maker) = try await ask(
+                    .account(AccountQuery(account: found.link.grantedBy))),
+                allows(found.link, in: drive, by: maker)
+            else { throw Self.noLink }
+            caller.actor.link?.groups = maker.groups.map { ActorGroup(group: $0.group) }
+            caller.actor.link?.domain = maker.domain
+            caller.actor.policy = maker.policy
+        }
+        return caller
+    }
+}
+
+/// Ends a long response once the caller has lost access to it.
 package struct RevocationCheck {
-    private static let interval = Duration.seconds(5)
     private static let timeout = Duration.seconds(1)
+    /// How long a response continues while the groups don't answer. It outlasts an election.
+    private static let graceTime = Duration.seconds(60)
 
     private let authenticator: Authenticator
-    private let account: UInt64
-    private let token: UInt64?
-    private let link: (drive: DriveID, actor: ActorLink)?
+    private let item: (drive: DriveID, number: UInt64)?
+    private var caller: Caller
     private var due: Instant
+    private var confirmed: Instant
 
-    /// Returns nil for a caller with neither a token nor a link.
-    package init?(of caller: Caller, _ authenticator: Authenticator) {
-        guard caller.token != nil || caller.link != nil else { return nil }
+    /// Returns nil for a caller with neither a token nor a link. An item in the caller's own drive,
+    /// or one that an auditor reads, stays readable if it is deleted meanwhile.
+    package init?(
+        of caller: Caller, reading item: (drive: DriveID, number: UInt64)? = nil,
+        _ authenticator: Authenticator
+    ) {
+        guard let checked = caller.checked else { return nil }
         self.authenticator = authenticator
-        token = caller.token?.number
-        if let found = caller.link, !found.isUploadOnly, let actor = caller.actor.link {
-            link = (found.drive, actor)
-        } else {
-            link = nil
-        }
-        account = caller.account.rawValue
-        due = authenticator.clock.now() + Self.interval
+        self.caller = caller
+        self.item =
+            item?.drive == caller.account.drive || caller.actor.isAuditor == true ? nil : item
+        confirmed = authenticator.clock.now()
+        due = checked + Authenticator.recheckInterval
     }
 
-    /// Checks every few seconds. If a group doesn't answer, the response continues.
     package mutating func runIfDue() async throws {
-        guard authenticator.clock.now() >= due else { return }
-        if let token, (try? await isValid(token)) == false { throw Authenticator.unauthorized }
-        if let link, (try? await isValid(link.actor, in: link.drive)) == false {
-            throw Authenticator.noLink
+        let start = authenticator.clock.now()
+        guard start >= due else { return }
+        do {
+            try await run(until: start + Self.timeout)
+            confirmed = start
+        } catch let error as Schema.Failure {
+            guard start - confirmed < Self.graceTime else { throw error }
         }
-        due = authenticator.clock.now() + Self.interval
+        due = authenticator.clock.now() + Authenticator.recheckInterval
     }
 
-    private func isValid(_ token: UInt64) async throws -> Bool {
-        guard case .account(let found) = try await ask(.account(AccountQuery(account: account))),
-            found.account.row.status == .active,
-            case .accountTokens(let list) = try await ask(
-                .accountTokens(AccountTokensQuery(account: account)))
-        else { return false }
-        return list.tokens.contains { $0.token == token }
-    }
-
-    /// Ignores the download limit, because this download may have been the last one allowed.
-    private func isValid(_ link: ActorLink, in drive: DriveID) async throws -> Bool {
-        var guest = Schema.Actor(user: 0)
-        guard
-            case .link(let found) = try await ask(
-                .link(LinkQuery(token: link.token)), in: drive, by: guest),
-            case .account(let maker) = try await ask(
-                .account(AccountQuery(account: found.link.grantedBy))),
-            authenticator.allows(found.link, in: drive.rawValue, by: maker)
-        else { return false }
-        // The drive checks the password, the policy and the creator's rights.
-        (guest.link, guest.policy) = (link, maker.policy)
-        guest.link?.groups = maker.groups.map { ActorGroup(group: $0.group) }
-        guest.link?.domain = maker.domain
-        let answer = try await ask(.stat(StatQuery(item: found.link.item)), in: drive, by: guest)
-        guard case .refused(let refused) = answer else { return true }
-        return ![.noItem, .noLink, .forbidden].contains(refused.code)
-    }
-
-    private func ask(
-        _ question: DriveQueryQuestion, in drive: DriveID, by actor: Schema.Actor
-    ) async throws -> DriveQueryAnswerAnswer {
-        try await authenticator.groups.query(
-            drive: drive.rawValue, by: actor, question, after: nil,
-            until: authenticator.clock.now() + Self.timeout)
-    }
-
-    private func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
-        try await authenticator.directory.ask(
-            question, until: authenticator.clock.now() + Self.timeout)
+    private mutating func run(until deadline: Instant) async throws {
+        caller = try await authenticator.recheck(caller, until: deadline)
+        guard let item else { return }
+        let answer = try await authenticator.groups.query(
+            drive: item.drive.rawValue, by: caller.actor, .stat(StatQuery(item: item.number)),
+            after: nil, until: deadline)
+        if case .refused(let refused) = answer,
+            [.noItem, .noDrive, .noLink, .forbidden].contains(refused.code)
+        {
+            throw refused
+        }
     }
 }

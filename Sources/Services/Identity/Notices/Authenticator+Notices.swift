@@ -1,29 +1,57 @@
 internal import Cluster
 internal import Control
+internal import Crypto
 internal import Drive
 internal import KeyValue
-internal import Schema
+package import Schema
 
 // What an account's owner is told about their credentials.
 //
-// 1. The control group has changed the credentials before the owner's drive is told. A failure of
-//    the drive doesn't fail the request, because the change has been made.
+// 1. The control group stores each notification with its change, until the drive has it. Repeating
+//    a delivery adds no second notification.
 // 2. Mail goes only to the account's address, which only administrators set. So no user can make
 //    the cluster write to strangers.
 extension Authenticator {
-    /// Adds a security notification to an account's drive. A retry of the request adds no second.
-    func report(
-        _ event: SecurityEvent, named name: String? = nil, to id: AccountID? = nil,
-        by caller: Caller
-    ) async {
-        guard options.notifiesOwners,
-            let owner = try? await account(AccountQuery(account: (id ?? caller.account).rawValue))
+    /// Delivers a stored notification, and then clears it.
+    package func deliver(_ pending: PendingNotice) async throws {
+        var notice = NoticeRow(kind: .security, time: 0, name: pending.name)
+        (notice.event, notice.detail) = (pending.event, pending.detail)
+        if pending.event == .groupJoined {
+            for team in try await teams(withGroup: pending.subject) {
+                notice.name = team.shared.name
+                try await add(
+                    notice, toDriveOf: DriveID(rawValue: team.drive).owner.rawValue, for: pending)
+            }
+        } else {
+            try await add(notice, toDriveOf: pending.subject, for: pending)
+        }
+        if pending.event == .contained { try await updateOwnDrive(of: pending.subject) }
+        _ = try await command(
+            .changeAlerts(ChangeAlerts(step: .clearNotice(pending))), from: .cluster)
+    }
+
+    private func teams(withGroup group: UInt64) async throws -> [SharedItem] {
+        let member = Schema.Actor(user: .max, groups: [ActorGroup(group: group)])
+        let answer = try await groups.query(
+            drive: SharedWithMeDrives.drive(ofGroup: group), by: member,
+            .shared(SharedQuery(countMax: .max)), after: nil, until: deadline)
+        if case .refused(let refused) = answer { throw refused }
+        guard case .shared(let found) = answer else { return [] }
+        return found.items.filter { $0.shared.isTeam == true }
+    }
+
+    /// Adds a notification once for each `cause`, unless the account is gone.
+    func add(_ notice: NoticeRow, toDriveOf recipient: UInt64, for cause: some Message) async throws
+    {
+        guard let owner = try await account(AccountQuery(account: recipient)),
+            owner.account.row.status != .deleted
         else { return }
-        var notice = NoticeRow(kind: .security, time: 0, name: name)
-        notice.event = event
-        notice.detail = id == nil ? caller.actor.address : nil
-        // The key itself could be one that the client has used in this drive before.
-        try? await add(notice, toDriveOf: owner, request: caller.request?.part(.max))
+        let input = encoded(cause)
+        let hash = unsafe SHA256.digest(of: input.span.bytes)
+        let key = IdempotencyKey(id: FixedBytes { hash.bytes[$0] })
+        do { try await add(notice, toDriveOf: owner, request: key) } catch let error as DriveError
+            where error.code == .noDrive
+        {}
     }
 
     /// Tells all active administrators that backups need attention.

@@ -51,10 +51,9 @@ extension Authenticator {
     }
 
     /// Returns the challenge for `addPasskey`.
-    package func beginAddingPasskey(confirmation: Confirmation = Confirmation(), for caller: Caller)
+    package func beginAddingPasskey(for caller: Caller)
         async throws -> String
     {
-        try await confirm(confirmation, for: caller)
         return try await passkeyChallenge(to: .register, for: caller)
     }
 
@@ -63,7 +62,7 @@ extension Authenticator {
     ) async throws {
         let owner = try AccountSession(caller)
         _ = try await command(
-            from: .user(caller), request: caller.request, alert: (.passkeyAdded, caller)
+            from: .user(caller), request: caller.request
         ) {
             let key = Base64URL.decode(publicKey) ?? []
             guard let (ticket, signCount) = try await check(response, type: "webauthn.create"),
@@ -82,10 +81,9 @@ extension Authenticator {
     }
 
     package func removePasskey(
-        _ id: String, confirmation: Confirmation = Confirmation(), for caller: Caller
+        _ id: String, for caller: Caller
     ) async throws {
         _ = try await command(from: .user(caller), request: caller.request) {
-            try await confirm(confirmation, for: caller)
             guard let id = Digest(hex: id) else { throw ControlError(code: .noPasskey) }
             let remove = RemovePasskey(
                 account: caller.account.rawValue, id: FixedBytes(bytes: id.bytes))

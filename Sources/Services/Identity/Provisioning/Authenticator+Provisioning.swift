@@ -4,15 +4,14 @@ internal import World
 
 // The token with which an identity provider manages accounts and groups. There is at most one.
 extension Authenticator {
-    /// Replaces the token. The caller must authenticate again, because the token is lasting access.
-    package func createProvisioningToken(confirmation: Confirmation, for caller: Caller)
+    /// Replaces the token.
+    package func createProvisioningToken(for caller: Caller)
         async throws -> String
     {
         try caller.requireAdministrator()
         let token = try BearerToken.draw(from: random.bytes)
         let request = try caller.request?.keeping(token.text)
         let answer = try await command(from: .administrator(caller), request: request) {
-            try await confirm(confirmation, for: caller)
             return .provision(Provision(step: .setToken(SetProvisioningToken(hash: token.hash))))
         }
         return try request?.secret(in: answer.memo) ?? token.text

@@ -231,7 +231,12 @@ package struct Provisioner: Sendable {
 
     private func query(_ question: ProvisionedQuery) async throws -> ProvisionedAnswer {
         switch try await authenticator.directory.ask(.provisioned(question)) {
-        case .provisioned(let answer): return answer
+        case .provisioned(let answer) where answer.tokenExpires ?? 0 > authenticator.now:
+            return answer
+        case .provisioned:
+            throw ServiceError(
+                .unauthenticated, "unauthorized",
+                "the SCIM token has expired; create a new one with `cairn admin sso scim-token`")
         case .refused(let refused) where refused.code != .noAccountToken: throw refused
         default:
             throw ServiceError(

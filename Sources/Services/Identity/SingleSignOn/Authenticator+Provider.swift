@@ -34,11 +34,10 @@ extension Authenticator {
     /// this needs a recent login. Without a secret, the stored one stays.
     package func setProvider(
         _ settings: ProviderSettings?, secret: String? = nil,
-        confirmation: Confirmation = Confirmation(), for caller: Caller
+        for caller: Caller
     ) async throws {
         try caller.requireAdministrator()
         _ = try await command(from: .administrator(caller), request: caller.request) {
-            try await confirm(confirmation, for: caller)
             let stored = try await storedProvider()
             var set = SetIdentityProvider()
             if let settings {

@@ -19,6 +19,7 @@ package struct ProviderRedirect: Sendable {
 // 2. A ticket works only with the provider for which it was issued.
 // 3. The provider's tokens never leave the gateway, and aren't stored.
 // 4. While SCIM is on, a login creates no account, because SCIM would never disable it.
+// 5. A session's login is as recent as the one at the provider, which may have asked for nothing.
 extension Authenticator {
     package static let defaultScopes = "openid profile email"
     private static let logoutEvent = "http://schemas.openid.net/event/backchannel-logout"
@@ -29,10 +30,9 @@ extension Authenticator {
     }
 
     /// Begins a login whose identity is then linked to the caller's account.
-    package func beginLinking(confirmation: Confirmation = Confirmation(), for caller: Caller)
+    package func beginLinking(for caller: Caller)
         async throws -> ProviderRedirect
     {
-        try await confirm(confirmation, for: caller)
         return try await redirect(to: .register, for: caller)
     }
 
@@ -52,9 +52,11 @@ extension Authenticator {
             ("nonce", secrets.nonce), ("code_challenge_method", "S256"),
             ("code_challenge", Base64URL.encode(Secrets.hash(Array(secrets.verifier.utf8)))),
         ]
-        if purpose != .logIn {
-            fields += [("prompt", "login"), ("max_age", "\(SignedToken.ageMax)")]
-        }
+        // Any `max_age` makes the provider state when its user last entered credentials.
+        fields +=
+            purpose == .logIn
+            ? [("max_age", "\(Int32.max)")]
+            : [("prompt", "login"), ("max_age", "\(SignedToken.ageMax)")]
         return ProviderRedirect(
             url: url + (url.contains("?") ? "&" : "?") + ProviderClient.form(fields), ticket: ticket
         )
@@ -76,17 +78,20 @@ extension Authenticator {
             throw error
         }
         // Not every provider states the time. Glewlwyd sends 0 for that.
-        if ticket.purpose != .logIn, let time = claims.token["auth_time"]?.seconds,
-            time != 0, time < secondsNow - SignedToken.ageMax
-        {
+        let time = min(max(0, claims.token["auth_time"]?.seconds ?? 0), secondsNow)
+        if ticket.purpose != .logIn, time != 0, time < secondsNow - SignedToken.ageMax {
             throw SignedToken.refusal("the login isn't recent; log out at the provider first")
         }
         if ticket.purpose == .register {
-            try await link(claims.identity(), with: ticket, from: guest.address)
+            let link = LinkIdentity(
+                challenge: ticket.challenge, identity: try claims.identity(), owner: ticket.owner)
+            try await changeLogins(.link(link), from: guest.address)
             return nil
         }
         let token = try BearerToken.draw(from: random.bytes)
-        let new = NewSession(hash: token.hash, name: clientName, logoutKeys: claims.logoutKeys)
+        let new = NewSession(
+            hash: token.hash, name: clientName, logoutKeys: claims.logoutKeys,
+            authenticated: UInt64(time) * 1_000_000_000)
         var login = try claims.login(ticket.challenge, ticket.result(starting: new))
         if ticket.purpose == .logIn { try await requireProvisioned(login, from: guest.address) }
         // An existing group keeps its name, because its members would otherwise lose its shares.
@@ -156,29 +161,10 @@ extension Authenticator {
         return claims
     }
 
-    private func link(_ identity: ExternalIdentity, with ticket: LoginTicket, from address: String)
-        async throws
-    {
-        let link = LinkIdentity(
-            challenge: ticket.challenge, identity: identity, owner: ticket.owner)
-        guard options.notifiesOwners else {
-            return try await changeLogins(.link(link), from: address)
-        }
-        // A client that disconnects cancels its own task, which mustn't suppress the alert.
-        try await Task {
-            try await changeLogins(.link(link), from: address)
-            guard let owner = try await account(AccountQuery(account: link.owner.account)) else {
-                return
-            }
-            await report(.identityLinked, by: Caller(owner, isReadOnly: false, address: address))
-        }.value
-    }
-
-    package func unlinkIdentity(confirmation: Confirmation = Confirmation(), for caller: Caller)
+    package func unlinkIdentity(for caller: Caller)
         async throws
     {
         _ = try await command(from: .user(caller), request: caller.request) {
-            try await confirm(confirmation, for: caller)
             guard try await loginMethods(for: caller).hasPassword,
                 try await !loginOptions().isProviderRequired
             else {

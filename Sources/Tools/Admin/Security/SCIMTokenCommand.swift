@@ -32,7 +32,7 @@ struct SCIMTokenCommand {
         }
         admin.say(
             """
-            Enter these at your identity provider. The token is shown only this once.
+            Enter these at your identity provider. The token is shown only this once, and lasts a year.
 
                 URL:    \(url)
                 Token:  \(token.text)

@@ -1,5 +1,6 @@
 internal import Coding
 internal import Files
+internal import HTTP
 internal import Identity
 internal import JSON
 internal import World
@@ -29,8 +30,11 @@ struct OCSShare {
     var hasPassword = false
     /// Whether the caller owns the item.
     var isOwn = true
-    /// A link's secret and its address. They are known only when the link is created.
+    /// A link's secret and its address, if the caller may see them.
     var link: (code: String, url: String)?
+
+    /// Stands for a link's password. The apps send it back with any other change.
+    static let hiddenPassword = "hidden"
 
     /// The apps need a share's id to be a positive number of 32 bits, so it is a hash.
     static func id(of name: some CustomStringConvertible) -> Int {
@@ -42,7 +46,7 @@ struct OCSShare {
         let path = JSONValue.Content.string("/" + path.joined(separator: "/"))
         let permissions = SharePermissions(access, isFolder: item.isFolder)
         // The apps only check whether a link has a password.
-        let password = hasPassword ? "hidden" : nil
+        let password = hasPassword ? Self.hiddenPassword : nil
         let expiry = expires.map { $0.text.prefix(10) + " 00:00:00" }
         return .members([
             "id": .string("\(id)"), "share_type": number(kind.rawValue),
@@ -69,7 +73,9 @@ struct OCSShare {
 
 extension DAVService {
     /// Converts a share of an item in the caller's own drive.
-    func ocsShare(_ share: Share, of item: Item, at path: [String]) async -> OCSShare {
+    func ocsShare(_ share: Share, of item: Item, at path: [String], _ call: DAVCall) async
+        -> OCSShare
+    {
         let kind: OCSShare.Kind
         var recipient: OCSShare.Party?
         switch share.recipient {
@@ -88,7 +94,8 @@ extension DAVService {
             id: OCSShare.id(of: share.id), kind: kind, item: item, path: path,
             access: share.access, owner: await party(item.id.drive.owner), recipient: recipient,
             created: share.granted, expires: share.expires,
-            hasPassword: share.link?.hasPassword ?? false)
+            hasPassword: share.link?.hasPassword ?? false,
+            link: share.link?.code.map { ($0, "\(call.origin.url)/s/\($0)") })
     }
 
     func ocsShare(_ share: IncomingShare, of entry: TreeEntry, at path: [String], _ caller: Caller)

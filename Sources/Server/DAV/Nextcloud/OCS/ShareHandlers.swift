@@ -26,8 +26,8 @@ extension DAVService {
         } else if let path, let target, fields.flag("subfiles") != true {
             guard target.id.drive == call.caller.drive, target.isShared else { return .array([]) }
             for share in try await files.accessList(of: target.id, for: call.caller).shares
-            where share.id.item == target.id && share.access != .role(.denied) {
-                shares.append(await ocsShare(share, of: target, at: path))
+            where share.id.item == target.id && share.access != .role(.denied) && !share.isEnded {
+                shares.append(await ocsShare(share, of: target, at: path, call))
             }
         } else {
             shares = try await outgoingShares(call) { item, _ in
@@ -61,10 +61,12 @@ extension DAVService {
     {
         let pages = Pages { [files] in try await files.sharedByMe($0, for: call.caller) }
         return try await collect(pages, call) { shared in
-            shared.shares.filter { $0.access != .role(.denied) && isWanted(shared.item, $0) }
-                .map { (shared.item.id, $0) }
+            shared.shares.filter {
+                $0.access != .role(.denied) && !$0.isEnded && isWanted(shared.item, $0)
+            }
+            .map { (shared.item.id, $0) }
         } convert: { share, path, entry in
-            (share.id, await ocsShare(share, of: entry.item, at: path))
+            (share.id, await ocsShare(share, of: entry.item, at: path, call))
         }
     }
 
@@ -120,10 +122,8 @@ extension DAVService {
         let item = entry.item
         let settings = try ShareSettings(fields, isFolder: item.isFolder)
         if kind == .link {
-            let (share, code) = try await files.createLink(to: item.id, settings, for: call.caller)
-            var converted = await ocsShare(share, of: item, at: path)
-            converted.link = (code, "\(call.origin.url)/s/\(code)")
-            return converted.json
+            let share = try await files.createLink(to: item.id, settings, for: call.caller).share
+            return await ocsShare(share, of: item, at: path, call).json
         }
         guard case .role(let role) = settings.access ?? .role(.viewer),
             (settings.password ?? nil) == nil
@@ -133,21 +133,30 @@ extension DAVService {
         let shares = try await files.share(
             item.id, with: [recipient], as: role, until: .some(settings.expires ?? nil),
             for: call.caller)
-        return await ocsShare(shares[0], of: item, at: path).json
+        return await ocsShare(shares[0], of: item, at: path, call).json
     }
 
     func updateShare(_ call: DAVCall) async throws -> JSONValue.Content {
         let fields = try await readFields(call)
         let (id, old) = try await namedShare(call)
         var settings = try ShareSettings(fields, isFolder: old.item.isFolder)
-        // The apps send unchanged permissions too, and those can't express every role.
-        if try fields.number("permissions")
-            == SharePermissions(old.access, isFolder: old.item.isFolder).rawValue
-        {
+        // The apps send unchanged fields too, which can't express every role, time or password.
+        let shown = SharePermissions(old.access, isFolder: old.item.isFolder)
+        if let bits = try fields.number("permissions"), bits != -1 {
+            if SharePermissions(rawValue: bits).subtracting(.share) == shown {
+                settings.access = nil
+            }
+        } else if fields.flag("publicUpload") == !shown.isDisjoint(with: [.create, .update]) {
             settings.access = nil
         }
+        if old.hasPassword, fields["password"] == OCSShare.hiddenPassword {
+            settings.password = nil
+        }
+        if let day = fields["expireDate"]?.prefix(10), day == old.expires?.text.prefix(10) {
+            settings.expires = nil
+        }
         let share = try await files.updateShare(id, settings, for: call.caller)
-        return await ocsShare(share, of: old.item, at: old.path).json
+        return await ocsShare(share, of: old.item, at: old.path, call).json
     }
 
     func deleteShare(_ call: DAVCall) async throws -> JSONValue.Content {

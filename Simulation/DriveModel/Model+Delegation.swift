@@ -1,0 +1,101 @@
+internal import Drive
+internal import Schema
+
+// The model's delegated grants, and operations on whole folders.
+extension Model {
+    /// Whether a grant to the actor, or to the creator of its link, keeps it from editing an item below.
+    func hasRestriction(below folder: UInt64) -> Bool {
+        guard actor.user != owner else { return false }
+        var creator = self
+        let link = actor.link.flatMap { usableLink($0.token) }
+        if let link, link.grantedBy != owner {
+            creator.actor = Actor(
+                user: link.grantedBy, groups: actor.link?.groups ?? [], domain: actor.link?.domain)
+        }
+        return items.keys.contains { number in
+            let way = way(up: number)
+            let isRestricted = live(number).contains {
+                $0.isFirm == true && $0.role.rawValue < AccessRole.editor.rawValue
+                    && (actor.user != 0 && isActors($0.principal)
+                        || creator.actor.user != 0 && creator.isActors($0.principal)
+                        || link != nil && $0.principal.kind == .link)
+            }
+            guard isRestricted, way.dropFirst().contains(folder) else { return false }
+            let role =
+                way.contains(1) ? role(at: number) : right(along: formerWay(up: number))?.role
+            return role?.rawValue ?? 0 < AccessRole.editor.rawValue
+        }
+    }
+
+    func depth(of grant: GrantAccess, isFirm: Bool, at number: UInt64) throws(Refusal) -> UInt32? {
+        if actor.user == owner || grant.role == .denied { return nil }
+        if hasRestriction(below: number) { throw Refusal(code: .forbidden) }
+        for depth in 1...limits.delegationDepthMax {
+            if let end = backing(isFirm: isFirm, depth, number), end >= grant.expires ?? .max {
+                return depth
+            }
+        }
+        throw Refusal(code: .roleTooHigh)
+    }
+
+    /// The time until which the actor may make a grant of this depth.
+    private func backing(isFirm: Bool, _ depth: UInt32, _ number: UInt64) -> UInt64? {
+        let way = way(up: number).contains(1) ? way(up: number) : formerWay(up: number)
+        guard let right = right(along: way, below: depth),
+            right.role == .owner || right.role == .editor && !isFirm
+        else { return nil }
+        return right.expires
+    }
+
+    mutating func noteDelegator() {
+        let standing = Actor(user: actor.user, groups: actor.groups, domain: actor.domain)
+        guard actor.user != owner, delegators[actor.user] != standing else { return }
+        delegators[actor.user] = standing
+        isDelegationCheckDue = true
+    }
+
+    /// Ends or shortens grants, in the order of their keys, until all are backed.
+    mutating func endDelegations() {
+        while isDelegationCheckDue {
+            isDelegationCheckDue = false
+            for number in items.keys.sorted() {
+                let order = live(number).map(\.principal).sorted {
+                    ($0.kind.rawValue, $0.number ?? 0, $0.domain?.lowercased() ?? "") < (
+                        $1.kind.rawValue, $1.number ?? 0, $1.domain?.lowercased() ?? ""
+                    )
+                }
+                for principal in order { review(principal, number) }
+            }
+        }
+    }
+
+    private mutating func review(_ principal: Principal, _ number: UInt64) {
+        guard let place = items[number]?.grants.firstIndex(where: { $0.principal == principal }),
+            let grant = items[number]?.grants[place], let depth = grant.depth,
+            grant.isEnded != true,
+            let standing = delegators[grant.grantedBy]
+        else { return }
+        var creator = self
+        creator.actor = standing
+        if !creator.hasRestriction(below: number),
+            let end = creator.backing(isFirm: grant.isFirm == true, depth, number)
+        {
+            guard end < grant.expires ?? .max else { return }
+            items[number]?.grants[place].expires = end
+        } else {
+            items[number]?.grants[place].isEnded = true
+            audit(.revoked, DriveResult(item: number)) {
+                ($0.principal, $0.role) = (principal, grant.role)
+            }
+            try? tell(grant, nil)
+            if endedSharesNoticed.map({ time >= $0 + 3_600_000_000_000 }) ?? true {
+                endedSharesNoticed = time
+                notices.append(
+                    NoticeRow(
+                        kind: .security, time: time, user: grant.grantedBy, event: .sharesEnded))
+            }
+        }
+        _ = accessChanged(number, principal)
+        isDelegationCheckDue = true
+    }
+}

@@ -1,0 +1,230 @@
+internal import KeyValue
+package import Schema
+
+// Delegated access: grants by users other than the drive's own account.
+//
+// 1. A delegated grant ends once its creator couldn't make it again. It stays stored, and an owner
+//    can adopt it by granting it anew. A team's memberships and all denials depend on nobody.
+// 2. Each has a depth, and only grants of a lower depth support it. So users who have shared with
+//    themselves or with each other don't keep their access that way.
+// 3. A grant to a member of the team ends with the membership.
+// 4. Any grant ends if an intruder may have made it.
+// 5. The command that takes access away also ends what depended on it. In a drive with thousands of
+//    grants, sweeps finish that work. No limit refuses the command because of it.
+// 6. The drive stores each creator's groups and status. The control group's leader updates them.
+extension Transaction {
+    /// The depth of a grant that the actor makes (invariant 2). The grant that it replaces is gone.
+    func depth(of grant: GrantAccess, isFirm: Bool, on walk: AncestorWalk) throws(Failure)
+        -> UInt32?
+    {
+        let isMembership = drive.team != nil && walk.number == WellKnownItem.root
+        guard !isOwningAccount, !isMembership, grant.role != .denied else { return nil }
+        try requireMayEdit(allBelow: walk)
+        for depth in 1...limits.delegationDepthMax {
+            guard let right = try backing(isFirm: isFirm, at: depth, on: walk) else { continue }
+            if right.expires ?? .max >= grant.expires ?? .max { return depth }
+        }
+        throw refusal(.roleTooHigh, item: walk.number)
+    }
+
+    /// The actor's right to make a grant of this depth.
+    private func backing(isFirm: Bool, at depth: UInt32, on walk: AncestorWalk) throws(Failure)
+        -> AccessRight?
+    {
+        let right = isOwner ? AccessRight(role: .owner) : try grantedRight(on: walk, below: depth)
+        return right?.role.includes(isFirm ? .owner : .editor) == true ? right : nil
+    }
+
+    /// Whether a principal is itself a member of the team.
+    func isMember(_ principal: Principal) throws(Failure) -> Bool {
+        try drive.team != nil
+            ? liveGrant(to: principal, on: WellKnownItem.root)?.givesAccess == true : false
+    }
+
+    // MARK: Creators
+
+    func delegator(_ user: UInt64) throws(Failure) -> DelegatorRow? {
+        try row(at: keys.delegator(user))
+    }
+
+    /// Stores the groups with which the actor shares something (invariant 6).
+    func noteDelegator() throws(Failure) {
+        guard !isOwningAccount else { return }
+        let row = DelegatorRow(
+            isActive: true, groups: actor.groups, domain: actor.domain,
+            periods: try delegator(actor.user)?.periods ?? [])
+        try putDelegator(row, actor.user)
+    }
+
+    func putDelegator(_ row: DelegatorRow, _ user: UInt64) throws(Failure) {
+        guard try delegator(user) != row else { return }
+        try put(row, at: keys.delegator(user))
+        wantsDelegationCheck = true
+    }
+
+    /// Whether a link's creator has lost the right to it, as far as the drive knows.
+    func isEnded(_ link: LinkRow) throws(Failure) -> Bool {
+        guard let maker = try delegator(link.grantedBy) else { return false }
+        if maker.wasSuspect(at: link.granted) || link.changed.map(maker.wasSuspect) == true {
+            return true
+        }
+        guard link.grantedBy != drive.owner else { return false }
+        var visitor = Actor(user: 0)
+        visitor.link = ActorLink(
+            token: FixedBytes { _ in 0 }, groups: maker.groups, domain: maker.domain)
+        return try maker.isActive
+            ? !asked(as: visitor) { () throws(Failure) in try isBacked(link) } : true
+    }
+
+    // MARK: Ending
+
+    func beginDelegationCheck() throws(Failure) {
+        guard drive.grantCount ?? 0 > 0 else { return }
+        let hadBudget = hasBudget
+        hasBudget = false
+        defer { hasBudget = hadBudget }
+        guard try !rows(behind: keys.table(.delegator), countMax: 1).isEmpty else { return }
+        let after = drive.delegationCheck?.after ?? []
+        drive.delegationCheck = DelegationCheck(after: after, isRepeated: !after.isEmpty)
+        try continueDelegationCheck()
+    }
+
+    /// Passes over the grants until a whole pass has changed none (invariant 5).
+    func continueDelegationCheck() throws(Failure) {
+        let (table, workEnd) = (keys.table(.grant), workCount + limits.delegationWorkMax)
+        var makers: [UInt64: DelegatorRow?] = [:]
+        while let check = drive.delegationCheck {
+            let batch = try rows(behind: table, after: check.after, countMax: 200)
+            if batch.isEmpty {
+                drive.delegationCheck =
+                    check.isRepeated ? DelegationCheck(after: [], isRepeated: false) : nil
+            }
+            for pair in batch {
+                let grant = try decode(GrantRow.self, pair.value, at: table + pair.key)
+                var reader = KeyReader(pair.key[...])
+                guard let number = reader.ordered() else {
+                    throw damaged("a grant", table + pair.key)
+                }
+                if makers[grant.grantedBy] == nil {
+                    makers[grant.grantedBy] = .some(try delegator(grant.grantedBy))
+                }
+                if let maker = makers[grant.grantedBy] ?? nil,
+                    try review(grant, on: number, by: maker)
+                {
+                    drive.delegationCheck?.isRepeated = true
+                }
+                drive.delegationCheck?.after = pair.key
+                guard workCount < workEnd else { return requestSweep(at: provenTime) }
+            }
+        }
+    }
+
+    /// Ends a grant, or shortens it to its creator's access. Returns whether it has changed.
+    private func review(_ grant: GrantRow, on number: UInt64, by maker: DelegatorRow)
+        throws(Failure) -> Bool
+    {
+        let isSuspect = maker.wasSuspect(at: grant.granted)
+        guard grant.givesAccess, !isOver(grant.expires), isSuspect || grant.depth != nil,
+            try item(number) != nil, case let walk = try walk(from: number), !walk.isDoomed
+        else { return false }
+        // A team keeps its last manager, until an administrator has appointed another.
+        if number == WellKnownItem.root,
+            drive.team?.managers.map({ Principal.user($0.user) }) == [grant.principal]
+        {
+            return false
+        }
+        var right: AccessRight?
+        if !isSuspect, maker.isActive,
+            try grant.isForMember != true ? true : isMember(grant.principal)
+        {
+            let creator = Actor(
+                user: grant.grantedBy, groups: maker.groups, domain: maker.domain, policy: nil)
+            right = try ignoringPolicies(as: creator) { () throws(Failure) in
+                guard try !hasRestriction(below: walk) else { return nil }
+                return try backing(
+                    isFirm: grant.isFirm == true, at: grant.depth ?? 0, on: formerWalk(of: walk))
+            }
+        }
+        var changed = grant
+        if let right {
+            guard right.expires ?? .max < grant.expires ?? .max else { return false }
+            changed.expires = right.expires
+        } else {
+            changed.isEnded = true
+        }
+        try replace(grant, with: changed, on: walk)
+        if right == nil { try notifyOfEndedShares(by: grant.grantedBy) }
+        return true
+    }
+
+    /// A policy only suspends access, so it must end no grant.
+    private func ignoringPolicies<Result>(as other: Actor, _ body: () throws(Failure) -> Result)
+        throws(Failure) -> Result
+    {
+        let (asking, policy) = (actor, drive.teamPolicy)
+        defer { (actor, drive.teamPolicy) = (asking, policy) }
+        (actor, drive.teamPolicy) = (other, nil)
+        return try body()
+    }
+
+    /// Members can cause this at will, so the owner is told once an hour.
+    private func notifyOfEndedShares(by user: UInt64) throws(Failure) {
+        guard drive.endedSharesNoticed.map({ time - min(time, $0) >= Self.hour }) ?? true else {
+            return
+        }
+        drive.endedSharesNoticed = time
+        try notify(
+            NoticeRow(
+                kind: .security, time: time, user: user, name: drive.team?.name, event: .sharesEnded
+            ))
+    }
+}
+
+extension Drive {
+    func delegators(_ query: DelegatorsQuery, in state: some StoreReader) throws(Failure)
+        -> DelegatorsAnswer
+    {
+        let page = try jobs(
+            JobsQuery(question: .drives(JobDrivesQuery(first: query.first, countMax: 200))),
+            in: state)
+        var answer = DelegatorsAnswer()
+        for found in page.drives {
+            let rows = try Transaction(
+                drive: found.drive, actor: Actor(user: 0), time: 0, limits, on: state, nil,
+                even: [.notServed, .unmade, .deleted])
+            let table = rows.keys.table(.delegator)
+            let after = found.drive == query.first ? query.after.map { [UInt8](fixed: $0) } : nil
+            for pair in try rows.rows(
+                behind: table, after: after ?? [], countMax: 100 - answer.delegators.count)
+            {
+                var reader = KeyReader(pair.key[...])
+                guard let user = reader.fixed() else {
+                    throw damaged("a delegator", table + pair.key)
+                }
+                let row = try rows.decode(DelegatorRow.self, pair.value, at: table + pair.key)
+                answer.delegators.append(SetDelegator(drive: found.drive, user: user, row: row))
+            }
+            guard answer.delegators.count < 100 else {
+                answer.next = DelegatorsQuery(
+                    first: found.drive, after: answer.delegators.last?.user)
+                return answer
+            }
+        }
+        answer.next = page.next.map { DelegatorsQuery(first: $0) }
+        return answer
+    }
+}
+
+extension GrantRow {
+    /// Ignores the expiry.
+    package var givesAccess: Bool { role != .denied && isEnded != true }
+
+    /// The depth, where an ended grant comes after all others.
+    var rank: UInt32 { isEnded == true ? .max : depth ?? 0 }
+}
+
+extension DelegatorRow {
+    fileprivate func wasSuspect(at time: UInt64) -> Bool {
+        periods.contains { $0.since <= time && time <= $0.until }
+    }
+}

@@ -1,0 +1,74 @@
+internal import KeyValue
+internal import Schema
+
+// Items that a user may not edit, inside a folder that they may.
+//
+// 1. Trashing, moving and sharing a folder affect all that is in it, and so need the right to edit all
+//    of it.
+// 2. Only a firm grant of less than editing takes that right away. An index lists those by principal,
+//    so the check doesn't depend on the folder's size.
+extension Transaction {
+    func requireMayEdit(allBelow walk: AncestorWalk) throws(Failure) {
+        if try hasRestriction(below: walk) {
+            throw refusal(.forbidden, item: walk.number, value: 1)
+        }
+    }
+
+    /// Past a limit on the work, it assumes that there is one.
+    func hasRestriction(below folder: AncestorWalk) throws(Failure) -> Bool {
+        guard !isOwner, drive.grantCount ?? 0 > 0, try entry(of: folder).folder?.childCount ?? 0 > 0
+        else { return false }
+        var principals = actor.principals
+        if let token = actor.link?.token, let link = try usableLink(token) {
+            principals += [.link] + (backer(of: link)?.principals ?? [])
+        }
+        var budget = limits.comparedGrantCountMax
+        for principal in principals {
+            for pair in try rows(behind: keys.restrictions(of: principal), countMax: budget) {
+                budget -= 1
+                guard budget > 0 else { return true }
+                var reader = KeyReader(pair.key[...])
+                guard let number = reader.ordered(), number != folder.number,
+                    try item(number) != nil,
+                    case let walk = try walk(from: number), walk.contains(folder.number),
+                    try liveGrant(to: principal, on: number) != nil
+                else { continue }
+                let role =
+                    try walk.isInTree
+                    ? role(on: walk) : grantedRight(on: formerWalk(of: walk))?.role
+                if role?.includes(.editor) != true { return true }
+            }
+        }
+        return false
+    }
+
+    /// Stores a grant, with its row in the index.
+    func putGrant(_ grant: GrantRow, on number: UInt64, replacing before: GrantRow? = nil)
+        throws(Failure)
+    {
+        try put(grant, at: keys.grant(number, grant.principal))
+        let key = keys.restriction(number, grant.principal)
+        if grant.mayRestrict {
+            try put(bytes: [], at: key)
+        } else if before?.mayRestrict == true {
+            try remove(key)
+        }
+    }
+
+    func removeGrant(_ grant: GrantRow, on number: UInt64) throws(Failure) {
+        try remove(keys.grant(number, grant.principal))
+        if grant.mayRestrict { try remove(keys.restriction(number, grant.principal)) }
+    }
+}
+
+extension GrantRow {
+    var mayRestrict: Bool { isFirm == true && !role.includes(.editor) }
+}
+
+extension Actor {
+    fileprivate var principals: [Principal] {
+        guard user != 0 else { return [] }
+        return [.user(user)] + groups.map { .group($0.group) }
+            + (domain.map { [.domain($0)] } ?? [])
+    }
+}

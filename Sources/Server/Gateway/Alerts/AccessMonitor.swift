@@ -1,0 +1,66 @@
+internal import Identity
+internal import Node
+internal import Platform
+internal import Schema
+internal import Telemetry
+internal import World
+
+/// Carries changes of accounts to the drives, on the node that leads the control group: security
+/// notifications, and what decides whether a user's shares still hold.
+struct AccessMonitor: Sendable {
+    /// A request that was admitted before a change can still share something. A second pass after
+    /// this time finds that.
+    private static let secondPassDelay = Duration.seconds(20)
+    private static let retryDelay = Duration.seconds(5)
+
+    let node: NodeServer
+    let authenticator: Authenticator
+    let logger: Logger
+
+    /// Runs until it is cancelled. It reads only after the control group has changed.
+    func run() async {
+        var (seenIndex, changed, applied) = (nil, nil, nil) as (UInt64?, UInt64?, UInt64?)
+        var (hasNotices, secondPass, retry) = (false, nil as Instant?, SystemClock.shared.now())
+        repeat {
+            let found = await node.replicas.readIfControlChanged(since: &seenIndex) {
+                await node.alerts(after: .max)
+            }
+            if let found {
+                (changed, hasNotices) = (found.log.accessChanged, !found.notices.isEmpty)
+            }
+            let now = SystemClock.shared.now()
+            let isPassDue = changed != applied || secondPass.map { now >= $0 } == true
+            guard hasNotices || isPassDue, now >= retry, await node.leadsControlGroup else {
+                continue
+            }
+            var failure = await deliverNotices()
+            do {
+                if isPassDue {
+                    try await authenticator.updateDelegators()
+                    secondPass = changed == applied ? nil : now + Self.secondPassDelay
+                    applied = changed
+                }
+            } catch { failure = error }
+            guard let failure else { continue }
+            retry = SystemClock.shared.now() + Self.retryDelay
+            logger.warning(
+                "changes of accounts have not reached all drives yet",
+                ["reason": .text("\(failure)")])
+        } while await node.replicas.pause(.milliseconds(500))
+    }
+
+    /// Returns the last failure. A drive that fails doesn't hold up the others.
+    private func deliverNotices() async -> (any Error)? {
+        var (last, failed, failure) = (nil, nil, nil) as (PendingNotice?, UInt64?, (any Error)?)
+        while let page = await node.alerts(after: .max, noticesAfter: last)?.notices, !page.isEmpty
+        {
+            for notice in page where notice.subject != failed {
+                do { try await authenticator.deliver(notice) } catch {
+                    (failed, failure) = (notice.subject, error)
+                }
+            }
+            last = page.last
+        }
+        return failure
+    }
+}

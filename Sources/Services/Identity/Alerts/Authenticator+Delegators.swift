@@ -1,0 +1,63 @@
+internal import Cluster
+internal import Control
+internal import Schema
+
+// Tells drives what has become of the accounts that have shared their items. A drive can't know
+// that a user has left a group or was disabled, but the user's shares must end then.
+//
+// 1. A pass compares all that the drives have stored with the accounts. So it can be repeated, and it
+//    needs no list of changes.
+// 2. A shard that fails doesn't keep the others from being updated.
+extension Authenticator {
+    package func updateDelegators() async throws {
+        var accounts: [UInt64: DelegatorRow] = [:]
+        var failure: (any Error)?
+        for shard in try await directory.shards() where shard.row.slotCount > 0 {
+            do { try await updateDelegators(in: shard.shard, &accounts) } catch { failure = error }
+        }
+        if let failure { throw failure }
+    }
+
+    private func updateDelegators(in shard: UInt64, _ accounts: inout [UInt64: DelegatorRow])
+        async throws
+    {
+        var next: DelegatorsQuery? = DelegatorsQuery(first: 0)
+        while let query = next {
+            let bytes = try await groups.query(
+                group: shard, encoded(ShardQuery(question: .delegators(query))), until: deadline)
+            guard case .delegators(let page) = try ShardQueryAnswer(decoding: bytes).answer else {
+                throw ControlError(code: .malformed)
+            }
+            for stored in page.delegators {
+                if accounts[stored.user] == nil {
+                    accounts[stored.user] = try await delegator(stored.user)
+                }
+                guard let row = accounts[stored.user], row != stored.row else { continue }
+                try await send(SetDelegator(drive: stored.drive, user: stored.user, row: row))
+            }
+            next = page.next
+        }
+    }
+
+    /// A drive keeps a row for its own account only once that has been contained.
+    func updateOwnDrive(of account: UInt64) async throws {
+        let drive = SharedWithMeDrives.drive(ofAccount: account)
+        try await send(SetDelegator(drive: drive, user: account, row: delegator(account)))
+    }
+
+    private func delegator(_ user: UInt64) async throws -> DelegatorRow {
+        guard let found = try await account(AccountQuery(account: user)) else {
+            return DelegatorRow(isActive: false)
+        }
+        let row = found.account.row
+        return DelegatorRow(
+            isActive: row.status == .active && row.team == nil,
+            groups: found.groups.map { ActorGroup(group: $0.group) },
+            domain: found.domain, periods: row.containment?.periods ?? [])
+    }
+
+    private func send(_ set: SetDelegator) async throws {
+        let answer = try await groups.command(drive: set.drive, .setDelegator(set), until: deadline)
+        if let refused = answer.refused, refused.code != .noDrive { throw refused }
+    }
+}
