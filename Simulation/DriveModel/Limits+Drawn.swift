@@ -35,6 +35,8 @@ extension Limits {
         // look a year old afterwards.
         limits.auditTime = .max
         limits.noticeCountMax = 8
+        // The model doesn't know how much a hold retains.
+        limits.heldByteCountMin = .max
         limits.clearedRowCount = 20
         return limits
     }

@@ -433,7 +433,7 @@ extension Transaction {
         for expectation in operation.expectations { try check(expectation) }
         let before = drive
         var result = try execute(operation.action)
-        try checkMetadata(after: operation.action, since: before)
+        try checkGrowth(after: operation.action, since: before)
         if operation.wantsOutcome == true {
             result.outcome = try outcome(of: operation.action, result)
         }

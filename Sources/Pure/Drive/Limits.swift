@@ -214,6 +214,10 @@ package struct Limits: Sendable {
     /// Bytes by which metadata may exceed the quota, so that a full drive stays usable. A smaller
     /// quota is exceeded by at most its own size. Exceeding the limit fails with `quotaExceeded`.
     package var metadataGraceMax: UInt64 = 1 << 20
+    /// A drive on hold may retain this many times its quota, and at least `heldByteCountMin` bytes.
+    /// Beyond that, writes fail with `tooManyAbandoned`.
+    static let heldQuotaCount: UInt64 = 4
+    package var heldByteCountMin: UInt64 = 1 << 30
     /// The number of rows after which a page of `FileUsageQuery` ends. The versions of its last
     /// file may take as many again.
     package var usageRowCountMax = 5_000

@@ -10,6 +10,7 @@ extension AlertKind {
         case .accountLocked: "account_locked"
         case .passwordSpraying: "password_spraying"
         case .manyLinks: "many_links"
+        case .holdFilling: "hold_filling"
         case .newAdministrator: "new_administrator"
         }
     }
@@ -32,6 +33,9 @@ extension Alert {
         case .accountLocked: "The account \(user) was locked after failed logins from \(source)"
         case .passwordSpraying: "Logins from \(source) failed for \(count) different accounts"
         case .manyLinks: "\(user) created \(count) public links within an hour in \(whose)"
+        case .holdFilling:
+            "A legal hold keeps \(Self.size(count)) of deleted data in \(place); raise its quota, "
+                + "because writes stop at four times the quota"
         case .newAdministrator: "\(user) became an administrator"
         }
     }

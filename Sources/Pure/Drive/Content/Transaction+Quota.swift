@@ -36,9 +36,23 @@ extension Transaction {
         drive.fees = fees > old ?? 0 ? fees - (old ?? 0) : nil
     }
 
+    /// Refuses an operation that has added more than the drive's limits allow.
+    func checkGrowth(after action: DriveOperationAction?, since before: DriveRow) throws(Failure) {
+        let addsToHold =
+            switch action {
+            case .putComment: true  // An edit retains the earlier text.
+            case .editing where isSavingGateway: false
+            case .grantAccess(let grant) where grant.role == .denied: false
+            default: drive.byteCountOfMetadata > before.byteCountOfMetadata
+            }
+        if addsToHold { try requireHoldBudget(quota: drive.byteCountMax) }
+        try checkMetadata(after: action, since: before)
+    }
+
     /// Refuses an operation that has added more metadata than the drive may have (invariants 2 to 4).
     /// The changes of a commit have no `action`.
-    func checkMetadata(after action: DriveOperationAction?, since before: DriveRow) throws(Failure)
+    private func checkMetadata(after action: DriveOperationAction?, since before: DriveRow)
+        throws(Failure)
     {
         let metadata = drive.byteCountOfMetadata
         guard limits.chargesMetadata, metadata > before.byteCountOfMetadata,
@@ -70,6 +84,7 @@ extension Transaction {
         guard byteCount <= Limits.fileByteCountMax else {
             throw refusal(.fileTooLarge, value: byteCount, limit: Limits.fileByteCountMax)
         }
+        if byteCount > 0 { try requireHoldBudget(quota: quota) }
         let free = byteCountFree(below: quota)
         guard byteCount <= free else { throw quotaExceeded(needing: byteCount, free: free) }
     }

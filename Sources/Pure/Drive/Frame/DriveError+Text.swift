@@ -210,6 +210,9 @@ extension DriveError: CustomStringConvertible {
                 + "ask its owner to raise its upload limit"
         case .linkFileLimit:
             "this link has reached its limit of \(limit) files; ask its owner to raise the limit"
+        case .tooManyAbandoned where self.limit == nil:
+            "the drive's deleted data takes \(size(self.value)), which is over its limit; ask an "
+                + "administrator for a larger quota"
         case .tooManyAbandoned:
             "deleted files and unfinished uploads have left \(size(self.value)) to clean up; "
                 + "upload again in \(limit) minutes, or ask for a larger quota"

@@ -154,7 +154,10 @@ final class Transaction: TypedRows {
         }
         adoptRetentionTimes()
         try updateSweepDue()
-        if let driveBefore { try notifyOfQuota(usedBefore: driveBefore.byteCountUsed) }
+        if let driveBefore {
+            try notifyOfQuota(usedBefore: driveBefore.byteCountUsed)
+            try alertOfHoldBudget(since: driveBefore)
+        }
         if drive != driveBefore {
             indexJobQueues(before: driveBefore?.jobQueues ?? [])
             workspace.drive = drive

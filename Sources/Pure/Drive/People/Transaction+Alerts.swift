@@ -18,7 +18,8 @@ extension Transaction {
         var alert = alert
         (alert.time, alert.drive, alert.owner) = (time, keys.id, drive.owner)
         if alert.kind == .massChange { alert.item = alert.item ?? WellKnownItem.root }
-        try notify(NoticeRow(alert))
+        // A drive's users aren't told of a hold.
+        if alert.kind != .holdFilling { try notify(NoticeRow(alert)) }
         guard queue(of: .alert).liveCount < limits.jobs.countMax else { return }
         (alert.item, alert.name) = (nil, nil)
         let subject = tally.account << 4 | UInt64(alert.kind.rawValue)

@@ -8,12 +8,13 @@ package import Schema
 // 2. A retained row is dropped after `rewindTime`. The oldest rows go earlier after a purge. They
 //    also go earlier, with an alert, if they exceed the quota or a disk is nearly full.
 // 3. A drive on hold drops no retained row and no audit row, and can't be deleted. It also retains
-//    the text of edited and deleted comments.
+//    the text of edited and deleted comments. It has a budget instead: half of it raises an alert,
+//    and all of it stops writes, but never deletions.
 // 4. A drive retains nothing until a command has told it the time.
 // 5. The rows of one deletion are dropped in the order in which they were removed. So a folder
 //    outlasts its contents.
 // 6. One keystroke can replace a whole save of an editing session. So replaced saves have their own
-//    limit, and push nothing out. Beyond that limit, only a drive on hold retains them.
+//    limit, and push nothing out. Beyond that limit, only the later save stays, even on hold.
 extension Transaction {
     /// How long deleted data is retained.
     var rewindTime: UInt64 { drive.retention?.time ?? 0 }
@@ -46,6 +47,28 @@ extension Transaction {
         if try nextErasure() != nil { requestSweep(at: provenTime) }
     }
 
+    // MARK: The budget of a hold
+
+    /// How many halves of its budget a drive on hold has used, up to two (invariant 3).
+    private func usedHalfCount(of row: DriveRow, quota: UInt64) -> Int {
+        guard let retention = row.retention, retention.isOnHold else { return 0 }
+        let quota = min(quota, .max / Limits.heldQuotaCount)
+        let budget = max(quota * Limits.heldQuotaCount, limits.heldByteCountMin)
+        return [budget / 2, budget].count { retention.byteCount >= $0 }
+    }
+
+    /// Refuses a write if a hold has used up its budget. The error doesn't name the hold.
+    func requireHoldBudget(quota: UInt64) throws(Failure) {
+        guard usedHalfCount(of: drive, quota: quota) == 2 else { return }
+        throw refusal(.tooManyAbandoned, value: drive.retention?.byteCount)
+    }
+
+    func alertOfHoldBudget(since before: DriveRow) throws(Failure) {
+        let count = usedHalfCount(of: drive, quota: drive.byteCountMax)
+        guard count > usedHalfCount(of: before, quota: before.byteCountMax) else { return }
+        try raise(Alert(kind: .holdFilling, time: time, count: drive.retention?.byteCount))
+    }
+
     // MARK: Retaining
 
     /// Retains a version that is being removed. Returns false if its content is to be dropped.
@@ -54,7 +77,7 @@ extension Transaction {
     ) throws(Failure) -> Bool {
         guard isRetaining else { return false }
         let byteCount = version.byteCountCharged + (version.fee ?? 0)
-        if isReplacingSave, !isOnHold {
+        if isReplacingSave {
             let limit = min(drive.byteCountMax / 4, limits.editing.replacedByteCountMax)
             guard replacedSaveByteCount &+ byteCount <= limit else { return false }
         }

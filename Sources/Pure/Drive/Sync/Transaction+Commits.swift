@@ -127,7 +127,7 @@ extension Transaction {
             }
             let before = drive
             results.append(try apply(change, of: part, after: results))
-            try checkMetadata(after: nil, since: before)
+            try checkGrowth(after: nil, since: before)
         }
     }
 

@@ -375,7 +375,7 @@ import Testing
         #expect(try shard.row()?.retention?.replacedByteCount == nil)
     }
 
-    @Test mutating func `a hold retains all replaced saves`() throws {
+    @Test mutating func `a hold merges the replaced saves beyond their limit`() throws {
         let hold = SetRetention(drive: Shard.drive, hold: .init(isOnHold: true, changed: 1))
         _ = try shard.apply(.setRetention(hold))
         _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 9 << 20)))
@@ -384,7 +384,7 @@ import Testing
             try saveChunk(turn)
         }
         let retention = try #require(try shard.row()?.retention)
-        #expect(retention.byteCount >> 20 == 5)
+        #expect(retention.byteCount >> 20 == 2)
     }
 
     @Test mutating func `a refused save counts once, unless a version has its chunk`() throws {

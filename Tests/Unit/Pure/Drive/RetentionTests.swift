@@ -109,6 +109,30 @@ import Testing
         return .pending
     }
 
+    @Test mutating func `a hold alerts administrators, then stops writes, and drops nothing`()
+        throws
+    {
+        var limits = shard.machine.limits
+        limits.heldByteCountMin = 0
+        shard.machine = Drive(limits: limits)
+        try hold(true, changed: 1)
+        let last = try upload("last", 9)
+        for chunk in UInt8(1)...5 {
+            let isRaised = try shard.row()?.jobQueues.contains { $0.kind == .alert && $0.count > 0 }
+            #expect(isRaised == (chunk > 3))
+            try delete(upload("a", chunk, byteCount: 85_000))
+        }
+        #expect(try shard.row()?.noticeNext == nil)
+        #expect(try shard.refused(.make("b")) == .tooManyAbandoned)
+        let content = ContentTests.content(ContentTests.chunk(6, byteCount: 100))
+        let write = WriteFile(item: .item(WellKnownItem.root), name: "last", content: content)
+        #expect(try shard.refused(.write(write)) == .tooManyAbandoned)
+        try delete(last)
+        #expect(try stored() == [1, 2, 3, 4, 5, 9])
+        _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 200_000)))
+        _ = try upload("b", 6)
+    }
+
     // MARK: Retention
 
     @Test mutating func `deleted data is hidden, costs no quota, and expires on time`() throws {
