@@ -50,7 +50,7 @@ extension DriveError: ServiceErrorConvertible {
         case .tooManyRewinds: .conflict
         case .partsChanged: .unavailable
         case .requestReused: .keyReused
-        case .tooManyUploads: .tooManyRequests
+        case .tooManyUploads, .historyFull: .tooManyRequests
         case .quotaExceeded, .linkByteLimit, .linkFileLimit, .tooManyAbandoned: .quotaExceeded
         case .slotFrozen, .slotMoved, .slotElsewhere, .checkTooOld, .outboxFull: .unavailable
         case .commitClosed, .storageUnavailable: .unavailable

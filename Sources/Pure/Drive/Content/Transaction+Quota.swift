@@ -46,6 +46,7 @@ extension Transaction {
             default: drive.byteCountOfMetadata > before.byteCountOfMetadata
             }
         if addsToHold { try requireHoldBudget(quota: drive.byteCountMax) }
+        try checkHistory(after: action, since: before)
         try checkMetadata(after: action, since: before)
     }
 

@@ -60,6 +60,7 @@ extension DriveErrorCode {
         case .rewindTooFar: "rewind_too_far"
         case .rewindInFuture: "rewind_in_future"
         case .tooManyRewinds: "too_many_rewinds"
+        case .historyFull: "history_full"
         case .notInTrash: "not_in_trash"
         case .fileTooLarge: "file_too_large"
         case .principalMalformed: "principal_malformed"
@@ -240,6 +241,9 @@ extension DriveError: CustomStringConvertible {
         case .rewindTooFar: "the drive's history doesn't go back that far; choose a later time"
         case .rewindInFuture: "the time is in the future; choose an earlier one"
         case .tooManyRewinds: "\(limit) rewinds are running in this drive; wait, or cancel one"
+        case .historyFull:
+            "the drive has had \(limit) recent changes, so only its owner can make more; try again "
+                + "later, or ask an administrator to shorten `rewind.time`"
         case .notInTrash: "the item isn't in the trash, or is inside a folder in the trash"
         case .principalMalformed: "the recipient is invalid; choose a user, a group or a domain"
         case .tooManyGrants: "the item has reached the limit of \(limit) shares; share with a group"

@@ -4,7 +4,8 @@ internal import Schema
 // What the feed keeps for rewinds, and the alert about mass changes.
 //
 // 1. Each change has the state of its item before the change.
-// 2. The feed keeps the changes of `rewindTime`, up to `RewindLimits.changeCountMax`.
+// 2. The feed keeps the changes of `rewindTime`, up to `RewindLimits.changeCountMax`. The last
+//    quarter of these is reserved for the owner, so other users can't push changes out.
 // 3. The alert counts an item once, and ignores the items that the account has just created.
 // 4. Some ransomware writes new files before it deletes the originals. So the alert offers the time
 //    at which the run of changes began, and not that of the first deletion.
@@ -40,6 +41,22 @@ extension Transaction {
         guard count <= limits.rewind.changeCountMax else { return false }
         if count + limits.raisedChangeCount <= changeCountBefore { return true }
         return try storedChange(drive.changeFirst).time > earliestRewindTime
+    }
+
+    /// Refuses another user's change if only the owner's part of the history is left (invariant 2).
+    func checkHistory(after action: DriveOperationAction?, since before: DriveRow) throws(Failure) {
+        let countMax = limits.rewind.changeCountMax / 4 * 3
+        guard countMax > limits.changeCountMax, drive.changeNext - drive.changeFirst > countMax,
+            !isOwner
+        else { return }
+        // The save of an edit can't be refused, so the edit is.
+        var isChange = drive.changeNext > before.changeNext
+        if case .editing(let change) = action, case .submit(let submit) = change.step {
+            isChange = submit.counter != nil
+        }
+        guard isChange, try storedChange(drive.changeNext - 1 - countMax).time > earliestRewindTime
+        else { return }
+        throw refusal(.historyFull, limit: countMax)
     }
 
     private func countForAlert(

@@ -186,6 +186,27 @@ private let editor: UInt64 = 8
         #expect(try shard.row().map { $0.changeNext - $0.changeFirst } == 18)
     }
 
+    @Test func `an editor can't push changes out of the history`() throws {
+        var limits = Limits()
+        (limits.changeCountMax, limits.rewind.changeCountMax, limits.raisedChangeCount) = (4, 20, 2)
+        var shard = try Shard(rewinding: limits)
+        let file = try shard.put("file", 1)
+        let editor = Principal(kind: .user, number: 20)
+        _ = try shard.done(
+            .grantAccess(
+                GrantAccess(item: .item(WellKnownItem.root), principal: editor, role: .editor)))
+        let past = shard.time
+        shard.actor = Actor(user: 20)
+        let refusals = try (0..<30).map { try shard.apply([.rename(file, "\($0)")]).refused?.code }
+        #expect(refusals[0] == nil && refusals[29] == .historyFull)
+        shard.actor = Actor(user: Shard.owner)
+        _ = try shard.rewind(to: past)
+        #expect(try shard.names() == ["file"])
+        shard.time += 8 * day
+        shard.actor = Actor(user: 20)
+        _ = try shard.done(.rename(file, "later"))
+    }
+
     @Test func `answers hide former names`() throws {
         var shard = try Shard()
         let file = try shard.put("secret", 1)
