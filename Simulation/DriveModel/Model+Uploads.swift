@@ -104,6 +104,13 @@ extension Model {
         if upload.size == nil, upload.byteCount > upload.stored {
             try store(upload.byteCount - upload.stored, in: &upload, fee: oldFee)
         }
+        let listed = uploads.values.filter { ($0.user == owner) == (upload.user == owner) }
+            .reduce(Self.byteCount(of: add.chunks)) { $0 + $1.byteCount }
+        if upload.byteCount > upload.stored, listed >= limits.abandonedByteCountMin,
+            listed / 4 > byteCountMax
+        {
+            throw Refusal(code: .tooManyUploads)
+        }
         let added = max(upload.stored, fee(of: upload)) - max(upload.stored, oldFee)
         try charge(upload.limitingLink, byteCount: added, isFile: false)
         if added > 0 { try requireFewAbandoned() }

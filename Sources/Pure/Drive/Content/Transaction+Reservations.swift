@@ -15,6 +15,8 @@ internal import Schema
 // 5. Declared chunks are rows, so an upload pays a fee for them until it ends. Its row in the table
 //    `expiring` counts the chunks. Where the fee exceeds the stored bytes, it counts in their place
 //    for the link and as abandoned bytes.
+// 6. Listed chunks escape garbage collection, even if they never arrive and no space is reserved for
+//    them. So they are limited like abandoned bytes, for the owner and for all other users apart.
 extension Transaction {
     /// Nanoseconds without progress after which the actor's upload expires.
     var uploadTime: UInt64 { actor.user == 0 ? limits.uploadTime / 24 : limits.uploadTime }
@@ -158,6 +160,32 @@ extension Transaction {
         var value: [UInt8] = []
         value.append(ordered: count)
         try put(bytes: value, at: key)
+    }
+
+    // MARK: Listed bytes
+
+    private func listedByteCount(with mark: UploadMark) -> UInt64 {
+        (mark.user == drive.owner ? drive.listedByOwner : drive.listedByOthers) ?? 0
+    }
+
+    /// Replaces an upload's part of the listed bytes (invariant 6).
+    func replaceListed(_ old: UInt64, with new: UInt64, of mark: UploadMark) {
+        let sum = min(listedByteCount(with: mark), Limits.driveByteCountMax) + new
+        let count = sum > old ? sum - old : nil
+        if mark.user == drive.owner {
+            drive.listedByOwner = count
+        } else {
+            drive.listedByOthers = count
+        }
+    }
+
+    /// Refuses an upload that lists more than it has stored, if too much is listed (invariant 6).
+    func requireFewListed(_ byteCount: UInt64, by mark: UploadMark) throws(Failure) {
+        let listed = listedByteCount(with: mark)
+        guard byteCount > mark.byteCountStored ?? 0, listed >= limits.abandonedByteCountMin,
+            listed / Limits.abandonedQuotaCount > drive.byteCountMax
+        else { return }
+        throw refusal(.tooManyUploads, value: listed)
     }
 
     // MARK: Upload limits of links

@@ -119,6 +119,8 @@ extension Transaction {
         } else if case let stored = mark.byteCountStored ?? 0, byteCount > stored {
             try reserve(byteCount - stored, for: &mark, fee: chunkFee(of: add.upload, mark))
         }
+        replaceListed(start, with: byteCount, of: mark)
+        try requireFewListed(byteCount, by: mark)
         manifest.byteCount = byteCount
         manifest.pageCount += 1
         if missingCount > 0 {
@@ -190,6 +192,7 @@ extension Transaction {
         manifest.upload = nil
         manifest.versionCount = versionCount
         drive.uploadCount -= 1
+        if manifest.pageCount > 0 { replaceListed(manifest.byteCount, with: 0, of: mark) }
         try release(mark, fee: chunkFee(of: number, mark), isSaved: isSaved || versionCount > 0)
         try remove(keys.expiring(mark.due, number))
         if let state = mark.multipart { try release(state, of: number) }

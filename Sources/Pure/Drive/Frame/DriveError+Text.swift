@@ -228,6 +228,9 @@ extension DriveError: CustomStringConvertible {
         case .uploadTooLong:
             "the chunks have \(value) bytes, but \(limit) were reserved; "
                 + "start an upload of the right size"
+        case .tooManyUploads where self.limit == nil:
+            "unfinished uploads have declared \(size(self.value)), which is too much for the quota; "
+                + "finish some, or cancel them (`cairn uploads`)"
         case .tooManyUploads: "\(limit) uploads are in progress; wait for some, or cancel them"
         case .chunksMissing: "\(value) chunks of the upload are missing; send them first"
         case .chunksMalformed:

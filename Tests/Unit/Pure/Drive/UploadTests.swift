@@ -90,6 +90,30 @@ import Testing
         #expect(try reservedAfterSweep() == 0)
     }
 
+    @Test(arguments: [true, false])
+    mutating func `idle uploads can't list chunks without limit`(isOwner: Bool) throws {
+        let (actor, other) = isOwner ? (Self.owner, Self.editor) : (Self.editor, Self.owner)
+        _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 11_000_000)))
+        func list(_ upload: UInt64) -> DriveOperationAction {
+            let chunk = ContentTests.chunk(1, byteCount: 10_000_000)
+            return .addChunks(AddChunks(upload: upload, page: 0, chunks: chunk))
+        }
+        var uploads: [UInt64] = []
+        for _ in 0..<4 {
+            let upload = try run(begin(10_000_000), as: actor)
+            uploads.append(try run(list(upload), as: actor))
+            shard.time += Self.hour / 10
+            #expect(try reservedAfterSweep() == 0)
+        }
+        let others = try run(begin(10_000_000), as: other)
+        try run(list(others), as: other)
+        try run(.cancelUpload(CancelUpload(upload: others)), as: other)
+        let fifth = try run(begin(10_000_000), as: actor)
+        #expect(try refusal(list(fifth), as: actor) == .tooManyUploads)
+        try run(.cancelUpload(CancelUpload(upload: uploads[0])), as: actor)
+        try run(list(fifth), as: actor)
+    }
+
     @Test mutating func `an upload ends with its uploader's right`() throws {
         // The guest has more uploads than one sweep checks.
         for _ in 0..<120 { try run(begin(nil, stored: 1), as: Self.guest) }
