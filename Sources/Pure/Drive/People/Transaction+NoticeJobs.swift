@@ -9,7 +9,8 @@ package enum MailSubject {
 
 // The jobs that send notifications by mail and by web push, in drives where these kinds are enabled.
 //
-// 1. Each notification gets a push job, whose subject is its sequence.
+// 1. Each notification gets a push job, whose subject is its sequence. One sender causes at most
+//    `pushCountMax` in an hour, until the owner has seen them.
 // 2. A security notification gets a mail job in the same way, and can't be muted for mail. Beyond
 //    `ownMailCountMax` in an hour, it waits for the digest.
 // 3. All other notifications share one digest job. It exists as long as a notification that the
@@ -17,6 +18,7 @@ package enum MailSubject {
 // 4. A full queue drops the job, and never fails the command that caused the notification.
 extension Transaction {
     private static let ownMailCountMax = 10
+    private static let pushCountMax = 5
     static let hour = 3_600 * JobLimits.second
     /// A new drive gets its first notifications before a worker has enabled any kind in it.
     private static let catchUpTime = 600 * JobLimits.second
@@ -53,7 +55,9 @@ extension Transaction {
     }
 
     private func schedulePush(of notice: NoticeRow, _ sequence: UInt64) throws(Failure) {
-        guard !notice.kind.isIn(drive.mutedNotices?.push ?? 0) else { return }
+        guard queue(of: .push).isEnabled, !notice.kind.isIn(drive.mutedNotices?.push ?? 0),
+            try floodCount(before: notice, sequence, within: Self.hour) < Self.pushCountMax
+        else { return }
         try startJob(.push, sequence)
     }
 

@@ -8,9 +8,14 @@ internal import Schema
 // 2. The last `Limits.noticeCountMax` are kept, whether they were seen or not.
 // 3. Any account may request access. Repeated requests and floods are dropped without an error,
 //    since an error would show that an item exists.
+// 4. While one sender has many recent notifications that are unseen, further ones are dropped. So a
+//    flood displaces nothing, and causes only a few push messages.
 extension Transaction {
     func notify(_ notice: NoticeRow) throws(Failure) {
         try forwardToManagers(notice)
+        guard try floodCount(before: notice, within: 24 * Self.hour) < Self.senderCountMax else {
+            return
+        }
         let sequence = drive.noticeNext ?? 1
         drive.noticeNext = sequence + 1
         try put(scheduleDelivery(of: notice, sequence), at: keys.notice(sequence))
@@ -18,6 +23,23 @@ extension Transaction {
         guard sequence + 1 - first > limits.noticeCountMax else { return }
         try remove(keys.notice(first))
         drive.noticeFirst = first + 1
+    }
+
+    private static let senderCountMax = 20
+
+    /// The number of recent, unseen notifications from the sender of `notice` (invariant 4).
+    func floodCount(before notice: NoticeRow, _ sequence: UInt64? = nil, within duration: UInt64)
+        throws(Failure) -> Int
+    {
+        let kinds: [NoticeKind] = [.shared, .commented, .conflict, .accessRequested]
+        guard kinds.contains(notice.kind), notice.user != drive.owner else { return 0 }
+        // These reads have their own limit, and must not make a batch of deliveries fail.
+        let budget = (hasBudget, readRowCount)
+        hasBudget = false
+        defer { (hasBudget, readRowCount) = budget }
+        return try latestNotices(after: drive.noticeSeen ?? 0, before: sequence).count {
+            $0.row.user == notice.user && kinds.contains($0.row.kind) && age(of: $0.row) < duration
+        }
     }
 
     /// Notifies the owner if this command has filled the drive to nine tenths of its quota.

@@ -16,6 +16,21 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
+    @Test func `one sender's flood displaces nothing, and causes five push messages`() throws {
+        var limits = Limits()
+        limits.noticeCountMax = 25
+        var shard = try Shard(limits: limits)
+        try shard.enable(.push)
+        for user in [21] + Array(repeating: 20, count: 30) + [21] as [UInt64] {
+            try shard.change(.add(NoticeRow(kind: .shared, time: 0, user: user)))
+        }
+        #expect(try shard.notices().notices.first?.sequence == 1 && shard.notices().last == 22)
+        #expect(try shard.leaseAll(.push).map(\.subject) == [1, 2, 3, 4, 5, 6, 22])
+        _ = try shard.done(.seeNotices(SeeNotices(last: 22)))
+        try shard.change(.add(NoticeRow(kind: .shared, time: 0, user: 20)))
+        #expect(try shard.notices().last == 23)
+    }
+
     @Test func `a muted kind gets no job, but security mail can't be muted`() throws {
         var shard = try Shard()
         try shard.enable(.mail, .push)
