@@ -67,6 +67,17 @@ package final class TextIndexStore {
         try withIndex(of: drive, creating: true) { try $0.apply(changes, cursor: cursor) }
     }
 
+    /// Whether the index's files may still contain words of removed texts.
+    package func hasRemovedWords(in drive: UInt64) throws -> Bool {
+        try withIndex(of: drive) { $0.hasRemovedWords }
+    }
+
+    /// Does one step of overwriting such words, which rewrites all words of the index. Returns
+    /// whether it was the last step.
+    package func eraseRemovedWords(in drive: UInt64) throws -> Bool {
+        try withIndex(of: drive) { try $0.eraseRemovedWords() }
+    }
+
     package func item(_ id: UInt64, of drive: UInt64) throws -> IndexedItem? {
         try withIndex(of: drive) { try $0.row(of: id)?.item }
     }

@@ -31,6 +31,7 @@ final class DriveIndex {
     private let codec: TextCodec
     var vectorCache = VectorCache()
     private(set) var cursor: [UInt8]?
+    private var erasure: Erasure = []
     private var lastText: Int64 = 0
     private var itemCount: Int64 = 0
     private var textCount: Int64 = 0
@@ -40,9 +41,11 @@ final class DriveIndex {
         self.codec = codec
         database = try SQLiteDatabase(path: path, vfs: vfs)
         try database.execute("PRAGMA cache_size = -2048; PRAGMA journal_size_limit = \(4 << 20)")
+        try database.execute("PRAGMA secure_delete = ON")
         let format = "\(Self.formatVersion) \(language)"
         if isNew {
             try database.execute("BEGIN; " + Self.schema)
+            try setErasure(.isBegun)
             // The transaction stays open, and ends with the first changes.
             try database.run("INSERT INTO state VALUES (?, NULL, 0, 0, 0)", [.text(format)])
             return
@@ -52,6 +55,7 @@ final class DriveIndex {
             (lastText, itemCount, textCount) = (row.integer(2), row.integer(3), row.integer(4))
         }
         guard cursor != nil else { throw TextIndexError.damaged("it has another format") }
+        try database.run("PRAGMA user_version") { erasure = Erasure(rawValue: $0.integer(0)) }
     }
 
     deinit { vfs.isDetached = true }
@@ -94,6 +98,43 @@ final class DriveIndex {
             byteCount: Int(pageCount) * IndexFile.pageByteCount)
     }
 
+    // MARK: Erasing
+
+    /// FTS5 keeps the words of a removed text until it has merged all its segments. Its option
+    /// `secure-delete` needs SQLite 3.42, and Debian 12 has 3.40.
+    private struct Erasure: OptionSet {
+        let rawValue: Int64
+        /// No text was removed since the last merge began.
+        static let isBegun = Erasure(rawValue: 1)
+        static let isMerging = Erasure(rawValue: 2)
+    }
+
+    var hasRemovedWords: Bool { erasure != .isBegun }
+
+    /// Merges about a megabyte, so that searches needn't wait. Returns whether the merge has ended.
+    func eraseRemovedWords() throws -> Bool {
+        func changeCount() throws -> Int64 {
+            var count: Int64 = 0
+            try database.run("SELECT total_changes()") { count = $0.integer(0) }
+            return count
+        }
+        let (before, isFirst) = (try changeCount(), !erasure.contains(.isMerging))
+        // A negative number of pages begins a merge of all segments.
+        try database.run(
+            "INSERT INTO words (words, rank) VALUES ('merge', ?)", [.integer(isFirst ? -256 : 256)])
+        if isFirst { try setErasure([.isBegun, .isMerging]) }
+        // The statement itself counts as one change.
+        guard try changeCount() - before < 2 else { return false }
+        try setErasure(erasure.subtracting(.isMerging))
+        shrinkLog()
+        return true
+    }
+
+    private func setErasure(_ new: Erasure) throws {
+        if new != erasure { try database.execute("PRAGMA user_version = \(new.rawValue)") }
+        erasure = new
+    }
+
     // MARK: Writing
 
     /// The index must be closed after an error.
@@ -110,6 +151,7 @@ final class DriveIndex {
             }
         }
         try updateWords(batch)
+        if !batch.removed.isEmpty { try setErasure(erasure.subtracting(.isBegun)) }
         try database.run(
             "UPDATE state SET cursor = ?, last_text = ?, item_count = ?, text_count = ?",
             [.blob(cursor), .integer(lastText), .integer(itemCount), .integer(textCount)])

@@ -140,6 +140,23 @@ import World
         #expect(damagedCount > 10)
     }
 
+    @Test func theWordsOfARemovedTextAreErasedFromTheFiles() throws {
+        let index = try TestIndex(["alpha", "zebra"])
+        func isStored() -> Bool {
+            [TestIndex.path, TestIndex.path + "-wal"].contains { path in
+                let bytes = index.disk.content(of: path) ?? []
+                return bytes.indices.contains { bytes[$0...].starts(with: "zebra".utf8) }
+            }
+        }
+        #expect(try !index.store.hasRemovedWords(in: 7))
+        try index.apply([.remove(item: 11)])
+        try index.checkpoint()
+        #expect(try index.store.hasRemovedWords(in: 7) && isStored())
+        #expect(try (0..<10).contains { _ in try index.store.eraseRemovedWords(in: 7) })
+        #expect(try !index.store.hasRemovedWords(in: 7) && !isStored())
+        #expect(try index.find("alpha") == [10])
+    }
+
     @Test func aBitThatFlipsInAnOpenLogIsNotCopiedIntoTheDatabase() throws {
         let index = TestIndex()
         index.reopen(openCountMax: 1)

@@ -13,10 +13,12 @@ internal import World
 //    differ are read.
 // 3. The feed doesn't name the descendants of a deleted folder, so a comparison removes them.
 // 4. A text that can't be read for long is skipped, and a later comparison tries again.
+// 5. The words of removed texts are erased after `erasureDelay`, because that rewrites the index.
 extension SearchIndexer {
     enum UpdateOutcome {
         case hasMore
-        case current(comparisonDue: Instant?)
+        /// `due` is the time of the next comparison or erasure.
+        case current(due: Instant?)
         case removed
     }
 
@@ -34,6 +36,7 @@ extension SearchIndexer {
     private static let commitByteCount = 1 << 20
     /// Removing a text from an index takes about as long as adding it.
     private static let commitDroppedCount = 8
+    private static let erasureDelay = Duration.seconds(6 * 3_600)
     private static let textCountAtOnce = 16
     private static let comparedRowCountMax = 2_000
 
@@ -85,7 +88,21 @@ extension SearchIndexer {
         if page.hasMore || update.cursor.compared != nil { return .hasMore }
         let gap = "a file's content can't be read; check `cairn admin storage status`"
         setProblem(update.cursor.lacksText ? gap : nil, of: update.drive)
-        return .current(comparisonDue: comparisonDue(of: update))
+        let erasureDue = try erase(in: update.drive)
+        if let erasureDue, erasureDue <= now { return .hasMore }
+        return .current(due: [comparisonDue(of: update), erasureDue].compactMap(\.self).min())
+    }
+
+    /// Does a step of invariant 5 if one is due. Returns the time of the next one.
+    private func erase(in drive: DriveID) throws -> Instant? {
+        guard let store else { return nil }
+        var due = drives[drive]?.erasureDue
+        if let time = due, time <= now, try store.eraseRemovedWords(in: drive.rawValue) {
+            due = nil
+        }
+        due = try store.hasRemovedWords(in: drive.rawValue) ? due ?? now + Self.erasureDelay : nil
+        drives[drive]?.erasureDue = due
+        return due
     }
 
     private func changes(of drive: DriveID, after position: IndexPosition?) async throws

@@ -24,6 +24,8 @@ package actor SearchIndexer {
         /// When the last comparison with the drive ended, and how many in a row have lacked text.
         var comparedAt: Instant?
         var gapCount = 0
+        /// When the words of removed texts are to be erased from the index's files.
+        var erasureDue: Instant?
     }
 
     private struct Inbox {
@@ -242,10 +244,10 @@ package actor SearchIndexer {
         drives[drive]?.isScheduled = false
         switch outcome {
         case .hasMore: return schedule(drive)
-        case .current(let comparisonDue):
+        case .current(let due):
             behind.withLock { [now] in $0[drive] = hasChanged ? now : nil }
-            delayed[drive] = comparisonDue
-            if let comparisonDue { wake(at: comparisonDue) }
+            delayed[drive] = due
+            if let due { wake(at: due) }
         case .removed:
             (drives[drive], delayed[drive]) = (nil, nil)
             behind.withLock { $0[drive] = nil }
