@@ -10,7 +10,8 @@ internal import World
 ///    here, from the sum of all statistics, so that they can be compared.
 /// 2. The drive's shard checks each hit. Results, counts and snippets come only from checked hits.
 /// 3. If an index can't limit itself to readable files, all its hits are checked before the ranking,
-///    and replace its statistics. Otherwise a hidden hit would show by displacing another one.
+///    and replace its statistics. Otherwise a hidden hit would show by displacing another one. For the
+///    same reason, its node checks the hits before it cuts their list.
 /// 4. An index that fails or is late is left out, and the results say so.
 /// 5. Each index also returns the texts whose vectors are closest to the query's. These hits are
 ///    checked in the same way, and only then do they get the ranks that are fused with the words'.

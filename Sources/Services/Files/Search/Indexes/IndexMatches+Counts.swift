@@ -35,6 +35,18 @@ extension DriveMatches {
     }
 }
 
+extension DriveMatches {
+    /// The hits, best first, in an order that uses no statistics of other texts.
+    var hitsByOwnCounts: [TextHit] {
+        let ranked = hits.map { hit in
+            let total = hit.termCounts.reduce(0) { $0 + Double($1) }
+            let density = total / (Double(hit.wordCount) + 1)
+            return (rank: (hit.termCounts.count { $0 > 0 }, density, hit.item), hit: hit)
+        }
+        return ranked.sorted { $0.rank > $1.rank }.map(\.hit)
+    }
+}
+
 extension Meaning {
     init(_ asked: IndexMeaning) {
         self.init(model: asked.model, vector: asked.vector, similarityMin: asked.similarityMin)

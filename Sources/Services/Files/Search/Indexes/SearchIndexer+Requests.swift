@@ -75,29 +75,67 @@ extension SearchIndexer {
             schedule(drive)
         }
         let texts = IndexScope(roots: scope.roots.map(\.item), excluded: scope.excluded.map(\.item))
-        let countMax = Int(asked.hitCountMax)
-        var matches = try charging(asked.actor.user) {
-            var matches = IndexMatches(
-                try store.search(
-                    query, in: drive.rawValue, scope: texts, hitCountMax: countMax,
-                    timeLimit: deadline - now))
-            guard let meaning = asked.meaning else { return matches }
+        let isOwner = asked.actor.user == drive.owner.rawValue
+        // The scope says nothing about rows that are older than the feed, or newer than the scope.
+        let isCovered = !cursor.isStale && cursor.position.head.sequence <= scope.sequenceLast
+        let isExact = isOwner || scope.isExact && isCovered
+        // Hidden files must not displace others, so an inexact scope is cut only after a check.
+        let countMax = isExact ? Int(asked.hitCountMax) : .max
+        var (found, similar) = try charging(asked.actor.user) {
+            () -> (DriveMatches, [SimilarText]?) in
+            let found = try store.search(
+                query, in: drive.rawValue, scope: texts, hitCountMax: countMax,
+                timeLimit: deadline - now)
+            guard let meaning = asked.meaning else { return (found, []) }
             // The hits by words must arrive in time, even if the vectors take too long.
             let similar = try? store.texts(
                 like: Meaning(meaning), query, in: drive.rawValue, scope: texts, countMax: countMax,
                 timeLimit: (deadline - now) / 2)
-            matches.similar = (similar ?? []).map { IndexSimilarText($0) }
-            if similar == nil { matches.lacksSimilar = true }
-            return matches
+            return (found, similar)
         }
-        let isOwner = asked.actor.user == drive.owner.rawValue
-        // The scope says nothing about rows that are older than the feed, or newer than the scope.
-        let isCovered = !cursor.isStale && cursor.position.head.sequence <= scope.sequenceLast
-        matches.isExact = isOwner || scope.isExact && isCovered
+        if !isExact {
+            found.hits = try await readable(
+                found.hitsByOwnCounts, for: asked, in: drive, until: deadline
+            ) {
+                StampedItem(item: $0.item, stamp: $0.version)
+            }
+            if let all = similar {
+                similar = try await readable(all, for: asked, in: drive, until: deadline) {
+                    StampedItem(item: $0.item, stamp: $0.version)
+                }
+            }
+        }
+        var matches = IndexMatches(found)
+        matches.similar = (similar ?? []).map { IndexSimilarText($0) }
+        if similar == nil { matches.lacksSimilar = true }
+        matches.isExact = isExact
         matches.isIncomplete = cursor.isIncomplete
         let isLacking = cursor.isIncomplete || isOwner && cursor.lacksText
         matches.pendingCount = max(scope.pendingCount, isLacking ? 1 : 0)
         return matches
+    }
+
+    /// The first hits that the actor can read, up to the number that was asked for.
+    private func readable<Hit>(
+        _ hits: [Hit], for asked: IndexMatchesQuery, in drive: DriveID, until deadline: Instant,
+        file: (Hit) -> StampedItem
+    ) async throws -> [Hit] {
+        let countMax = Int(asked.hitCountMax)
+        // The gateway checks them anyway.
+        guard hits.count > countMax else { return hits }
+        var (rest, passed) = (hits[...], [Hit]())
+        while !rest.isEmpty, passed.count < countMax {
+            let batch = rest.prefix(ContentSearch.hitCountMax)
+            let question = CheckHitsQuery(
+                files: batch.map(file), filters: SearchQuery(countMax: 1), wantsPaths: false)
+            let answer = try await files.groups.query(
+                drive: drive.rawValue, by: asked.actor, .checkHits(question), until: deadline)
+            guard case .checkHits(let page) = answer else { throw ServiceError.unexpectedAnswer }
+            let numbers = Set(page.hits.map(\.info.entry.item))
+            passed += batch.filter { numbers.contains(file($0).item) }
+            rest = rest.dropFirst(max(1, Int(page.examinedCount)))
+        }
+        return Array(passed.prefix(countMax))
     }
 
     private func snippets(
