@@ -64,7 +64,7 @@ package struct Control: Sendable {
             if let request = command.request, let known = try transaction.answer(to: request) {
                 return (known, nil)
             }
-            var answer = try transaction.execute(command.body)
+            var answer = try transaction.execute(command)
             if let request = command.request {
                 answer.memo = request.memo
                 try transaction.keep(answer, to: request)
@@ -122,6 +122,16 @@ package struct Control: Sendable {
 }
 
 extension Transaction {
+    /// Two changes that are harmless alone may together lower what the cluster survives. So a
+    /// command is refused if another one has come since its sender's check.
+    fileprivate func execute(_ command: ControlCommand) throws(Failure) -> ControlAnswer {
+        guard let checked = command.topologyRevision else { return try execute(command.body) }
+        try check(checked, against: cluster.topologyRevision ?? 0, name: "topology")
+        let answer = try execute(command.body)
+        if let revision = answer.revision { cluster.topologyRevision = revision }
+        return answer
+    }
+
     fileprivate func execute(_ body: ControlCommandBody) throws(Failure) -> ControlAnswer {
         switch body {
         case .initCluster(let command): try initCluster(command)

@@ -116,6 +116,7 @@ final class ClusterConnection: ControlCommandClient {
     /// Whether each node answers from its local data, because there may be no quorum.
     private let isAlone: Bool
     private let idle: IdleClientPool
+    private let topologyRevision = Mutex<UInt64?>(nil)
 
     init(_ settings: Settings) throws {
         token = try ClusterConnectionFlags.administratorToken(settings)
@@ -306,11 +307,22 @@ final class ClusterConnection: ControlCommandClient {
     }
 
     func command(_ body: ControlCommandBody, origin: String?) async throws -> ControlAnswer {
-        let command = ControlCommand(actor: 0, origin: origin, body: body)
+        var command = ControlCommand(actor: 0, origin: origin, body: body)
+        if body.changesTopology { command.topologyRevision = topologyRevision.withLock { $0 } }
         let bytes = try await self.command(StateMachineFactory.control, command.encoded())
         let answer = try ControlAnswer(decoding: bytes)
         if let refused = answer.refused { throw refused }
+        if command.topologyRevision != nil, let revision = answer.revision {
+            topologyRevision.withLock { $0 = revision }
+        }
         return answer
+    }
+
+    /// Makes this connection's changes of the topology fail if another command changes it first.
+    /// Call it before reading the state that a check relies on.
+    func expectUnchangedTopology() async throws {
+        let revision = try await cluster().topologyRevision ?? 0
+        topologyRevision.withLock { $0 = revision }
     }
 
     /// Validates the command without running it. Throws if the command would be refused now.
@@ -402,6 +414,19 @@ extension ClusterClient {
         } catch {
             await close()
             throw error
+        }
+    }
+}
+
+extension ControlCommandBody {
+    /// Whether the command can lower what the cluster survives. Removing a drained node can't.
+    fileprivate var changesTopology: Bool {
+        switch self {
+        case .setNodeState(let set): set.state != .removed
+        case .updateNode, .placeShard, .planMoves, .splitShard, .beginPlacement: true
+        case .putSetting(let put): put.name == Setting.replicaCount.name
+        case .resetSetting(let reset): reset.name == Setting.replicaCount.name
+        default: false
         }
     }
 }

@@ -5,6 +5,7 @@ import json
 import os
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 from harness.waiting import eventually, until_done
 
@@ -25,6 +26,14 @@ def wait_for_tiers(cluster, condition, *flags):
         return tiers
 
     return until_done(check)
+
+
+def test_commands_at_the_same_time_cannot_lower_the_tolerance_together(start_cluster):
+    cluster = start_cluster(3)
+    with ThreadPoolExecutor() as pool:
+        runs = list(pool.map(lambda node: cluster.attempt("node", "set", node, "--zone", "attic"), [1, 2, 3]))
+    assert sorted(run.returncode for run in runs) == [0, 1, 1], [run.stderr for run in runs]
+    assert sum("--accept-less" in run.stderr for run in runs) == 2
 
 
 def test_a_command_that_lowers_the_tolerance_needs_its_flag(start_cluster):

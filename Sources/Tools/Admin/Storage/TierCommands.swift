@@ -81,6 +81,7 @@ struct TierCommands {
         guard code != nil || word == "off" else {
             throw UsageError(description: "the code must be 4+2, 3+2, 2+2 or off")
         }
+        try await admin.cluster.expectUnchangedTopology()
         let found = try await snapshot {
             $0.placement.latest?.members == $0.nodes.map(\.node).placementMembers
         }

@@ -64,6 +64,7 @@ struct ToleranceCheck {
 
     init(_ admin: AdminCommands) async throws {
         self.admin = admin
+        try await admin.cluster.expectUnchangedTopology()
         status = try await ClusterStatus.take(admin.cluster)
         // No node has the number 0.
         present = Topology(nodes: status.nodes.map(\.node), view: try await status.view(without: 0))
