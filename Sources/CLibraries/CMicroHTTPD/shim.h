@@ -104,6 +104,10 @@ static inline gnutls_session_t connection_tls(struct MHD_Connection *connection)
     return info == NULL ? NULL : (gnutls_session_t)info->tls_session;
 }
 
+static inline void close_instead_of_chunking(struct MHD_Response *response) {
+    MHD_set_response_options(response, MHD_RF_HTTP_VERSION_1_0_ONLY, MHD_RO_END);
+}
+
 static inline void end_upgrade(struct MHD_UpgradeResponseHandle *handle) {
     MHD_upgrade_action(handle, MHD_UPGRADE_ACTION_CLOSE);
 }

@@ -64,6 +64,11 @@ extension S3Service {
         // object, and delete what it has just put. Only rclone is known to compare normalized keys.
         guard call.objectKey.isNormalized || call.header("user-agent")?.hasPrefix("rclone/") == true
         else { throw Self.keyIsNotNormalized }
+        // The object's headers are sent with each download.
+        guard call.headers.allSatisfy(\.isValid) else {
+            throw S3Error(
+                .invalidArgument, "a header has characters that HTTP forbids; encode such metadata")
+        }
         var upload = UploadRequest(.object(call.objectKey, in: call.caller.drive))
         ObjectMetadata.read(from: call, into: &upload)
         return upload

@@ -156,7 +156,7 @@ internal import World
         }
         server.report(.requestRefused(code: refusal.code))
         // After a rejected header, the following bytes can't be trusted to be a request.
-        if request == nil { return respondDirectly(refusal.response) }
+        if request == nil { return respondDirectly(refusal.response, method: method) }
         request?.answer = refusal.response
         return proceed(request!)
     }
@@ -244,18 +244,24 @@ internal import World
     private func give(_ answer: Response, to request: Request) -> Bool {
         request.answer = nil
         request.phase = .answered
-        var answer = answer
-        if let problem = answer.problem {
-            report(request, problem)
-            answer = HTTPError.internalError.response
+        guard let problem = answer.problem ?? queue(answer, for: request) else { return true }
+        report(request, problem)
+        return queue(HTTPError.internalError.response, for: request) == nil
+    }
+
+    /// Hands a response to libmicrohttpd. Returns why that failed, or nil.
+    private func queue(_ answer: Response, for request: Request) -> String? {
+        guard let native = unsafe makeResponse(answer, request) else {
+            return "there is no memory for the response"
         }
-        guard let native = unsafe makeResponse(answer, request) else { return false }
         defer { unsafe MHD_destroy_response(native) }
         for field in answer.headers {
+            // libmicrohttpd refuses an empty value. Clients strip the space that replaces it.
+            let value = field.value.isEmpty ? " " : field.value
             let result = unsafe field.name.withCString { name in
-                unsafe field.value.withCString { unsafe MHD_add_response_header(native, name, $0) }
+                unsafe value.withCString { unsafe MHD_add_response_header(native, name, $0) }
             }
-            guard result == .YES else { return false }
+            guard result == .YES else { return "libmicrohttpd refuses the field \(field.name)" }
         }
         if server.requiresHTTPS(for: request) {
             unsafe MHD_add_response_header(native, "Strict-Transport-Security", "max-age=15552000")
@@ -265,6 +271,7 @@ internal import World
         }
         if answer.isSmall { extendDownloadDeadline(byteCount: 0) }
         return unsafe MHD_queue_response(handle, UInt32(answer.status), native) == .YES
+            ? nil : "libmicrohttpd refuses a response with the status \(answer.status)"
     }
 
     /// A body up to this size can be sent without waiting for the client to read.
@@ -294,7 +301,12 @@ internal import World
             if let (buffer, range) = writer.takeWholeBody() {
                 return unsafe makeResponse(inPlace: buffer, range)
             }
-            return unsafe makeResponse(writer, byteCount: byteCount)
+            let native = unsafe makeResponse(writer, byteCount: byteCount)
+            // libmicrohttpd 0.9.75 sends the last chunk even after the head of a HEAD request.
+            if let native = unsafe native, byteCount == nil, request.method == "HEAD" {
+                unsafe close_instead_of_chunking(native)
+            }
+            return unsafe native
         case .webSocket(let upgrade):
             self.upgrade = upgrade
             let native = unsafe MHD_create_response_for_upgrade(Server.upgraded, nil)
@@ -354,7 +366,9 @@ internal import World
     /// Responds at a point where libmicrohttpd accepts no response: before the header is complete,
     /// or in the middle of a body. Nothing was sent for this request yet, so the bytes can bypass
     /// libmicrohttpd. The connection then closes. Returns false, for callbacks to pass on.
-    @discardableResult private func respondDirectly(_ answer: Response) -> Bool {
+    @discardableResult private func respondDirectly(_ answer: Response, method: String? = nil)
+        -> Bool
+    {
         isEnding = true
         var body: [UInt8] = []
         var answer = answer
@@ -370,7 +384,7 @@ internal import World
         var head = "HTTP/1.1 \(answer.status) \(reasonPhrase(answer.status))\r\n"
         for field in answer.headers { head += "\(field.name): \(field.value)\r\n" }
         head += "Content-Length: \(body.count)\r\nConnection: close\r\n\r\n"
-        let bytes = Array(head.utf8) + body
+        let bytes = Array(head.utf8) + (method ?? request?.method == "HEAD" ? [] : body)
         _ = unsafe bytes.withUnsafeBytes { bytes in
             if let session = unsafe connection_tls(handle) {
                 unsafe gnutls_record_send(session, bytes.baseAddress, bytes.count)

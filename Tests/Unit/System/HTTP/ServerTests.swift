@@ -129,6 +129,14 @@ import World
         }
     }
 
+    @Test func `sends a field whose value is empty`() async throws {
+        try await withServer(answer: { _ in Response(headers: [HeaderField("A", "")]) }) {
+            server, _ in
+            let answer = try Client(to: server.endpoint).ask("GET", "/")
+            #expect(answer.status == 200 && answer["A"] != nil)
+        }
+    }
+
     @Test(arguments: [204, 304]) func `has no body for a status that allows none`(_ status: Int)
         async throws
     {
