@@ -34,7 +34,8 @@ extension JobSimulation {
         }
         perform("the saved text") { [self] in
             let saved = Array(
-                try await $0.files.text(of: editedFile, for: owner).text.unicodeScalars)
+                try await $0.files.text(of: editedFile, as: .processing, for: owner).text
+                    .unicodeScalars)
             if let flaw = ledger.flaw(of: saved) { throw Flaw(description: flaw) }
             guard editors.allSatisfy({ $0.text == saved }) else {
                 throw Flaw(description: "an editor has another text")
@@ -75,7 +76,7 @@ extension JobSimulation {
 
     /// Puts a character before the current version's text, as a sync client might.
     private func saveOutside(_ gateway: JobCluster.Gateway) async throws {
-        let current = try await gateway.files.text(of: editedFile, for: owner)
+        let current = try await gateway.files.text(of: editedFile, as: .processing, for: owner)
         let (added, item) = ([ledger.newCharacter()], ItemReference(number: editedItem))
         let content = SmallContent(data: TextEdit.bytes(of: added) + current.text.utf8)
         let save = SaveFile(

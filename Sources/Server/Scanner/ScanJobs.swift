@@ -81,7 +81,8 @@ package struct ScanJobs: JobHandler {
             throw JobPaused(advice(after: error))
         }
         return try await clamd.scan {
-            try await files.read(content, 0..<content.byteCount, for: owner) { buffer, range in
+            try await files.read(content, 0..<content.byteCount, as: .processing, for: owner) {
+                buffer, range in
                 for start in stride(
                     from: range.lowerBound, to: range.upperBound, by: Self.partByteCount)
                 {

@@ -85,7 +85,9 @@ actor ThumbnailRenderer {
         _ reserve: FairShare.Lease?, _ caller: Caller
     ) async throws {
         var offset = 0
-        try await files.read(content, 0..<content.byteCount, reserve: reserve, for: caller) {
+        try await files.read(
+            content, 0..<content.byteCount, as: .processing, reserve: reserve, for: caller
+        ) {
             buffer, range in
             try await renderer.write(buffer, range, at: offset)
             offset += range.count

@@ -122,6 +122,7 @@ package actor Thumbnails {
             return try await foreign.thumbnail(of: content, size, for: caller)
         }
         let source = try self.source(of: content)
+        try files.recordRead(of: content, as: size == .large ? .preview : .thumbnail, by: caller)
         let name = Self.name(of: content, size)
         let reserveByteCount = files.reserveByteCount(for: content)
         while true {
@@ -251,7 +252,8 @@ package actor Thumbnails {
         ) {
             for part in Self.parts(of: content.byteCount, source.kind) {
                 var offset = Int(part.lowerBound)
-                try await files.read(content, part, reserve: reserve, for: caller) {
+                try await files.read(content, part, as: .processing, reserve: reserve, for: caller)
+                {
                     buffer, range in
                     try await renderer.write(buffer, range, at: offset)
                     offset += range.count

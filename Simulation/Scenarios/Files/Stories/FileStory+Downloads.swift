@@ -73,7 +73,8 @@ extension FileStory {
         if hasReserve {
             let reserve = try await files.admission.memory.acquire(
                 files.reserveByteCount(for: content), for: caller.client)
-            try await files.read(content, wanted, reserve: reserve, for: caller, receive)
+            try await files.read(
+                content, wanted, as: .processing, reserve: reserve, for: caller, receive)
         } else {
             try await files.download(content, wanted, for: caller).read(receive)
         }

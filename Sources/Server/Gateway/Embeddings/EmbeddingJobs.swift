@@ -32,7 +32,9 @@ struct EmbeddingJobs: JobHandler {
         if let known = stored.vectors, known.origin == row.origin {
             row = known
         } else {
-            let text = try await files.text(of: id, version: job.version, for: job.owner).text
+            let text = try await files.text(
+                of: id, version: job.version, as: .processing, for: job.owner
+            ).text
             do { row.values = try await server.vectors(ofPassagesIn: text) } catch {
                 try Task.checkCancellation()
                 // One text that a firewall or the server dislikes mustn't pause everybody's jobs.

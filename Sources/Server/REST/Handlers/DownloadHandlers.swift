@@ -105,7 +105,6 @@ extension RESTService {
                 if entry.isFolder {
                     try await writer.write(archive.begin(header))
                 } else if let content {
-                    try files.auditRead(of: content.id, version: content.version, by: caller)
                     try await writer.write(archive.begin(header))
                     var checksum = CRC32()
                     try await files.download(treeFile: content, for: caller) {
@@ -141,9 +140,6 @@ extension RESTService {
         ]
         if input.ifNoneMatch?.contains(tag) == true {
             return Response(status: 304, headers: validators)
-        }
-        if size == .large {
-            try files.auditRead(of: content.id, version: content.version, by: call.caller)
         }
         let thumbnail = try await thumbnails.thumbnail(of: content, size, for: call.caller)
         let headers = [

@@ -87,7 +87,8 @@ extension RESTService {
             of: id.drive.owner, in: input.caseName, call.caller)
         let caching = [HeaderField("Cache-Control", "no-store")]
         if input.isText {
-            let text = try await files.text(of: id, version: version, for: auditor).text
+            let text = try await files.text(of: id, version: version, as: .download, for: auditor)
+                .text
             return Response(
                 status: 200, headers: caching + HeaderField.attachment("text", type: "text/plain"),
                 body: .bytes(Array(text.utf8)))

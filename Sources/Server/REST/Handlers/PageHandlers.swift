@@ -64,10 +64,8 @@ extension RESTService {
     private func document(_ id: String, _ version: Int?, _ call: APICall) async throws
         -> FileContent
     {
-        let content = try await files.content(
+        try await files.content(
             of: call.item(id), version: version.map { UInt64($0) }, for: call.caller)
-        try files.auditRead(of: content.id, version: content.version, by: call.caller)
-        return content
     }
 }
 

@@ -48,7 +48,8 @@ extension Thumbnails {
         guard content.textSource == .pdf, ExtractedText.isScanned(layout.text[...]) else {
             return layout
         }
-        let stored = try await files.text(of: content.id, version: content.version, for: caller)
+        let stored = try await files.text(
+            of: content.id, version: content.version, as: .preview, for: caller)
         let pages = ExtractedText.pages(of: stored.text)
         if stored.hasPages, page <= pages.count { layout.text = String(pages[page - 1]) }
         return layout
@@ -90,6 +91,7 @@ extension Thumbnails {
             return try await foreign.preview(name, of: content, for: caller, rendering)
         }
         try Self.checkPreviewable(content, byteCountMax: sourceByteCountMax)
+        try files.recordRead(of: content, as: .preview, by: caller)
         if let cached = try await cached(name, for: caller) { return cached }
         try previewFailures.check(name, at: files.clock.now())
         let (share, reserve) = try await acquireRenderer(

@@ -62,7 +62,8 @@ package final class TextJobs: JobHandler {
         } catch let error as UnreadableDocument {
             found = ExtractedText(problem: error.problem)
             // Keep the text that the file has from before character recognition.
-            let known = try await files.text(of: id, version: content.version, for: job.owner)
+            let known = try await files.text(
+                of: id, version: content.version, as: .processing, for: job.owner)
             if known.hasPages {
                 found = ExtractedText(Array(known.text.utf8))
                 found.summary.problem = error.problem

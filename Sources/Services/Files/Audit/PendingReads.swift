@@ -67,9 +67,18 @@ final class PendingReads: Sendable {
 }
 
 extension Files {
-    /// Records that the caller gets a version's content or a preview, if `audit.reads` is on.
-    package func auditRead(of file: ItemID, version: UInt64, by caller: Caller) throws {
-        guard caller.auditsReads, !caller.isBackground else {
+    /// Records a read, if `audit.reads` is on. The functions that return content call this, so
+    /// that the handlers of protocols don't have to.
+    package func recordRead(of content: FileContent, as purpose: ReadPurpose, by caller: Caller)
+        throws
+    {
+        try recordRead(of: content.id, version: content.version, as: purpose, by: caller)
+    }
+
+    func recordRead(of file: ItemID, version: UInt64, as purpose: ReadPurpose, by caller: Caller)
+        throws
+    {
+        guard caller.auditsReads, !caller.isBackground, purpose.isRecorded(in: file.drive) else {
             return
         }
         let read = RecordedRead(

@@ -21,9 +21,9 @@ extension Files {
     package func download(
         _ content: FileContent, _ range: Range<UInt64>? = nil, for caller: Caller
     ) async throws -> Download {
-        let download = Download(content, range ?? 0..<content.byteCount, self, caller)
+        let download = try Download(
+            content, range ?? 0..<content.byteCount, .download, self, caller)
         try await download.start()
-        try auditRead(of: content.id, version: content.version, by: caller)
         // Media players request many ranges of a file. So a range that doesn't start at byte 0
         // counts as a download only if the public link has a download limit.
         if download.range.lowerBound == 0 || caller.link?.hasDownloadLimit == true {
@@ -37,7 +37,7 @@ extension Files {
     package func download(
         treeFile content: FileContent, for caller: Caller, _ receive: Download.Receiver
     ) async throws {
-        let download = Download(content, 0..<content.byteCount, self, caller)
+        let download = try Download(content, 0..<content.byteCount, .download, self, caller)
         download.beginCounting()
         try await download.read(receive)
     }
@@ -46,10 +46,11 @@ extension Files {
     /// download limit. If `reserve` holds `reserveByteCount(for:)` bytes, the read never waits for
     /// memory. Thumbnails and jobs read like this, so it keeps no chunk in a faster tier.
     package func read(
-        _ content: FileContent, _ range: Range<UInt64>, reserve: FairShare.Lease? = nil,
+        _ content: FileContent, _ range: Range<UInt64>, as purpose: ReadPurpose,
+        reserve: FairShare.Lease? = nil,
         for caller: Caller, _ receive: Download.Receiver
     ) async throws {
-        let download = Download(content, range, self, caller)
+        let download = try Download(content, range, purpose, self, caller)
         download.isUse = false
         try await download.read(hasReserve: reserve != nil, receive)
         withExtendedLifetime(reserve) {}
@@ -123,7 +124,11 @@ package final class Download {
     /// Nil until a second chunk is in sight.
     private var hint: TierHint?
 
-    init(_ content: FileContent, _ range: Range<UInt64>, _ files: Files, _ caller: Caller) {
+    init(
+        _ content: FileContent, _ range: Range<UInt64>, _ purpose: ReadPurpose, _ files: Files,
+        _ caller: Caller
+    ) throws {
+        try files.recordRead(of: content, as: purpose, by: caller)
         self.content = content
         self.range = range
         self.files = files

@@ -147,7 +147,9 @@ extension Files {
             if first == nil, !chunks.isEmpty { first = content }
             hashes += chunks.map(\.hash)
         }
-        if let first { try await Download(first, 0..<1, self, caller).start(checking: hashes) }
+        if let first {
+            try await Download(first, 0..<1, .processing, self, caller).start(checking: hashes)
+        }
         if let drive = tree.entries.first?.id.drive { try await countDownload(in: drive, caller) }
     }
 

@@ -87,7 +87,7 @@ extension Files {
         renewal: @escaping CallerRenewal
     ) async throws -> EditWatcher {
         let state = try await edits(of: id, after: nil, caller)
-        try auditRead(of: id, version: state.session.version, by: caller)
+        try recordRead(of: id, version: state.session.version, as: .download, by: caller)
         let listener = try await DriveListener(self, for: caller)
         listener.listen(to: [id.drive])
         return EditWatcher(

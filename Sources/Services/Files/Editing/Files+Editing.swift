@@ -8,7 +8,7 @@ extension Files {
     /// Returns the text from which a client starts to edit or to follow.
     package func editableText(of id: ItemID, for caller: Caller) async throws -> EditableText {
         let found = try await latestText(of: id, caller)
-        try auditRead(of: id, version: found.version, by: caller)
+        try recordRead(of: id, version: found.version, as: .download, by: caller)
         noteDownload(of: id, byteCount: found.text.utf8.count, by: caller)
         return found
     }

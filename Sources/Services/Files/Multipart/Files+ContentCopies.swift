@@ -13,7 +13,7 @@ extension Files {
         copyOf content: FileContent, as file: UploadRequest, for caller: Caller
     ) async throws -> SavedFile {
         try file.check(for: caller)
-        try requireMayCopy(caller)
+        try beginCopy(of: content, to: file.drive, caller)
         func save(_ content: Content, _ stored: StoredContent? = nil) async throws -> DriveAnswer {
             try await self.save(
                 content, as: file, caller, request: caller.request, reserved: stored?.reserved,
@@ -56,7 +56,7 @@ extension Files {
         number: UInt64, of upload: MultipartUpload, from content: FileContent,
         range: Range<UInt64>? = nil, for caller: Caller
     ) async throws -> UploadPart {
-        try requireMayCopy(caller)
+        try beginCopy(of: content, to: upload.id.drive, caller)
         let range = range ?? 0..<content.byteCount
         guard range.upperBound <= content.byteCount else {
             throw ServiceError(
@@ -82,10 +82,12 @@ extension Files {
         return part
     }
 
-    /// Refuses a caller with a link, because a copy would get around the link's download limit.
-    private func requireMayCopy(_ caller: Caller) throws {
+    /// Records the read. Refuses a caller with a link, because a copy would get around the link's
+    /// download limit.
+    private func beginCopy(of content: FileContent, to drive: DriveID, _ caller: Caller) throws {
         if caller.isReadOnly { throw ServiceError.readOnly }
         guard caller.link == nil else { throw DriveError(code: .forbidden) }
+        try recordRead(of: content, as: .copy(to: drive), by: caller)
     }
 }
 

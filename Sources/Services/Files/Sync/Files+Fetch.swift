@@ -76,7 +76,7 @@ extension Files {
             waiting = unfinished.filter { (try? fetched.results[$0.index].get()) != nil }
         }
         for case (let range, .success(let bytes)) in zip(ranges, fetched.results) {
-            try auditRead(of: range.file, version: range.version, by: caller)
+            try recordRead(of: range.file, version: range.version, as: .download, by: caller)
             noteDownload(of: range.file, byteCount: bytes.count, by: caller)
         }
         return fetched

@@ -27,13 +27,16 @@ extension FileContent {
 // The text of files, for indexers and for the jobs that extract it.
 extension Files {
     /// Returns the text of a version, or of the current one. Plain text and HTML are decoded here.
-    package func text(of id: ItemID, version: UInt64? = nil, for caller: Caller) async throws
+    package func text(
+        of id: ItemID, version: UInt64? = nil, as purpose: ReadPurpose, for caller: Caller
+    ) async throws
         -> FileText
     {
         let question = ManifestQuery(item: id.number, version: version, page: 0, prefersText: true)
         guard case .manifest(let page) = try await query(.manifest(question), in: id.drive, caller)
         else { throw ServiceError.unexpectedAnswer }
         let content = try content(page, in: id.drive)
+        try recordRead(of: content, as: purpose, by: caller)
         var text = ""
         if let stored = page.text {
             do {
@@ -116,7 +119,9 @@ extension Files {
     {
         if let data = content.firstPage.data { return Array(data.prefix(countMax)) }
         var bytes: [UInt8] = []
-        try await read(content, 0..<min(content.byteCount, UInt64(countMax)), for: caller) {
+        try await read(
+            content, 0..<min(content.byteCount, UInt64(countMax)), as: .processing, for: caller
+        ) {
             buffer, range in
             bytes += buffer.withBytes { [UInt8](copying: $0.extracting(range)) }
         }

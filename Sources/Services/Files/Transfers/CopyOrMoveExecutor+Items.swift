@@ -159,10 +159,9 @@ extension CopyOrMoveExecutor {
         }
         guard info.entry.version != nil else { return draft }
         let first = try await manifest(ManifestQuery(item: number, page: 0))
-        if sourceDrive != targetDrive {
-            try files.auditRead(
-                of: ItemID(drive: sourceDrive, number: number), version: first.version, by: caller)
-        }
+        try files.recordRead(
+            of: ItemID(drive: sourceDrive, number: number), version: first.version,
+            as: .copy(to: targetDrive), by: caller)
         draft.info.entry = first.info?.entry ?? info.entry
         let chunks = ChunkList.decoded(first.chunks)
         // Invariant 3: a checksum that may be false stays out of other users' drives.

@@ -243,6 +243,7 @@ extension SearchIndexer {
             do {
                 let found = try await files.text(
                     of: ItemID(drive: drive, number: entry.item), version: entry.version,
+                    as: .processing,
                     for: Caller(indexing: drive))
                 return Array(found.text.utf8)
             } catch let error as DriveError where [.noItem, .noVersion].contains(error.code) {
