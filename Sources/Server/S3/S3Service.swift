@@ -42,7 +42,7 @@ package final class S3Service: ProtocolService {
         let operation = try S3Operation(head)
         record.operation = operation.rawValue
         record.kind = operation.isUpload ? .upload : .interactive
-        let (credentials, payload) = try await verify(head, from: origin.address)
+        let (credentials, payload, lifetime) = try await verify(head, from: origin.address)
         guard !reservedBuckets.contains(head.bucket) else {
             throw S3Error(
                 .invalidBucketName,
@@ -59,8 +59,16 @@ package final class S3Service: ProtocolService {
                 credentials, needing: AuthRequirement(.apiToken, writes: !isRead),
                 firstRead: beginsWithQuery ? .ownDrive : nil)
         } handle: { caller, ticket in
+            var caller = caller
+            caller.isPresigned = lifetime != nil
             let call = try S3Call(request, origin, head, payload, caller, ticket)
             call.caller = try await files.caller(inBucket: head.bucket, caller)
+            if let lifetime {
+                let isShown = head.key.isEmpty || isRead && operation != .listParts
+                try await files.requireMayPresign(
+                    in: head.bucket, showing: isShown ? call.objectKey : nil,
+                    for: .seconds(lifetime), call.caller)
+            }
             return try await run(operation, call)
         }
     }
@@ -72,7 +80,7 @@ package final class S3Service: ProtocolService {
     }
 
     private func verify(_ head: RequestHead, from address: String) async throws
-        -> (Credentials, Payload)
+        -> (Credentials, Payload, lifetime: Int64?)
     {
         do {
             // A presigned URL expires as a link does. Other requests have the client's time.
@@ -86,7 +94,7 @@ package final class S3Service: ProtocolService {
                 }
                 return secret
             }
-            return (Credentials(verifiedAccessKey: id, from: address), payload)
+            return (Credentials(verifiedAccessKey: id, from: address), payload, signature.lifetime)
         } catch let error as S3Error {
             // Like an invalid token, this counts against the rate limit of the address.
             _ = try await authenticator.admitGuest(from: address)

@@ -29,6 +29,17 @@ package enum Signature {
         }
     }
 
+    /// The longest lifetime of a presigned URL, in seconds.
+    static let lifetimeMax: Int64 = 7 * 86_400
+
+    /// How long a presigned URL lasts, in seconds. Nil for a signature in a header.
+    var lifetime: Int64? {
+        switch self {
+        case .version4(let signature): signature.lifetime
+        case .version2(let signature): signature.lifetime
+        }
+    }
+
     /// Verifies the signature, and returns how the body is protected. `secret` is called only if
     /// `keys` doesn't have the signing key.
     package func verify(

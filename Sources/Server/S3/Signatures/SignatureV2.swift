@@ -14,6 +14,8 @@ package struct SignatureV2 {
     ]
 
     let accessKey: String
+    /// The seconds that are left, because this version doesn't say when it was signed.
+    let lifetime: Int64
     private let expires: String
     private let code: [UInt8]
 
@@ -28,6 +30,7 @@ package struct SignatureV2 {
         guard now.secondsSince1970 <= seconds else { throw S3Error.expiredURL }
         self.accessKey = accessKey
         self.expires = expires
+        lifetime = seconds - now.secondsSince1970
         self.code = Base64.decode(code) ?? []
     }
 
@@ -46,7 +49,10 @@ package struct SignatureV2 {
                 lines.joined(separator: "\n") + "\n\(path)\(query.isEmpty ? "" : "?")\(query)"
             let expected = hmacSHA1(Array(text.utf8), key: Array(secret.utf8))
             if unsafe SHA256.digest(of: expected.span.bytes).isEqual(inConstantTimeTo: given) {
-                return
+                guard lifetime > Signature.lifetimeMax + SignatureV4.skewSecondsMax else { return }
+                throw S3Error(
+                    .authorizationQueryParametersError,
+                    "a presigned URL lasts at most 7 days; sign one that expires earlier")
             }
         }
         throw S3Error.wrongSignature

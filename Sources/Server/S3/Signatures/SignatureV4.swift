@@ -6,8 +6,7 @@ internal import World
 /// A signature of version 4, from the `Authorization` header or from a presigned URL.
 package struct SignatureV4 {
     static let algorithm = "AWS4-HMAC-SHA256"
-    private static let skewSecondsMax: Int64 = 15 * 60
-    private static let lifetimeSecondsMax: Int64 = 7 * 24 * 3_600
+    static let skewSecondsMax: Int64 = 15 * 60
     private static let regionByteCountMax = 64
 
     let accessKey: String
@@ -20,7 +19,10 @@ package struct SignatureV4 {
     private let code: Digest
     /// The body's hash, or the name of the body's form.
     private let payload: String
-    private let isPresigned: Bool
+    /// The seconds for which a presigned URL was signed.
+    let lifetime: Int64?
+
+    private var isPresigned: Bool { lifetime != nil }
 
     // MARK: Parsing
 
@@ -46,7 +48,7 @@ package struct SignatureV4 {
         try self.init(
             credential: part("Credential="), signedHeaders: part("SignedHeaders="),
             code: part("Signature="), timestamp: head.header("x-amz-date"), payload: payload,
-            isPresigned: false)
+            lifetime: nil)
         guard abs(now.secondsSince1970 - seconds) <= Self.skewSecondsMax else {
             throw Self.skewed(timestamp, now)
         }
@@ -55,12 +57,12 @@ package struct SignatureV4 {
     init(presigned head: RequestHead, at now: WallTime) throws {
         guard head.parameter("X-Amz-Algorithm") == Self.algorithm,
             let lifetime = head.parameter("X-Amz-Expires").flatMap({ Int64($0) }),
-            (0...Self.lifetimeSecondsMax).contains(lifetime)
+            (0...Signature.lifetimeMax).contains(lifetime)
         else {
             throw S3Error(
                 .authorizationQueryParametersError,
                 "X-Amz-Algorithm must be \(Self.algorithm), and X-Amz-Expires at most "
-                    + "\(Self.lifetimeSecondsMax) seconds")
+                    + "\(Signature.lifetimeMax) seconds")
         }
         try self.init(
             credential: head.parameter("X-Amz-Credential"),
@@ -68,7 +70,7 @@ package struct SignatureV4 {
             code: head.parameter("X-Amz-Signature"), timestamp: head.parameter("X-Amz-Date"),
             payload: head.header("x-amz-content-sha256") ?? head.parameter("X-Amz-Content-Sha256")
                 ?? Payload.unsignedName,
-            isPresigned: true)
+            lifetime: lifetime)
         let age = now.secondsSince1970 - seconds
         guard age >= -Self.skewSecondsMax else { throw Self.skewed(timestamp, now) }
         guard age <= lifetime else { throw S3Error.expiredURL }
@@ -76,11 +78,12 @@ package struct SignatureV4 {
 
     private init(
         credential: String?, signedHeaders: String?, code: String?, timestamp: String?,
-        payload: String, isPresigned: Bool
+        payload: String, lifetime: Int64?
     ) throws {
         func malformed(_ message: String) -> S3Error {
             S3Error(
-                isPresigned ? .authorizationQueryParametersError : .authorizationHeaderMalformed,
+                lifetime != nil
+                    ? .authorizationQueryParametersError : .authorizationHeaderMalformed,
                 message)
         }
         guard let credential, let signedHeaders, let code else {
@@ -107,7 +110,7 @@ package struct SignatureV4 {
         self.signedHeaders = signedHeaders
         self.code = code
         self.payload = payload
-        self.isPresigned = isPresigned
+        self.lifetime = lifetime
     }
 
     private static func time(of timestamp: String) -> WallTime? {

@@ -11,7 +11,7 @@ package struct Policy: Equatable, Sendable {
     package let trashTime: Duration?
     package let versionTime: Duration?
 
-    fileprivate init(_ rules: DrivePolicy) {
+    init(_ rules: DrivePolicy) {
         allowsLinks = rules[.noLinks].map { _ in false }
         linkAgeMax = rules[.linkAge].map { .nanoseconds($0) }
         linksNeedPassword = rules[.linkPassword].map { _ in true }

@@ -21,9 +21,11 @@ extension Files {
         } catch let error as ServiceError where error == Team.notFound { return caller }
     }
 
-    /// Lists the caller's own buckets, and then those of their teams.
+    /// Lists the caller's own buckets, and then those of their teams. A presigned URL shows no
+    /// team, whose policies may forbid links.
     package func bucketsWithTeams(for caller: Caller) async throws -> [Bucket] {
         let own = try await buckets(for: caller)
+        guard !caller.isPresigned else { return own }
         let names = Set(own.map(\.name))
         let teams = try await teamDrives(for: caller).map {
             Bucket(name: Self.teamBucketPrefix + $0.team.name, created: $0.team.created)

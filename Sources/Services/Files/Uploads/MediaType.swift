@@ -10,7 +10,9 @@ enum MediaType {
     /// Refuses the symbolic link media type from a guest, because `cairn get` would create that
     /// symbolic link on the recipient's machine.
     static func check(_ announced: String?, from caller: Caller) throws {
-        guard caller.account == .guest, announced?.lowercased() == "inode/symlink" else { return }
+        guard caller.account == .guest || caller.isPresigned,
+            announced?.lowercased() == "inode/symlink"
+        else { return }
         throw ServiceError(
             .forbidden, "forbidden", "guests can't store symbolic links; upload the file itself")
     }

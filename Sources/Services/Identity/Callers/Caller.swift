@@ -40,6 +40,8 @@ package struct Caller: Sendable {
     package internal(set) var auditsReads = false
     /// Whether the node itself acts for the account. It then uses none of the account's allowance.
     package var isBackground = false
+    /// Whether the holder of a presigned URL acts with the account's rights.
+    package var isPresigned = false
     /// The request's idempotency key, if the client has sent one.
     package var request: IdempotencyKey?
     /// The caller's identity as it is sent to the shards, which check its permissions.
