@@ -12,8 +12,9 @@ import ottype
 import pytest
 import websocket
 
-from harness.cluster import PORT
 from harness.random_edits import random_edit, random_text, steps_of
+from harness.waiting import eventually
+from teams.members import Member
 
 SCALE = float(os.environ.get("SCALE", 1))
 
@@ -29,7 +30,7 @@ class Editor:
 
     def connect(self, node):
         self.socket = websocket.create_connection(
-            f"wss://127.0.0.1:{PORT + 10 * node}/api/v1/files/{self.file}/editing?revision={self.revision}&client={self.client}",
+            f"wss://127.0.0.1:{self.user.port + 10 * node}/api/v1/files/{self.file}/editing?revision={self.revision}&client={self.client}",
             header={"Authorization": f"Bearer {self.user.token}"}, sslopt={"cert_reqs": ssl.CERT_NONE},
             suppress_origin=True, timeout=30)
 
@@ -85,6 +86,15 @@ def test_the_shard_transforms_as_ottype_does(anna, count):
         text = ottype.apply(ottype.apply(text, first), later)
     editor.save()
     assert download(anna, file) == text
+
+
+def test_edits_count_against_the_rate_limit(start_cluster):
+    cluster = start_cluster()
+    anna = Member("anna", **cluster.variables)
+    file = anna.put("root", "a.txt", b"")
+    editor = Editor(anna, file)
+    cluster.admin("settings", "set", "requests.per-minute-account", 5)
+    eventually(lambda: editor.edit(["x"]) == "too_many_requests")
 
 
 def test_a_job_saves_and_replaces_its_own_version(anna):

@@ -47,12 +47,14 @@ extension RESTService {
         )
     }
 
+    /// Each write is a new request, and counts against the rate limit.
     func renewal(of call: APICall, writes: Bool = false) throws -> CallerRenewal {
         let credentials = try Credentials(of: call.request, from: call.origin)
         return { [self] in
             try admitter.requireService()
-            return try await authenticator.renew(
-                credentials, needing: AuthRequirement([.session, .apiToken], writes: writes))
+            let requirement = AuthRequirement([.session, .apiToken], writes: writes)
+            if writes { return try await authenticator.admit(credentials, needing: requirement) }
+            return try await authenticator.renew(credentials, needing: requirement)
         }
     }
 
