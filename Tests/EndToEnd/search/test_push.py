@@ -129,7 +129,7 @@ def test_redirects_and_untrusted_certificates_get_no_message(anna, ben, service,
 def test_silent_endpoints_do_not_delay_other_accounts(anna, ben, service, private_allowed):
     silent, healthy = subscribe(ben, service, [None] * 100), subscribe(anna, service)
     # One sender causes only five messages.
-    for sender in [anna, Member(), Member()] * 4:
+    for sender in [anna, Searcher(), Searcher()] * 4:
         notify(sender, ben)
     for _ in range(12):
         receive(silent)

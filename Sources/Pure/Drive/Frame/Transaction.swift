@@ -386,6 +386,14 @@ final class Transaction: TypedRows {
         try countReads(count / Limits.byteCountPerReadRow)
     }
 
+    /// Runs reads that have a small limit of their own, and must not make a command fail.
+    func withoutReadBudget<Result>(_ body: () throws(Failure) -> Result) throws(Failure) -> Result {
+        let before = (hasBudget, readRowCount)
+        hasBudget = false
+        defer { (hasBudget, readRowCount) = before }
+        return try body()
+    }
+
     func countReads(_ count: Int) throws(Failure) {
         readRowCount += count
         try checkQueryWork()

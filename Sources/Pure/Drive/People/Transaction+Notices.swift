@@ -33,11 +33,10 @@ extension Transaction {
     {
         let kinds: [NoticeKind] = [.shared, .commented, .conflict, .accessRequested]
         guard kinds.contains(notice.kind), notice.user != drive.owner else { return 0 }
-        // These reads have their own limit, and must not make a batch of deliveries fail.
-        let budget = (hasBudget, readRowCount)
-        hasBudget = false
-        defer { (hasBudget, readRowCount) = budget }
-        return try latestNotices(after: drive.noticeSeen ?? 0, before: sequence).count {
+        let unseen = try withoutReadBudget { () throws(Failure) in
+            try latestNotices(after: drive.noticeSeen ?? 0, before: sequence)
+        }
+        return unseen.count {
             $0.row.user == notice.user && kinds.contains($0.row.kind) && age(of: $0.row) < duration
         }
     }
