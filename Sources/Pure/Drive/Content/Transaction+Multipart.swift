@@ -66,6 +66,7 @@ extension Transaction {
         let key = keys.part(request.upload, request.number)
         var part = try part(holding: request.content)
         (part.name, part.tag) = (request.name, request.tag)
+        part.verifiedChecksum = request.verifiedChecksum
         part.fee += UInt64(request.name?.utf8.count ?? 0)
         if let old = try row(PartRow.self, at: key) {
             // A part that is sent again usually has the same chunks, which leaves no garbage.

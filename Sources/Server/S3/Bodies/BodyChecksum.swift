@@ -4,7 +4,7 @@ internal import HTTP
 
 /// A checksum that a request declares for its body, in a header or in the trailer.
 final class BodyChecksum {
-    private static let prefix = "x-amz-checksum-"
+    static let prefix = "x-amz-checksum-"
     /// These headers have the prefix, but no checksum.
     private static let settings = ["algorithm", "mode", "type"].map { prefix + $0 }
 
@@ -36,12 +36,18 @@ final class BodyChecksum {
         }
     }
 
-    /// Returns the `x-amz-checksum-` field of the head or of the trailer. S3 allows only one.
+    /// Returns the `x-amz-checksum-` field of the head, the trailer or the query. S3 allows only one.
     static func declared(by head: RequestHead) throws -> BodyChecksum? {
         var fields: [(name: String, value: String?)] = head.headers
             .filter { $0.name.hasPrefix(prefix) && !settings.contains($0.name) }
             .map { ($0.name, $0.value) }
         if let trailer = head.header("x-amz-trailer") { fields.append((trailer.lowercased(), nil)) }
+        if fields.isEmpty {
+            // Amazon's presigner for JavaScript adds the CRC32 of an empty body to every URL.
+            fields = head.query.map { (name: $0.name.lowercased(), value: $0.value) }.filter {
+                $0.name.hasPrefix(prefix) && !settings.contains($0.name) && $0.value != "AAAAAA=="
+            }
+        }
         guard fields.count <= 1 else {
             throw S3Error(.invalidRequest, "a request may have only one x-amz-checksum- field")
         }
@@ -70,7 +76,7 @@ final class BodyChecksum {
         return HeaderField(name, Base64.encode(found))
     }
 
-    private func finish() -> [UInt8] {
+    func finish() -> [UInt8] {
         func bytes(_ number: some FixedWidthInteger) -> [UInt8] {
             (0..<number.bitWidth / 8).reversed().map {
                 UInt8(truncatingIfNeeded: number >> (8 * $0))

@@ -12,8 +12,8 @@ final class S3Call {
     var caller: Caller
     let head: RequestHead
     let payload: Payload
-    /// All fields, with their names in lower case. They include the user's metadata from the query,
-    /// where a presigned URL has it.
+    /// All fields, with their names in lower case. They include the `x-amz-` fields of the
+    /// query, where a presigned URL has them.
     let headers: [HeaderField]
 
     /// The decoded bucket and key. Each is empty if the path has none.
@@ -34,11 +34,12 @@ final class S3Call {
         var headers = head.headers
         for (name, value) in head.query {
             let field = HeaderField(name.lowercased(), value)
-            guard field.name.hasPrefix("x-amz-meta-"),
+            guard field.name.hasPrefix("x-amz-"),
                 !headers.contains(where: { $0.name == field.name })
             else { continue }
             guard field.isValid else {
-                throw S3Error(.invalidArgument, "the metadata in the query is not a valid header")
+                throw S3Error(
+                    .invalidArgument, "an x-amz- field in the query is not a valid header")
             }
             headers.append(field)
         }
@@ -57,6 +58,15 @@ final class S3Call {
             throw S3Error(.invalidArgument, "\(name) must be a number that isn't negative")
         }
         return number
+    }
+
+    /// Applies the fields that name the expected owner of a bucket. Responses name the signer as
+    /// the owner of every bucket.
+    func checkExpectedOwner() throws {
+        for name in ["x-amz-expected-bucket-owner", "x-amz-source-expected-bucket-owner"]
+        where header(name) ?? signer.name != signer.name {
+            throw S3Error(.accessDenied, "the bucket's owner is not the one that \(name) names")
+        }
     }
 
     /// The encoding of the object, without that of its transfer.

@@ -45,11 +45,6 @@ package enum S3Operation: String, Sendable {
         "AWSAccessKeyId", "Expires", "Signature", "content-md5", "content-type", "partNumber",
         "versionId",
     ]
-    /// A write with such a header expects more than a plain save, so it must not succeed as one.
-    private static let unsupportedHeaderPrefixes = [
-        "content-range", "x-amz-object-lock-", "x-amz-rename-source",
-        "x-amz-server-side-encryption", "x-amz-write-offset-bytes",
-    ]
 
     package init(_ head: RequestHead) throws {
         let selector = try Self.selector(of: head)
@@ -66,6 +61,7 @@ package enum S3Operation: String, Sendable {
                 ?? S3Error(.methodNotAllowed, "\(head.method) is not allowed on this resource")
         }
         self = operation
+        if head.method != "GET", head.method != "HEAD" { try checkFields(of: head) }
     }
 
     /// Refuses a write with an unknown parameter. It may select an operation such as `?retention`,
@@ -81,8 +77,6 @@ package enum S3Operation: String, Sendable {
                 selector = name
             } else if name == "versionId", value != "null" {
                 throw S3Error.notImplemented("?versionId")
-            } else if !isRead, needsHeader(name.lowercased()) {
-                throw S3Error.notImplemented("\(name) in the query")
             } else if isRead
                 ? unsupportedReads.contains(name)
                 : !writeParameters.contains(name) && !name.lowercased().hasPrefix("x-")
@@ -90,18 +84,7 @@ package enum S3Operation: String, Sendable {
                 throw S3Error.notImplemented("?\(name)")
             }
         }
-        for field in isRead ? [] : head.headers
-        where unsupportedHeaderPrefixes.contains(where: field.name.hasPrefix) {
-            throw S3Error.notImplemented("the header \(field.name)")
-        }
         return selector
-    }
-
-    /// Presigners move headers into the query. If these were ignored there, a URL for a copy would
-    /// let its holder upload any content.
-    private static func needsHeader(_ name: String) -> Bool {
-        name.hasPrefix("x-amz-copy-source")
-            || unsupportedHeaderPrefixes.contains(where: name.hasPrefix)
     }
 
     private static func ofBucket(_ method: String, _ selector: String?) -> S3Operation? {

@@ -29,9 +29,6 @@ extension S3Service {
     }
 
     func createBucket(_ call: S3Call) async throws -> Response {
-        if call.header("x-amz-bucket-object-lock-enabled")?.lowercased() == "true" {
-            throw S3Error.notImplemented("object locks")
-        }
         // The body can name a region, which makes no difference here.
         _ = try await readXML(call, byteCountMax: Self.settingsByteCountMax)
         do { try await files.createBucket(call.bucket, for: call.caller) } catch {
@@ -108,11 +105,7 @@ extension S3Service {
         let grantees = (policy?.child(local: "AccessControlList")?.children ?? []).map {
             $0.child(local: "Grantee")?.child(local: "ID")?.trimmedText
         }
-        guard grantees.allSatisfy({ $0 == call.caller.name }),
-            ["private", "bucket-owner-full-control"].contains(
-                call.header("x-amz-acl") ?? "private"),
-            !call.headers.contains(where: { $0.name.hasPrefix("x-amz-grant-") })
-        else {
+        guard grantees.allSatisfy({ $0 == call.caller.name }) else {
             throw S3Error.notImplemented("granting access over S3; use a share or a presigned URL")
         }
         return Response()

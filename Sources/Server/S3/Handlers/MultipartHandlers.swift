@@ -29,7 +29,10 @@ extension S3Service {
         request.computesMD5 = true
         let body = try call.body(for: &request)
         let part = try await files.uploadPart(
-            request, of: upload(of: call), from: body, for: call.caller)
+            request, of: upload(of: call), from: body, for: call.caller
+        ) {
+            body.checksumHeaders.first.map(PartChecksums.stored)
+        }
         return Response(headers: [HeaderField("ETag", part.entityTag)] + body.checksumHeaders)
     }
 
@@ -51,8 +54,10 @@ extension S3Service {
         // A checksum in this request's header is that of the whole object.
         let document = try await readXML(
             call, byteCountMax: Self.partListByteCountMax, ignoringChecksum: true)
+        let elements = try Self.partElements(in: document)
+        let checksums = try PartChecksums(of: call.head, parts: elements)
         let parts = PartSelection.listed(
-            try Self.parts(in: document), name: call.objectKey.path,
+            try Self.parts(elements), name: call.objectKey.path,
             byteCountMin: Self.partByteCountMin)
         var file = UploadRequest(.object(call.objectKey, in: call.caller.drive))
         file.byteCount = call.header("x-amz-mp-object-size").flatMap { UInt($0) }
@@ -63,7 +68,8 @@ extension S3Service {
             // The first attempt may have changed the object. Any other completion fails on this.
             file.precondition.ifMatch = .tags([])
         }
-        let saved = try await files.completeMultipartUpload(id, parts, as: file, for: call.caller)
+        let saved = try await files.completeMultipartUpload(
+            id, parts, as: file, for: call.caller, verifying: checksums.verify)
         return .xml("CompleteMultipartUploadResult") {
             $0.element("Location", String(call.head.path))
             $0.element("Bucket", call.bucket)
@@ -116,9 +122,7 @@ extension S3Service {
         return first..<last + 1
     }
 
-    private static func parts(in document: XMLElement?) throws
-        -> [(number: UInt64, tag: MD5.Digest)]
-    {
+    private static func partElements(in document: XMLElement?) throws -> [XMLElement] {
         let elements = document?.children.filter { $0.name.local == "Part" } ?? []
         guard document?.name.local == "CompleteMultipartUpload",
             partNumbers.contains(elements.count)
@@ -126,7 +130,13 @@ extension S3Service {
             throw S3Error(
                 .malformedXML, "the body must list from 1 to \(partNumbers.upperBound) parts")
         }
-        return try elements.map { part in
+        return elements
+    }
+
+    private static func parts(_ elements: [XMLElement]) throws -> [(
+        number: UInt64, tag: MD5.Digest
+    )] {
+        try elements.map { part in
             let number = try partNumber(part.child(local: "PartNumber")?.trimmedText)
             let text = part.child(local: "ETag")?.trimmedText.filter { $0 != "\"" }
             guard let tag = text.flatMap({ MD5.Digest(hex: $0) }) else {

@@ -89,10 +89,11 @@ extension Files {
 
     // MARK: Parts
 
-    /// Stores a part. It replaces an earlier part with the same number.
+    /// Stores a part. It replaces an earlier part with the same number. `verifiedChecksum` is called
+    /// after the source has ended, because the checksum may follow the bytes.
     package func uploadPart(
         _ part: PartRequest, of upload: MultipartUpload, from source: some ByteSource,
-        for caller: Caller
+        for caller: Caller, verifiedChecksum: () -> String? = { nil }
     ) async throws -> UploadPart {
         guard part.name?.utf8.count ?? 0 <= Limits.nameByteCountMax else {
             throw ServiceError.badUploadName
@@ -105,7 +106,7 @@ extension Files {
             self, beginningOfPart(byteCount: part.byteCount, caller), in: caller.drive, caller,
             chargingMemoryTo: caller.client, hasher: hasher)
         try await stream.checkMayBegin()
-        return try await stream.savePart(part, of: upload, from: source)
+        return try await stream.savePart(part, of: upload, from: source, verifiedChecksum)
     }
 
     /// Lists an upload's parts by number.
@@ -149,7 +150,7 @@ extension Files {
         let put = PutPart(
             upload: upload.id.number, number: part.number, name: part.name,
             tag: part.tag.map { FixedBytes(bytes: $0.bytes) },
-            content: Content(source: content.source))
+            content: Content(source: content.source), verifiedChecksum: part.verifiedChecksum)
         var actions = [DriveOperationAction.multipart(MultipartChange(step: .put(put)))]
         if let reserved = content.reserved {
             actions.insert(.cancelUpload(CancelUpload(upload: reserved, isSaved: true)), at: 0)

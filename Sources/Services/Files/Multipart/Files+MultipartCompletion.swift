@@ -18,9 +18,11 @@ internal import World
 //    would otherwise resume it forever.
 extension Files {
     /// Joins an upload's parts into a file, and ends the upload. Metadata that `file` lacks comes
-    /// from the upload's start. Its size and checksums are verified.
+    /// from the upload's start. Its size and checksums are verified, and `verify` may refuse the
+    /// chosen parts.
     package func completeMultipartUpload(
-        _ id: UploadID, _ selection: PartSelection, as file: UploadRequest, for caller: Caller
+        _ id: UploadID, _ selection: PartSelection, as file: UploadRequest, for caller: Caller,
+        verifying verify: ([UploadPart]) throws -> Void = { _ in }
     ) async throws -> SavedFile {
         if caller.isReadOnly { throw ServiceError.readOnly }
         try file.check(for: caller)
@@ -28,7 +30,7 @@ extension Files {
         let key = completionKey(of: id, selection, file)
         let answer: DriveAnswer
         do {
-            answer = try await complete(id, selection, as: file, key, caller)
+            answer = try await complete(id, selection, as: file, key, caller, verify)
         } catch let error as DriveError {
             guard let first = try await firstCompletion(key, in: file.drive, caller) else {
                 throw error
@@ -65,10 +67,11 @@ extension Files {
 
     private func complete(
         _ id: UploadID, _ selection: PartSelection, as request: UploadRequest,
-        _ key: IdempotencyKey, _ caller: Caller
+        _ key: IdempotencyKey, _ caller: Caller, _ verify: ([UploadPart]) throws -> Void
     ) async throws -> DriveAnswer {
         let upload = try await multipartUpload(id, in: selection.namespace, for: caller)
         let parts = try await choose(selection, of: upload, caller)
+        try verify(parts)
         let byteCount = parts.reduce(0) { $0 + $1.byteCount }
         if let stated = request.byteCount, stated != byteCount {
             throw ServiceError(

@@ -63,6 +63,8 @@ package struct UploadPart: Sendable {
     /// The part's MD5, if it was computed. A copied part has an opaque tag of the same length.
     package let tag: MD5.Digest?
     package let created: WallTime
+    /// A checksum that the protocol has verified, in the protocol's own form.
+    package var verifiedChecksum: String?
 }
 
 extension UploadPart {
@@ -70,7 +72,8 @@ extension UploadPart {
         self.init(
             number: info.number, name: info.row.name, byteCount: info.row.byteCount,
             tag: info.row.tag.map { MD5.Digest(bytes: $0.bytes) },
-            created: WallTime(stored: info.row.created))
+            created: WallTime(stored: info.row.created), verifiedChecksum: info.row.verifiedChecksum
+        )
     }
 }
 

@@ -114,7 +114,8 @@ final class StreamedUpload {
     /// Streams a part of a multipart upload to storage, and adds it to the upload. Even a small part
     /// is stored as a chunk, because its file may be large.
     func savePart(
-        _ request: PartRequest, of multipart: MultipartUpload, from source: some ByteSource
+        _ request: PartRequest, of multipart: MultipartUpload, from source: some ByteSource,
+        _ verifiedChecksum: () -> String?
     ) async throws -> UploadPart {
         let begun = await files.groups.timeAgreed()
         do {
@@ -123,7 +124,8 @@ final class StreamedUpload {
             let hashes = try whole.finishLegacyHashes(declared: request.declaredHashes)
             let part = UploadPart(
                 number: request.number, name: request.name, byteCount: UInt64(byteCount),
-                tag: hashes.md5, created: WallTime(stored: begun))
+                tag: hashes.md5, created: WallTime(stored: begun),
+                verifiedChecksum: verifiedChecksum())
             try await files.put(part, of: multipart, finishChunks(checked: begun), caller)
             if let loan { files.credit.repay(loan) }
             return part
