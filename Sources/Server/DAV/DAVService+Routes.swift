@@ -14,6 +14,8 @@ struct DAVRoute {
     let access: Access
     /// Whether the request's body is the content of a file.
     var isUpload = false
+    /// Whether a write applies `If-Match` and `If-Unmodified-Since`. Other writes refuse them.
+    var takesConditions = false
     let run: (DAVCall) async throws -> Response
 }
 
@@ -24,7 +26,11 @@ extension DAVService {
             let access: DAVRoute.Access = names.isEmpty ? .anonymous : .read
             return DAVRoute(name: "dav_options", access: access, run: options)
         }
-        if TreeURL(names) != nil { return try treeRoute(for: method) }
+        if TreeURL(names) != nil {
+            var route = try treeRoute(for: method)
+            route.takesConditions = method != "MKCOL"
+            return route
+        }
         if Self.isAboveTree(names), ["GET", "HEAD", "PROPFIND"].contains(method) {
             return DAVRoute(name: "dav_root", access: .read, run: describeFolderAboveTree)
         }

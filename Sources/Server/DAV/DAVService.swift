@@ -37,6 +37,12 @@ package final class DAVService: ProtocolService {
         } handle: { caller, ticket in
             let call = try DAVCall(request, origin, caller, ticket, names: names)
             defer { call.bodyMemory?.release() }
+            if route.access == .write, !route.takesConditions,
+                request.header("If-Match") ?? request.header("If-Unmodified-Since") != nil
+            {
+                throw DAVError(
+                    501, "bad_condition", "this request can't have a condition; leave it out")
+            }
             if route.access != .anonymous { try await applyIfHeader(to: call) }
             return try await route.run(call).compressed(for: request)
         }

@@ -18,6 +18,7 @@ extension API {
         package var version: Int?
         package var redirects: Bool?
         package var range: String?
+        package var ifMatch: String?
         package var ifNoneMatch: String?
         package var ifRange: String?
 
@@ -27,6 +28,7 @@ extension API {
             .optional("version", \.version, in: .query, "Defaults to the current version."),
             .optional("redirect", \.redirects, in: .query, "Redirects to a signed URL."),
             .optional("Range", \.range, in: .header, "One range, such as `bytes=0-499`."),
+            .optional("If-Match", \.ifMatch, in: .header),
             .optional("If-None-Match", \.ifNoneMatch, in: .header),
             .optional("If-Range", \.ifRange, in: .header),
         ]

@@ -1,3 +1,4 @@
+internal import Coding
 internal import Crypto
 internal import Files
 internal import HTTP
@@ -46,22 +47,34 @@ extension DAVCall {
         return count
     }
 
-    /// Has the checksums of `OC-Checksum` verified and stored. Unknown algorithms are ignored.
-    func declareChecksums(of file: inout UploadRequest) throws {
+    /// The checksums of `OC-Checksum` and `Content-MD5`. An unknown algorithm is
+    /// accepted only beside a known one.
+    func checksums() throws -> (sha256: Digest?, others: ContentHashes) {
+        let bad = Self.badHeader("OC-Checksum", "ALGORITHM:HEX, with SHA1, MD5 or SHA256")
         func required<Value>(_ value: Value?) throws -> Value {
-            guard let value else { throw Self.badHeader("OC-Checksum", "ALGORITHM:HEX") }
+            guard let value else { throw bad }
             return value
         }
-        for checksum in request.header("OC-Checksum")?.split(separator: " ") ?? [] {
+        var (sha256, others) = (nil as Digest?, ContentHashes())
+        let checksums = request.header("OC-Checksum")?.split(separator: " ") ?? []
+        for checksum in checksums {
             let algorithm = checksum.prefix { $0 != ":" }
             let hex = String(checksum.dropFirst(algorithm.count + 1))
             switch algorithm.uppercased() {
-            case "SHA1": file.declaredHashes.sha1 = try required(SHA1.Digest(hex: hex))
-            case "MD5": file.declaredHashes.md5 = try required(MD5.Digest(hex: hex))
-            case "SHA256": file.checksum = try required(Digest(hex: hex))
+            case "SHA1": others.sha1 = try required(SHA1.Digest(hex: hex))
+            case "MD5": others.md5 = try required(MD5.Digest(hex: hex))
+            case "SHA256": sha256 = try required(Digest(hex: hex))
             default: break
             }
         }
+        guard checksums.isEmpty || sha256 != nil || others != ContentHashes() else { throw bad }
+        if request.method == "PUT", let text = request.header("Content-MD5") {
+            guard let md5 = Base64.decode(text).flatMap({ MD5.Digest(array: $0) }),
+                others.md5 ?? md5 == md5
+            else { throw Self.badHeader("Content-MD5", "the body's MD5 in Base64") }
+            others.md5 = md5
+        }
+        return (sha256, others)
     }
 
     /// The date in a conditional header. HTTP says to ignore an invalid one.

@@ -69,7 +69,7 @@ extension DAVService {
             file.mediaType = request.header("Content-Type").flatMap { type in
                 type.utf8.count <= 127 && type.utf8.allSatisfy { 32...126 ~= $0 } ? type : nil
             }
-            try call.declareChecksums(of: &file)
+            (file.checksum, file.declaredHashes) = try call.checksums()
             file.precondition = try await writePrecondition(of: call)
             let source = BodySource(request: request)
             return saved(try await files.upload(file, from: source, for: call.caller), call)
@@ -85,13 +85,14 @@ extension DAVService {
 
     /// The conditions of a change. The shard compares only ETags, so `If-Unmodified-Since` becomes
     /// the ETag of an entry that meets it.
-    func writePrecondition(of call: DAVCall) async throws -> Precondition {
+    func writePrecondition(of call: DAVCall, at path: [String]? = nil) async throws -> Precondition
+    {
         var precondition = call.precondition
         guard precondition.ifMatch == nil, let date = call.date(in: "If-Unmodified-Since") else {
             return precondition
         }
         do {
-            let entry = try await files.entry(at: call.path, for: call.caller)
+            let entry = try await files.entry(at: path ?? call.path, for: call.caller)
             guard entry.item.modified.secondsSince1970 <= date.secondsSince1970 else {
                 throw DAVError.changed
             }

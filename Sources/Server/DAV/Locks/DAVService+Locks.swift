@@ -18,7 +18,7 @@ extension DAVService {
         let request = try LockRequest(lockInfo: info, isDeep: depth == .infinity, duration)
         do {
             let (lock, isNewFile) = try await files.lock(
-                at: call.path, request, if: call.precondition, for: call.caller)
+                at: call.path, request, if: writePrecondition(of: call), for: call.caller)
             let token = HeaderField("Lock-Token", "<\(lock.token?.uri ?? "")>")
             return response(isNewFile ? 201 : 200, [token], describing: lock, call)
         } catch {

@@ -15,7 +15,10 @@ extension DAVService {
             _ name: String, _ access: DAVRoute.Access, isUpload: Bool = false,
             _ run: @escaping ([String], DAVCall) async throws -> Response
         ) -> DAVRoute {
-            DAVRoute(name: name, access: access, isUpload: isUpload) { try await run(path, $0) }
+            // Some apps repeat the conditions of the last request with each piece.
+            DAVRoute(name: name, access: access, isUpload: isUpload, takesConditions: true) {
+                try await run(path, $0)
+            }
         }
         return switch (method, path.count) {
         case (_, 3...): nil
@@ -64,6 +67,7 @@ extension DAVService {
         let upload = try await files.multipartUpload(named: path[0], for: call.caller)
         var piece = PartRequest(number: number)
         piece.name = path[1]
+        (piece.checksum, piece.declaredHashes) = try call.checksums()
         piece.byteCount = call.request.byteCountDeclared ?? (call.request.hasBody ? nil : 0)
         _ = try await files.uploadPart(
             piece, of: upload, from: BodySource(request: call.request), for: call.caller)
@@ -81,11 +85,12 @@ extension DAVService {
                 try await files.uploadTarget(at: destination, for: call.caller))
             file.byteCount = try call.totalByteCount()
             file.modified = try call.modified()
-            try call.declareChecksums(of: &file)
+            (file.checksum, file.declaredHashes) = try call.checksums()
             // The source has no ETag, so a condition without a URL can only mean the destination.
             file.precondition =
                 call.destinationPrecondition.isEmpty
-                ? call.precondition : call.destinationPrecondition
+                ? try await writePrecondition(of: call, at: destination)
+                : call.destinationPrecondition
             if try !call.overwrites() { file.precondition.ifNoneMatch = .any }
             return saved(
                 try await files.completeMultipartUpload(

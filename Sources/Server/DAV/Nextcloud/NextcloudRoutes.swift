@@ -21,7 +21,10 @@ extension DAVService {
             default: nil
             }
         guard let route else { return nil }
-        return DAVRoute(name: route.name, access: route.access, isUpload: route.isUpload) { call in
+        return DAVRoute(
+            name: route.name, access: route.access, isUpload: route.isUpload,
+            takesConditions: route.takesConditions
+        ) { call in
             try call.requireOwner(names[3])
             return try await route.run(call)
         }

@@ -46,6 +46,7 @@ final class APICall {
     func input<Operation: APIOperation>(_ authenticator: Authenticator) async throws -> Operation {
         let definition = Operation.definition
         var input: Operation = try parameters(query())
+        if definition.method != .get { try refuseUnknownSafeguards(of: Operation.self) }
         var body: [UInt8] = []
         if definition.rawBodies.isEmpty, definition.method != .get {
             body = try await readBody(
@@ -65,6 +66,28 @@ final class APICall {
                 text, content: content + [body], for: caller)
         }
         return input
+    }
+
+    /// Refuses a condition or a checksum that the operation wouldn't apply.
+    private func refuseUnknownSafeguards<Operation: APIOperation>(of _: Operation.Type) throws {
+        func isUnknown(_ name: String) -> Bool {
+            request.header(name) != nil
+                && !Operation.fields.contains { $0.description.name == name }
+        }
+        let advice = "\(API.prefix)openapi.json lists the ones that it takes"
+        // HTTP allows ignoring `If-Unmodified-Since` if `If-Match` is present.
+        let conditions = [
+            "If-None-Match", request.header("If-Match") == nil ? "If-Unmodified-Since" : "If-Match",
+        ]
+        if let name = conditions.first(where: isUnknown) {
+            throw Precondition.invalid(
+                "this operation can't apply the condition `\(name)`; \(advice)")
+        }
+        if let name = ["Repr-Digest", "Content-Digest", "Content-MD5"].first(where: isUnknown) {
+            throw HTTPError(
+                status: 400, code: "bad_hash",
+                message: "this operation can't verify the checksum `\(name)`; \(advice)")
+        }
     }
 
     /// Releases the request's concurrency slot. Call this before a long wait.

@@ -50,7 +50,7 @@ extension APICall {
         headers.ifMatch = try either(headers.ifMatch, fields.ifMatch, "if_match")
         headers.ifNoneMatch = try either(headers.ifNoneMatch, fields.ifNoneMatch, "if_none_match")
         let onConflict = try either(parameters.onConflict, fields.onConflict, "on_conflict")
-        return (try Precondition(headers, of: request), onConflict == .copy)
+        return (try Precondition(headers), onConflict == .copy)
     }
 }
 

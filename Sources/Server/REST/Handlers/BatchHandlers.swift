@@ -24,10 +24,6 @@ extension RESTService {
 
     func uploadBatch(_ input: API.UploadBatch, _ call: APICall) async throws -> API.BatchResults {
         let request = call.request
-        guard ["If-Match", "If-None-Match"].allSatisfy({ request.header($0) == nil }) else {
-            throw Precondition.invalid(
-                "in a batch, give each file its own `if_match` or `if_none_match`")
-        }
         _ = try call.conditions(API.PreconditionParameters())
         let stated = try input.checksum.digest()
         let body = try await files.read(

@@ -19,11 +19,15 @@ extension RESTService {
     private func downloadFile(_ input: API.DownloadFile, _ call: APICall) async throws -> Response {
         let content = try await files.content(
             of: call.item(input.id), version: input.version.map { UInt64($0) }, for: call.caller)
+        let tag = "\(content.tag)"
+        if let expected = input.ifMatch, expected != "*", !expected.contains(tag) {
+            throw HTTPError(
+                status: 412, code: "changed", message: "the file has changed; download it again")
+        }
         // A file that was never saved has no version that a URL could name.
         if input.redirects == true, content.version > 0 {
             return try await redirect(to: content, call)
         }
-        let tag = "\(content.tag)"
         let validators = [HeaderField("ETag", tag), HeaderField.privateCaching]
         if let known = input.ifNoneMatch, known.contains(tag) || known == "*" {
             return Response(status: 304, headers: validators)

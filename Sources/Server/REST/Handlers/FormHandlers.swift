@@ -20,9 +20,6 @@ extension RESTService {
             return .json(try await startUpload(start, call))
         }
         let form = try Form(call, charging: authenticator.admission.memory)
-        guard request.header("Repr-Digest") == nil, request.header("Content-Digest") == nil else {
-            throw Form.invalid("a form states its file's SHA-256 in the field `checksum`")
-        }
         guard let part = try await form.nextFile() else {
             var start = API.StartUpload { $0.conditions = input.conditions }
             start.upload = try form.uploadStart()

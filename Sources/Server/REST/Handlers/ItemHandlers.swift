@@ -36,7 +36,7 @@ extension RESTService {
             description: input.description, tags: input.tags, isStarred: input.isStarred,
             modified: input.modified, mediaType: input.mediaType?.text, mode: input.mode?.bits)
         let id = try call.item(input.id)
-        let precondition = try Precondition(input.conditions, of: call.request)
+        let precondition = try Precondition(input.conditions)
         if let parent = update.parent, parent.drive != id.drive {
             let transfer = try await files.moveToAnotherDrive(
                 id, update, if: precondition, for: call.caller)
@@ -113,7 +113,7 @@ extension RESTService {
     private func deleteItem(_ input: API.DeleteItem, _ call: APICall) async throws -> API.NoContent
     {
         let id = try call.item(input.id)
-        let precondition = try Precondition(input.conditions, of: call.request)
+        let precondition = try Precondition(input.conditions)
         if input.isPermanent == true {
             try await files.delete(id, if: precondition, for: call.caller)
         } else {

@@ -43,7 +43,7 @@ extension RESTService {
         await describe(
             try await files.restoreVersion(
                 Self.version(input.version), of: call.item(input.file),
-                if: Precondition(input.conditions, of: call.request), for: call.caller), call)
+                if: Precondition(input.conditions), for: call.caller), call)
     }
 
     private func updateVersion(_ input: API.UpdateVersion, _ call: APICall) async throws

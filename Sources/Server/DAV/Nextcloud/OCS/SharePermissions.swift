@@ -55,6 +55,9 @@ extension ShareSettings {
             expires = .some(text.isEmpty ? nil : try Self.end(ofDay: text))
         }
         // The user must not believe in a restriction that doesn't exist.
+        if fields.flag("sendPasswordByTalk") == true {
+            throw DAVError(400, "bad_field", "video verification is not supported; turn it off")
+        }
         let attributes = fields["attributes"]?.filter { !$0.isWhitespace } ?? ""
         if fields.flag("hideDownload") == true || attributes.contains(":false") {
             throw DAVError(
