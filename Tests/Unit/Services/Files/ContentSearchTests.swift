@@ -123,6 +123,34 @@ import World
         #expect(try paths("merger").count == 3)
     }
 
+    @Test func `a denied file's conflicted copy displaces no other hit`() throws {
+        let team = try folder("team")
+        let open = try save("a.txt", "a merger among many other words", in: team)
+        let denied = try save("b.txt", "lunch", in: team)
+        let copy = try node.run { [anna] in
+            var file = UploadRequest(.name("b.txt", in: team))
+            (file.byteCount, file.mediaType) = (6, "text/plain")
+            (file.precondition.ifMatch, file.copiesOnConflict) = (.tags([]), true)
+            return try await $0.upload(
+                file, from: InMemoryByteSource(Array("merger".utf8)), for: anna)
+        }
+        #expect(copy.item?.id != denied)
+        try share(team)
+        try share(denied, as: .denied)
+        rest()
+        let question = IndexMatchesQuery(actor: bob.actor, folder: team.number, hitCountMax: 1)
+        let request = try IndexRequest(
+            drive: anna.drive.rawValue, text: "merger", question: .matches(question)
+        ).encoded()
+        let response = try node.run { [indexer] _ in await indexer.answer(request) }
+        guard case .matches(let matches) = decoded(IndexResponse.self, response ?? [])?.answer
+        else {
+            Issue.record("the index hasn't answered")
+            return
+        }
+        #expect(!matches.isExact && matches.hits.map(\.file.item) == [open.number])
+    }
+
     @Test func `a move out of a share ends hits and their weight before the index knows`() throws {
         let team = try folder("team")
         try save("a.txt", "merger plans", in: team)
