@@ -168,7 +168,7 @@ def store_markers(cluster, home, is_short=False):
     folder = anna.create_folder(word("folder"))
     file = anna.put(folder, word("name") + ".txt", content("small"))
     anna.put(folder, "large.bin", content("large", 100_000), "application/octet-stream")
-    eventually(lambda: any("score" in hit for hit in anna.api("GET", f"search?q={marker('small')}")["results"]))
+    eventually(lambda: any(hit["score"] is not None for hit in anna.api("GET", f"search?q={marker('small')}")["results"]))
     if HAS_RENDERERS:
         # A document that is being viewed stays unencrypted for a while, which it may only do in memory.
         viewed = anna.put(folder, "viewed.pdf", pdf("This page has enough words to be no scan."), "application/pdf")

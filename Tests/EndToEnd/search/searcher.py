@@ -35,7 +35,7 @@ class Searcher(User):
         def look():
             answer = self.search(text, **options)
             is_whole = not answer["pending"] and not answer["partial"] and len(answer["results"]) == count
-            return is_whole and all("snippet" in hit for hit in answer["results"] if "score" in hit) and answer
+            return is_whole and all(hit["snippet"] is not None for hit in answer["results"] if hit["score"] is not None) and answer
 
         return eventually(look)
 

@@ -19,7 +19,7 @@ def test_every_gateway_finds_a_text_with_its_snippet_and_facets(anna):
         answer = anna.find("lease", 3, node=node)
         assert names(answer) == ["lease.bin", "letter.txt", "long.txt"]
     by_name, hit, _ = answer["results"]
-    assert "score" not in by_name and hit["score"] > 0 and hit["path"] == "/letter.txt"
+    assert by_name["score"] is None and hit["score"] > 0 and hit["path"] == "/letter.txt"
     assert hit["snippet"] == "😀 Your lease is terminated." and hit["highlights"] == [{"start": 8, "end": 13}]
     assert answer["facets"]["type"] == [{"value": "text/plain", "count": 2}, {"value": "application/zip", "count": 1}]
     assert names(anna.search("lease", **{"in": "names"})) == ["lease.bin"]

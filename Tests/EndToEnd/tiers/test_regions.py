@@ -101,7 +101,7 @@ def test_no_feature_leaves_a_marker_on_a_foreign_disk(cluster, tmp_path):
     for _ in range(3):
         assert download(ben, file) == data
     for user in eva, ben:
-        eventually(lambda: any("score" in hit for hit in user.api("GET", f"search?q={marker('small')}")["results"]))
+        eventually(lambda: any(hit["score"] is not None for hit in user.api("GET", f"search?q={marker('small')}")["results"]))
 
     assert eva.dav("PUT", "dav", content("dav")).status == 201
     assert Signer(eva).request("PUT", "bucket").status == 200

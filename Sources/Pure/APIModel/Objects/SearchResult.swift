@@ -15,8 +15,8 @@ extension API {
         package init() {}
         package static let fields: [Field<Self>] =
             Field.embedding(\.item, Item.fields) + [
-                .optional("score", \.score, "How well the content matches, if it does."),
-                .optional("snippet", \.snippet, "The best passage, as plain text."),
+                .nullable("score", \.score, "How well the content matches, if it does."),
+                .nullable("snippet", \.snippet, "The best passage, as plain text."),
                 .optional("highlights", \.highlights, "The matching words in `snippet`."),
                 .optional("page", \.page, "The page that has the snippet, counted from 1."),
             ]

@@ -22,13 +22,14 @@ extension API {
             status: 201)
 
         package var item = ""
+        package var kind: ItemKind?
         package var recipients: [String] = []
         package var permission: SharePermission?
         package var expires: WallTime??
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .required("resource_id", \.item),
+            .required("resource_id", \.item), .optional("resource_type", \.kind),
             .required(
                 "share_with", \.recipients,
                 "Names, addresses, `user:ID`, `group:NAME` or `domain:NAME`."
@@ -48,6 +49,7 @@ extension API {
             status: 201)
 
         package var item = ""
+        package var kind: ItemKind?
         package var permission = SharePermission.read
         package var expires: WallTime?
         package var password: String?
@@ -58,7 +60,8 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .required("resource_id", \.item), .defaulted("permission", \.permission),
+            .required("resource_id", \.item), .optional("resource_type", \.kind),
+            .defaulted("permission", \.permission),
             .optional("expiry", \.expires), .optional("password", \.password),
             .optional("download_limit", \.downloadLimit), .optional("is_disabled", \.isDisabled),
             .optional("upload_limit", \.uploadLimit, Share.uploadLimitSummary),

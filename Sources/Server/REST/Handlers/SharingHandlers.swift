@@ -36,7 +36,8 @@ extension RESTService {
             return role
         }
         let shares = try await files.share(
-            call.item(input.item), with: input.recipients, as: role, until: input.expires,
+            item(input.item, input.kind, call), with: input.recipients, as: role,
+            until: input.expires,
             for: call.caller
         ).map { API.Share($0, at: call.origin) }
         return API.NewShares { ($0.first, $0.items) = (shares[0], shares) }
@@ -48,8 +49,21 @@ extension RESTService {
             downloadLimit: input.downloadLimit.map { UInt64($0) }, isDisabled: input.isDisabled,
             uploadLimit: input.uploadLimit.map { UInt64($0) },
             uploadFileLimit: input.uploadFileLimit.map { UInt64($0) })
-        let link = try await files.createLink(to: call.item(input.item), settings, for: call.caller)
+        let link = try await files.createLink(
+            to: item(input.item, input.kind, call), settings, for: call.caller)
         return API.NewLink { $0.share = API.Share(link.share, at: call.origin) }
+    }
+
+    /// Parses the id of an item to share, which must be of the stated kind.
+    private func item(_ text: String, _ kind: API.ItemKind?, _ call: APICall) async throws -> ItemID
+    {
+        let id = try call.item(text)
+        guard let kind, try await files.item(id, for: call.caller).isFolder != (kind == .folder)
+        else { return id }
+        throw HTTPError(
+            status: 400, code: "bad_field",
+            message: "`resource_type` is not the item's type; correct it, or leave it out",
+            details: ["field": "resource_type"])
     }
 
     private func getShare(_ input: API.GetShare, _ call: APICall) async throws -> API.Share {
