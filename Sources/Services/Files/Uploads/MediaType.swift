@@ -8,8 +8,12 @@ enum MediaType {
     }
 
     /// Refuses the symbolic link media type from a guest, because `cairn get` would create that
-    /// symbolic link on the recipient's machine.
+    /// symbolic link on the recipient's machine. Also refuses a type that no download could send.
     static func check(_ announced: String?, from caller: Caller) throws {
+        if announced?.utf8.contains(where: { $0 < 0x20 && $0 != 0x09 || $0 == 0x7F }) == true {
+            throw ServiceError(
+                .invalid, "bad_field", "the media type has a control character; remove it")
+        }
         guard caller.account == .guest || caller.isPresigned,
             announced?.lowercased() == "inode/symlink"
         else { return }
