@@ -8,10 +8,13 @@ import time
 
 import pytest
 
-from harness.cluster import cluster
+from harness.accounts import Account
+from harness.cluster import cluster, create_team
 from harness.machine import ROOT
 from harness.waiting import eventually
 from teams.members import admin_command
+
+PICTURE = b"GIF89a\1\0\1\0\x80\0\0\0\0\0\xff\xff\xff,\0\0\0\0\1\0\1\0\0\2\2D\1\0;"
 
 
 def audit(*filters):
@@ -59,6 +62,24 @@ def test_each_kind_of_download_is_recorded_once(anna, ben, setting):
                    check=True, capture_output=True)
     eventually(lambda: downloads(ben) == ["copy", "fetch", "range", "zip"] and downloads(anna) == ["dav"])
     assert anna.api("GET", "records?type=downloads")["items"] == []
+
+
+def test_copies_over_s3_and_the_previews_of_apps_are_recorded(setting, tmp_path):
+    anna = Account(tmp_path)
+    name, root = create_team(anna, anna)
+    for key in "copy", "part", "within", "large.gif", "small.gif":
+        anna.put(root, key, PICTURE, "image/gif")
+    s3, bucket = anna.s3(), f"team--{name}"
+    s3.create_bucket(Bucket="own")
+    setting("audit.reads", "true")
+    s3.copy_object(Bucket=bucket, Key="other", CopySource=f"{bucket}/within")
+    for key, size in [("small.gif", 64), ("large.gif", 1024)]:
+        path = f"/index.php/core/preview.png?file=Shared+with+me/{name}/{key}&x={size}&y={size}"
+        assert anna.request("GET", path).status == 200
+    s3.copy_object(Bucket="own", Key="a", CopySource=f"{bucket}/copy")
+    upload = s3.create_multipart_upload(Bucket="own", Key="b")["UploadId"]
+    s3.upload_part_copy(Bucket="own", Key="b", UploadId=upload, PartNumber=1, CopySource=f"{bucket}/part")
+    eventually(lambda: downloads(anna) == ["copy", "large.gif", "part"])
 
 
 def test_follow_prints_each_entry_once_and_a_download_outlasts_a_crash(anna, setting, tmp_path):
