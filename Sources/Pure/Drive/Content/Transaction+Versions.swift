@@ -177,7 +177,7 @@ extension Transaction {
     /// Refuses a guest's change to the content of a symbolic link, because clients would create a
     /// link to the guest's target on their machines.
     func requireMayReplace(_ entry: EntryRow) throws(Failure) {
-        guard actor.user == 0, entry.isSymlink else { return }
+        guard actor.user == 0 || actor.isPresigned == true, entry.isSymlink else { return }
         throw refusal(.forbidden, item: entry.item)
     }
 

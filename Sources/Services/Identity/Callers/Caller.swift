@@ -40,8 +40,6 @@ package struct Caller: Sendable {
     package internal(set) var auditsReads = false
     /// Whether the node itself acts for the account. It then uses none of the account's allowance.
     package var isBackground = false
-    /// Whether the holder of a presigned URL acts with the account's rights.
-    package var isPresigned = false
     /// The request's idempotency key, if the client has sent one.
     package var request: IdempotencyKey?
     /// The caller's identity as it is sent to the shards, which check its permissions.
@@ -115,6 +113,12 @@ package struct Caller: Sendable {
 
     /// The IP address that the request came from.
     package var address: String { actor.address ?? "" }
+
+    /// Whether the holder of a presigned URL acts with the account's rights.
+    package var isPresigned: Bool {
+        get { actor.isPresigned == true }
+        set { actor.isPresigned = newValue ? true : nil }
+    }
 
     /// The registered device that the request came from.
     package var device: UInt64? {

@@ -1,0 +1,66 @@
+"""A presigned URL of S3 is a public link."""
+
+import pytest
+
+from harness.accounts import Account
+from harness.cluster import PORT, create_team
+
+URL = f"https://127.0.0.1:{PORT + 10}"
+DAY = 86_400
+
+
+@pytest.fixture
+def anna(tmp_path):
+    return Account(tmp_path / "anna")
+
+
+@pytest.fixture(params=["s3v4", "s3"])
+def use(request):
+    """Presigns an operation, and returns the reply that a guest gets."""
+    def use(signer, operation, seconds=60, key=None, **parameters):
+        url = signer.s3(URL, key, signature_version=request.param).generate_presigned_url(operation, parameters, seconds)
+        method, body = ("PUT", b"target") if operation == "put_object" else ("GET", None)
+        headers = {"Content-Type": parameters["ContentType"]} if "ContentType" in parameters else {}
+        return signer.request(method, url.removeprefix(URL), body, headers, signs_in=False)
+
+    return use
+
+
+def test_the_clusters_policies_and_seven_days_limit_a_url(anna, use, setting):
+    anna.put(anna.create_folder("box"), "a", b"text")
+    made = anna.api("POST", "me/access-keys", {"name": "Reader", "is_read_only": True})
+
+    def get(seconds=60):
+        return use(anna, "get_object", seconds, (made["access_key_id"], made["secret_access_key"]), Bucket="box", Key="a")
+
+    assert [get(7 * DAY).status, get(8 * DAY).status] == [200, 400]
+    setting("sharing.members-only", "true")
+    setting("links.max-age", "1h")
+    assert [get().status, get(DAY).status] == [200, 403]
+    for name, value in [("links.need-password", "true"), ("links.allowed", "false")]:
+        setting(name, value)
+        assert get().status == 403 and name.encode() in get().body
+    assert anna.s3().get_object(Bucket="box", Key="a")["Body"].read() == b"text"
+
+
+def test_only_who_may_create_a_link_in_a_team_may_presign(anna, use, tmp_path):
+    editor, viewer = Account(tmp_path / "editor"), Account(tmp_path / "viewer")
+    name, root = create_team(anna, anna, write=editor, read=viewer)
+    anna.put(root, "a", b"text")
+    bucket = f"team--{name}"
+
+    def statuses(operation, **more):
+        return [use(signer, operation, Bucket=bucket, **more).status for signer in (anna, editor, viewer)]
+
+    assert statuses("get_object", Key="a") == statuses("put_object", Key="b") == [200, 200, 403]
+    assert statuses("list_objects") == [200, 403, 403]
+    anna.api("PATCH", f"teams/{name}/policies", {"sharing.members-only": True})
+    assert statuses("get_object", Key="a") == statuses("put_object", Key="b") == statuses("list_objects") == [403] * 3
+
+
+def test_a_guest_stores_no_symbolic_link(anna, use):
+    anna.create_folder("box")
+    assert use(anna, "put_object", Bucket="box", Key="a", ContentType="inode/symlink").status == 403
+    # Nor may a guest change a link's target.
+    anna.s3().put_object(Bucket="box", Key="a", Body=b"old", ContentType="inode/symlink")
+    assert use(anna, "put_object", Bucket="box", Key="a").status == 403
