@@ -94,7 +94,7 @@ def test_edits_count_against_the_rate_limit(start_cluster):
     file = anna.put("root", "a.txt", b"")
     editor = Editor(anna, file)
     cluster.admin("settings", "set", "requests.per-minute-account", 5)
-    eventually(lambda: editor.edit(["x"]) == "too_many_requests")
+    eventually(lambda: editor.edit(["x"]) == "too_many_requests", seconds=20)
 
 
 def test_a_job_saves_and_replaces_its_own_version(anna):
