@@ -210,7 +210,7 @@ extension JobWorker {
     }
 
     private func head(of kind: KindState, in shard: UInt64) async throws -> QueueHead? {
-        let countMax = 1 + UInt32(min(kind.slowDrives.count, 64))
+        let countMax = 1 + UInt32(min(kind.slowDrives.count + kind.runningCount, 64))
         var question = JobQueuesQuery(kind: kind.handler.kind, countMax: countMax)
         while true {
             let page = try await query(.queues(question), shard)
@@ -222,8 +222,11 @@ extension JobWorker {
             }
             if heads.count > 1 {
                 let date = await groups.timeAgreed()
-                let quick = heads.first { $0.isDue(at: date) && kind.slowDrives[$0.drive] == nil }
-                if let quick { return quick }
+                let due = heads.filter { $0.isDue(at: date) }
+                let other = due.first { !comesLast($0.drive, in: kind) }
+                if let head = other ?? due.first(where: { !isRunning(kind, in: $0.drive) }) {
+                    return head
+                }
             }
             if !page.drives.isEmpty { return heads.first }
             guard let cursor = page.cursor else { return nil }

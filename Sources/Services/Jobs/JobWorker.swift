@@ -10,14 +10,15 @@ package import World
 /// 1. The worker queries a shard after one of its drives has changed, and sleeps until a job is due.
 ///    So it doesn't wake idle groups, apart from a check every `rescanInterval`.
 /// 2. It prefers the kinds in their order, but every tenth job is the one that has waited longest.
-/// 3. One kind never takes all slots, so a slow kind can't block the others.
+/// 3. Each kind has its own slots, so a slow kind can't block the others. One further slot is for
+///    drives without a running job of the kind, so a slow drive can't block the others either.
 /// 4. It enables its kinds in all drives (`+Discovery`).
 /// 5. Workers don't coordinate. The leases of the drives decide between them.
 /// 6. After a slow job, other drives come first for as long as it has taken. Otherwise each of their
 ///    jobs would wait for another slow one.
 package actor JobWorker {
     package struct Settings: Sendable {
-        /// The number of jobs of one kind that run at the same time. All kinds together get one more.
+        /// The number of slots of each kind, without the further one of invariant 3.
         package var concurrency = 1
         /// The shortest time between two reactions to changes of drives.
         package var changeInterval = Duration.milliseconds(400)
@@ -192,10 +193,9 @@ package actor JobWorker {
     /// Leases at most one job. Returns when to call again, unless the worker is woken earlier.
     private func startJobs() async -> Instant {
         var next = now + settings.obstacleInterval
-        guard running.count <= settings.concurrency else { return next }
         var ready: [(kind: KindState, shard: UInt64, head: QueueHead)] = []
         for kind in kinds
-        where kind.runningCount < min(settings.concurrency, kind.handler.concurrencyMax) {
+        where kind.runningCount < min(settings.concurrency + 1, kind.handler.concurrencyMax) {
             if now >= kind.obstacleCheck {
                 kind.obstacleCheck = now + settings.obstacleInterval
                 kind.obstacle = await kind.handler.obstacle()
@@ -206,12 +206,14 @@ package actor JobWorker {
             let heads = kind.heads.sorted { ($0.value.due, $0.key) < ($1.value.due, $1.key) }
             guard !heads.isEmpty else { continue }
             let date = await groups.timeAgreed()
-            let due = heads.filter { $0.value.isDue(at: date) }
-            if let first = due.first(where: { kind.slowDrives[$0.value.drive] == nil }) ?? due.first
-            {
+            let hasSlot = kind.runningCount < settings.concurrency
+            let due = heads.filter {
+                $0.value.isDue(at: date) && (hasSlot || !isRunning(kind, in: $0.value.drive))
+            }
+            if let first = due.first(where: { !comesLast($0.value.drive, in: kind) }) ?? due.first {
                 ready.append((kind, first.key, first.value))
-            } else {
-                next = min(next, now + .nanoseconds(heads[0].value.due - date))
+            } else if let later = heads.first(where: { !$0.value.isDue(at: date) }) {
+                next = min(next, now + .nanoseconds(later.value.due - date))
             }
         }
         let oldest = ready.min { $0.head.due < $1.head.due }
@@ -221,6 +223,15 @@ package actor JobWorker {
         await lease(chosen.kind, from: chosen.head.drive, in: chosen.shard)
         wake()
         return next
+    }
+
+    func isRunning(_ kind: KindState, in drive: UInt64) -> Bool {
+        running.contains { $0.job.kind == kind.handler.kind && $0.job.drive.rawValue == drive }
+    }
+
+    /// Whether it is the turn of other drives (invariants 3 and 6).
+    func comesLast(_ drive: UInt64, in kind: KindState) -> Bool {
+        kind.slowDrives[drive] != nil || isRunning(kind, in: drive)
     }
 
     private func lease(_ kind: KindState, from drive: UInt64, in shard: UInt64) async {

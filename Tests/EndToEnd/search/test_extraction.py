@@ -5,6 +5,7 @@ OCRMYPDF_RESOURCES is the folder `tests/resources` of OCRmyPDF's source package,
 import collections
 import os
 import subprocess
+import time
 import urllib.error
 import urllib.request
 from pathlib import Path
@@ -14,6 +15,7 @@ import pytest
 from harness.cluster import PORT, TLS
 from harness.documents import archive, docx, flat_office, outcome, pdf, picture, put, scan, words
 from harness.machine import needs
+from harness.waiting import eventually
 from search.searcher import admin, names
 
 SAMPLES = Path("/usr/share/forensics-samples/original-files")
@@ -161,6 +163,18 @@ def test_an_endless_pdf_is_stopped_while_transfers_continue(anna):
     assert anna.api("GET", f"files/{put(anna, 'b.bin', bytes(100_000))}/download") == bytes(100_000)
     assert outcome(anna, file)["state"] == "too_slow"
     assert not admin("jobs", "dead")
+
+
+@needs("bwrap", "pdftotext")
+def test_endless_documents_delay_no_text_of_another_user(start_cluster):
+    cluster = start_cluster()
+    anna, ben = cluster.user("anna"), cluster.user("ben")
+    forms = [f"/X{number + 1} Do ".encode() * 10 for number in range(15)] + [b"0 0 m 1 1 l S"]
+    for number in range(os.cpu_count() + 2):
+        put(anna, f"{number}.pdf", pdf(b"/X0 Do", forms=forms))
+    time.sleep(3)
+    file = put(ben, "a.pdf", pdf(COVER))
+    eventually(lambda: ben.api("GET", f"files/{file}")["text"]["state"] == "searchable", seconds=20)
 
 
 @needs("bwrap", "pdftotext")
