@@ -17,7 +17,7 @@ package enum Gzip {
     }
 
     /// Decompresses an untrusted stream, and returns the content's size. Returns nil if the stream
-    /// is corrupt or truncated, or if the content doesn't fit into `output`.
+    /// is corrupt, truncated or crafted to be slow, or if the content doesn't fit into `output`.
     package static func decompress(_ stream: RawSpan, into output: inout MutableRawSpan) -> Int? {
         let count = unsafe stream.withUnsafeBytes { stream in
             unsafe output.withUnsafeMutableBytes { output in

@@ -3,6 +3,7 @@
 #include <isa-l/erasure_code.h>
 #include <isa-l/igzip_lib.h>
 #include <stdlib.h>
+#include <time.h>
 
 #if defined(__x86_64__)
 __attribute__((target("avx"), noinline))
@@ -44,7 +45,17 @@ static inline uint32_t cisal_gzip(const uint8_t *input, uint32_t input_length, u
     return code == COMP_OK ? length : 0;
 }
 
-/* Returns the content's length, or -1 unless the input is one intact gzip stream that fits. */
+static inline int64_t cisal_thread_nanoseconds(void) {
+    struct timespec time = {0, 0};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+    return time.tv_sec * 1000000000LL + time.tv_nsec;
+}
+
+/* Returns the content's length, or -1 unless the input is one intact gzip stream that fits.
+ *
+ * Each block costs microseconds, even an empty one, and ISA-L doesn't count blocks. So a stream also
+ * fails if it takes more than 50 ms of processor time plus 20 ns for each byte of its content. That is
+ * several times what real streams take. */
 static inline int64_t cisal_gunzip(const uint8_t *input, uint32_t input_length, uint8_t *output,
                                    uint32_t output_length) {
     struct inflate_state *state = calloc(1, sizeof *state);
@@ -52,11 +63,18 @@ static inline int64_t cisal_gunzip(const uint8_t *input, uint32_t input_length, 
     isal_inflate_init(state);
     state->crc_flag = ISAL_GZIP;
     state->next_in = (uint8_t *)input;
-    state->avail_in = input_length;
     state->next_out = output;
     state->avail_out = output_length;
-    int is_whole = isal_inflate(state) == ISAL_DECOMP_OK && state->block_state == ISAL_BLOCK_FINISH
-                   && state->avail_in == 0;
+    int64_t start = cisal_thread_nanoseconds();
+    int is_good;
+    do {
+        state->avail_in = input_length < 32768 ? input_length : 32768;
+        input_length -= state->avail_in;
+        is_good = isal_inflate(state) == ISAL_DECOMP_OK && state->avail_in == 0;
+    } while (is_good && input_length > 0 && state->block_state != ISAL_BLOCK_FINISH
+             && cisal_thread_nanoseconds() - start
+                    < 50000000 + 20LL * (output_length - state->avail_out));
+    int is_whole = is_good && input_length == 0 && state->block_state == ISAL_BLOCK_FINISH;
     int64_t length = output_length - state->avail_out;
     free(state);
     cisal_finish();

@@ -91,6 +91,20 @@ def test_hostile_bodies_leave_the_hashing_threads_free(start_cluster):
     assert max(int(fields[13]) for fields in threads if "hashing" in fields[1]) < 3  # ticks of user time
 
 
+@pytest.mark.parametrize("encoding", ["gzip", "zstd"])
+def test_a_body_of_countless_empty_blocks_is_refused(start_cluster, encoding):
+    user, content = start_cluster().user("ben"), bytes(4 << 20)
+    upload, [chunk] = declare(user, "slow", [content])
+    if encoding == "gzip":
+        body = gzip.compress(content)
+        body = body[:10] + bytes.fromhex("0208208000") * 800_000 + body[10:]
+    else:
+        zeros = bytes.fromhex("02001000") * 31 + bytes.fromhex("03001000")  # 128 KiB each
+        body = bytes.fromhex("28b52ffd 0058") + bytes(3) * 100_000 + zeros
+    with pytest.raises(AssertionError, match="400.*bad_encoding"):
+        user.api("PUT", f"files/upload/{upload}/chunks/{chunk}", body, headers={"Content-Encoding": encoding})
+
+
 def test_the_scrub_compresses_replicas(start_cluster):
     cluster = start_cluster()
     user, content = cluster.user("ben"), text(12_000_000)

@@ -37,16 +37,19 @@ extension Files {
         let chunks = byteCounts.map { allocate(ChunkBuffer.capacity(for: $0), lease) }
         let content =
             chunks.count == 1 ? chunks[0] : allocate(ChunkBuffer.capacity(for: total), lease)
-        // A body of tiny blocks takes seconds, and must not delay the hashing of other uploads.
+        let turn = try await admission.decompressions.acquire(for: caller.client)
+        defer { turn.release() }
+        // A crafted body is slow, and must not delay the hashing of other uploads.
         return try await hashing.runUntrusted {
             let count = body.withBytes { bytes -> Int? in
-                guard encoding != .zstd || Self.isStandardFrame(bytes) else { return nil }
+                guard encoding != .zstd || Self.isOrdinaryFrame(bytes, total) else { return nil }
                 return content.append(atMost: total) { encoding.decompress(bytes, into: &$0) }
             }
             guard count == total, body.byteCountFree > 0 else {
                 throw ServiceError(
                     .invalid, "bad_encoding",
-                    "the body must be one \(encoding) stream of exactly the declared \(total) bytes"
+                    "the body must be one \(encoding) stream of exactly the declared \(total) bytes, "
+                        + "in blocks of ordinary size"
                 )
             }
             var start = 0
@@ -57,8 +60,28 @@ extension Files {
         }
     }
 
-    /// libzstd also has decoders for its formats from before 1.0, which no client needs to reach.
-    private static func isStandardFrame(_ body: RawSpan) -> Bool {
-        body.byteCount >= 4 && [UInt8](copying: body.extracting(0..<4)) == [0x28, 0xB5, 0x2F, 0xFD]
+    /// Whether a zstd frame has the standard format, and no more blocks than a compressor makes for
+    /// `contentByteCount`. libzstd also has decoders for its formats from before 1.0, which no client
+    /// needs to reach. And each block can cost microseconds, however little it holds.
+    private static func isOrdinaryFrame(_ body: RawSpan, _ contentByteCount: Int) -> Bool {
+        func number(at offset: Int, byteCount: Int) -> Int? {
+            guard offset + byteCount <= body.byteCount else { return nil }
+            return [UInt8](copying: body.extracting(offset..<offset + byteCount)).reversed()
+                .reduce(0) { $0 << 8 | Int($1) }
+        }
+        guard number(at: 0, byteCount: 4) == 0xFD2F_B528, let flags = number(at: 4, byteCount: 1)
+        else { return false }
+        // RFC 8878, 3.1.1.1: the window's size, the dictionary's ID, and the content's size.
+        let singleSegment = flags >> 5 & 1
+        let dictionaryByteCount: Int = [0, 1, 2, 4][flags & 3]
+        let sizeByteCount: Int = [singleSegment, 2, 4, 8][flags >> 6]
+        var offset = 6 - singleSegment + dictionaryByteCount + sizeByteCount
+        for _ in 0..<64 + contentByteCount / 1_024 {
+            guard let header = number(at: offset, byteCount: 3) else { return false }
+            if header & 1 == 1 { return true }
+            let isRepeatedByte = header >> 1 & 3 == 1
+            offset += 3 + (isRepeatedByte ? 1 : header >> 3)
+        }
+        return false
     }
 }

@@ -37,6 +37,9 @@ package struct Admission: Sendable {
     /// Limits the chunks that copies and saves bring back from the cold store. It counts chunks,
     /// because a client may have declared false lengths.
     package let coldReads: FairShare
+    /// Limits the bodies that are queued for the one thread that decompresses them. A client has
+    /// one at most, so clients take turns.
+    package let decompressions: FairShare
     /// Limits the error responses that are being delayed to slow a client down. Each keeps a
     /// connection busy.
     let delayedRefusals: FairShare
@@ -74,6 +77,9 @@ package struct Admission: Sendable {
         coldReads = share(
             "cold reads", total: 6, perClient: 2, waiting: 8 * settings.requestsPerClient,
             for: patience)
+        decompressions = share(
+            "decompressions", total: 4, perClient: 1, waiting: 8 * settings.requestsPerClient,
+            for: patience)
         delayedRefusals = share(
             "delayed refusals", total: connections / 2, perClient: connections / 4)
     }
@@ -81,7 +87,7 @@ package struct Admission: Sendable {
     package var shares: [FairShare] {
         [
             openRequests, requests, watchers, memory, responses, passwordChecks, thumbnails,
-            coldReads, delayedRefusals,
+            coldReads, decompressions, delayedRefusals,
         ]
     }
 }
