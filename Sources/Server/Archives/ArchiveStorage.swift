@@ -121,7 +121,11 @@ package final class ArchiveStorage: Sendable {
     /// A new keyring must never replace the one that existing objects need.
     private func requireEmpty(_ store: any BackupStore) throws(ArchiveError) {
         for folder in [BackupArchive.backups, BackupArchive.blobs] {
-            guard try stored({ () throws(FileError) in try store.names(in: folder).isEmpty }) else {
+            var isEmpty = true
+            try stored { () throws(FileError) in
+                try store.forEachName(in: folder) { _ in isEmpty = false }
+            }
+            guard isEmpty else {
                 throw .notEncrypted(location)
             }
         }

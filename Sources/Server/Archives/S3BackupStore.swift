@@ -69,6 +69,12 @@ final class S3BackupStore: BackupStore {
         return names.union(zip(unlisted, found).filter { $1 }.map { $0.0 }).sorted()
     }
 
+    func forEachName(in folder: String, _ body: (String) -> Void) throws(FileError) {
+        try client.list(folder, keepsNames: false) { name, _ in
+            if !name.hasSuffix("/") { body(name) }
+        }
+    }
+
     func read(_ name: String) throws(FileError) -> [UInt8] {
         let bytes: [UInt8]
         do throws(FileError) { bytes = try client.get(name) } catch {

@@ -65,7 +65,8 @@ final class S3Client: Sendable {
             guard error.kind == Self.tooLarge, name.contains("/") else { throw error }
         }
         return try Self.largeObjectLock.withLock { _ throws(FileError) in
-            try get(name, upTo: SealedBackupStore.byteCountMax + 2 << 20)
+            let share = (ProcessMemory().byteCountMax ?? .max) / 8
+            return try get(name, upTo: min(SealedBackupStore.byteCountMax + 2 << 20, share))
         }
     }
 
@@ -110,16 +111,15 @@ final class S3Client: Sendable {
     }
 
     /// Calls `body` with each object in the folder, and the time of its last write by the store's
-    /// clock.
-    func list(_ folder: String, _ body: (_ name: String, _ time: String) -> Void) throws(FileError)
-    {
+    /// clock. The listing's size is limited if `body` keeps the names.
+    func list(
+        _ folder: String, keepsNames: Bool = true, _ body: (_ name: String, _ time: String) -> Void
+    ) throws(FileError) {
         let prefix = "\(bucket.prefix)\(folder)/"
         var tokens: Set<String> = []
         var query = [(name: "list-type", value: "2"), (name: "prefix", value: prefix)]
         var byteCountLeft = 64 << 20
-        if folder == BackupArchive.blobs {
-            byteCountLeft = max(byteCountLeft, (ProcessMemory().byteCountMax ?? .max) / 4)
-        }
+
         while tokens.count < Self.pageCountMax {
             let request = Request(
                 method: "GET", name: folder, query: query,
@@ -127,7 +127,7 @@ final class S3Client: Sendable {
             let page = try send(request, "list") {
                 $0.status == 200 ? Page($0.body, prefix: prefix) : nil
             }
-            byteCountLeft -= page.objects.reduce(page.next?.utf8.count ?? 0) {
+            byteCountLeft -= (keepsNames ? page.objects : []).reduce(page.next?.utf8.count ?? 0) {
                 $0 + $1.key.utf8.count + $1.time.utf8.count + Self.nameOverhead
             }
             guard byteCountLeft >= 0 else {

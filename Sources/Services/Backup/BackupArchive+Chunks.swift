@@ -22,14 +22,15 @@ extension BackupArchive {
         if let last, last.sharesStates(with: manifest), let absent = try? absentChunks(of: last) {
             let known = Set(last.groups.flatMap(\.chunks).map { $0.sum.array })
             let lists = manifest.groups.flatMap(\.chunks).map { $0.sum.array }
-            var ids = absent
+            var ids: Set<Digest> = []
             for (_, list) in blobs(lists.filter { !known.contains($0) }) {
                 ids.formUnion(Digest.split(try list.get()))
             }
-            return try missing(of: ids.sorted().map(\.array)).map { Digest(array: $0) }
+            let lacking = try missing(of: ids.subtracting(absent).sorted().map(\.array))
+            return absent.union(lacking.map { Digest(array: $0) }).sorted()
         }
-        let stored = try sums()
         let needed = try chunks(of: manifest)
+        let stored = try sums(where: needed.contains)
         var wanted = needed.filter { !stored.contains($0.array) }
         if store.threads != nil {
             // A remote listing may still show chunks that a sweep has removed.

@@ -1,3 +1,4 @@
+internal import Crypto
 internal import Replication
 package import Schema
 internal import World
@@ -29,18 +30,19 @@ extension BackupArchive {
         }
         if let last, last.region != region { throw BackupError.otherRegion }
         guard isLogOnly else {
-            var stored = try sums()
             var previous: [UInt64: [BackupBlock]] = [:]
             for group in last?.groups ?? [] {
                 // If the previous backup's list of a group's blocks is damaged, all of the group's
                 // blocks are fetched again.
                 previous[group.group] = try? blocks(of: group)
             }
+            var kept: Set<[UInt8]>?
             if store.threads != nil {
                 // A remote listing may still show blobs that a sweep has removed.
-                let kept = try last.map(isComplete) == true ? Array(previous.values.joined()) : []
-                stored.formIntersection(kept.map { $0.sum.array })
+                let blocks = try last.map(isComplete) == true ? Array(previous.values.joined()) : []
+                kept = Set(blocks.map { $0.sum.array })
             }
+            let stored = try sums { kept?.contains($0.array) ?? true }
             return BackupRun(
                 cluster: cluster, groups: groups, previous: previous, stored: stored, made: made)
         }
@@ -48,7 +50,16 @@ extension BackupArchive {
         // The sample notices a store that was emptied behind the archive's back.
         let sample = last.groups.prefix(2).flatMap { $0.lists.suffix(1) + $0.logs.suffix(1) }
         if try !isComplete(last) || !missing(of: sample.map { $0.sum.array }).isEmpty {
-            let stored = try sums()
+            var named: Set<[UInt8]> = []
+            for group in last.groups {
+                named.formUnion((group.lists + group.logs + group.chunks).map { $0.sum.array })
+                do throws(BackupError) {
+                    named.formUnion(try blocks(of: group).map { $0.sum.array })
+                } catch {
+                    guard case .damaged = error else { throw error }
+                }
+            }
+            let stored = try sums { named.contains($0.array) }
             for group in last.groups where try !has(group, stored) {
                 throw BackupRun.Failure.needsStates(group: group.group)
             }

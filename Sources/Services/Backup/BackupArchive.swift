@@ -1,5 +1,5 @@
 internal import Replication
-internal import Crypto
+package import Crypto
 internal import KeyValue
 package import Schema
 package import World
@@ -217,32 +217,49 @@ package struct BackupArchive: Sendable {
             }
         }
         guard damaged.isEmpty else { return (0, damaged) }
-        let stored = try sums()
         func isNamed(_ sum: [UInt8]) -> Bool {
             named.contains(sum) || chunks.ids.contains(Digest(array: sum))
         }
-        let unnamed = stored.filter { !isNamed($0) }.map { path(of: $0) }.sorted()
-        let aside = try sums(aside: true).filter { stored.contains($0) || !isNamed($0) }
-            .map { path(of: $0) + Self.aside }.sorted()
-        try remove(paths: unnamed + aside)
+        var (unnamed, aside): (Set<Digest>, Set<Digest>) = ([], [])
+        try forEachBlob { sum, isAside in
+            guard unnamed.count + aside.count < Self.sweptCountMax else { return }
+            if isAside {
+                aside.insert(sum)
+            } else if !isNamed(sum.array) {
+                unnamed.insert(sum)
+            }
+        }
+        let replaced = aside.isEmpty ? [] : try sums { aside.contains($0) }
+        let needless = aside.filter { replaced.contains($0.array) || !isNamed($0.array) }
+        try remove(
+            paths: unnamed.sorted().map { path(of: $0.array) }
+                + needless.sorted().map { path(of: $0.array) + Self.aside })
         return (unnamed.count, [])
     }
 
     // MARK: Blobs
 
-    /// The hashes of all blobs in the store.
-    package func sums() throws(BackupError) -> Set<[UInt8]> { try sums(aside: false) }
+    /// A hostile store can list any number of blobs. The next sweep removes the rest.
+    private static let sweptCountMax = 1_000_000
 
-    private func sums(aside: Bool) throws(BackupError) -> Set<[UInt8]> {
-        let names = try stored { () throws(FileError) in try store.names(in: Self.blobs) }
-        return Set(
-            names.compactMap { path in
-                guard let name = path.split(separator: "/").last,
-                    name.hasSuffix(Self.aside) == aside
-                else { return nil }
-                return Digest(hex: String(aside ? name.dropLast(Self.aside.utf8.count) : name))?
-                    .array
-            })
+    /// The hashes of the stored blobs that are of interest. Only these take memory.
+    package func sums(where isWanted: (Digest) -> Bool = { _ in true }) throws(BackupError)
+        -> Set<[UInt8]>
+    {
+        var found: Set<[UInt8]> = []
+        try forEachBlob { sum, isAside in if !isAside, isWanted(sum) { found.insert(sum.array) } }
+        return found
+    }
+
+    private func forEachBlob(_ body: (Digest, _ isAside: Bool) -> Void) throws(BackupError) {
+        do throws(FileError) {
+            try store.forEachName(in: Self.blobs) { path in
+                let name = path.split(separator: "/").last ?? ""
+                let isAside = name.hasSuffix(Self.aside)
+                let hex = String(name.dropLast(isAside ? Self.aside.utf8.count : 0))
+                if let sum = Digest(hex: hex) { body(sum, isAside) }
+            }
+        } catch { throw .store(error) }
     }
 
     /// Stores a blob, and returns its hash.

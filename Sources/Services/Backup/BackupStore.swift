@@ -6,6 +6,8 @@ package import World
 package protocol BackupStore: Sendable {
     /// The objects whose names begin with `folder/`, sorted.
     func names(in folder: String) throws(FileError) -> [String]
+    /// Lists a folder in any order, without keeping the names. A hostile store can invent any number.
+    func forEachName(in folder: String, _ body: (String) -> Void) throws(FileError)
     /// Throws a `notFound` error if the object doesn't exist.
     func read(_ name: String) throws(FileError) -> [UInt8]
     /// Atomically creates or replaces an object. It is durable after `sync`.
@@ -30,6 +32,10 @@ package protocol BackupThreads: Sendable {
 
 extension BackupStore {
     package var threads: (any BackupThreads)? { nil }
+
+    package func forEachName(in folder: String, _ body: (String) -> Void) throws(FileError) {
+        for name in try names(in: folder) { body(name) }
+    }
 
     package func contains(_ name: String) throws(FileError) -> Bool {
         try readIfPresent(name) != nil

@@ -18,6 +18,10 @@ package protocol ChunkSource: Sendable {
 /// belongs to an upload whose bytes haven't arrived, or to a deleted file whose bytes were purged.
 /// Only a restore can tell the two apart, and it reports such a file as lost. Any other missing
 /// chunk is reported as lost at once.
+///
+/// Users can announce any number of chunks without sending them, and the search for each takes
+/// several requests. So after `searchedAbsentCountMax` absent chunks, a backup only asks for those
+/// that a file refers to. The others count as absent, and the next backup considers them again.
 package struct ChunkBackup: Sendable {
     package struct ChunkCopyResult: Sendable {
         package fileprivate(set) var count = 0
@@ -35,6 +39,7 @@ package struct ChunkBackup: Sendable {
         var unread: [Digest] = []
     }
 
+    package var searchedAbsentCountMax = 100_000
     private let source: any ChunkSource
     private let archive: BackupArchive
     /// Whether each chunk is read back after it is written.
@@ -62,12 +67,20 @@ package struct ChunkBackup: Sendable {
         for turn in 0..<Self.attemptCountMax where !wanted.isEmpty {
             if turn > 0 { try await source.pause() }
             var (absent, unread): ([Digest], [Digest]) = ([], [])
-            try await copy(wanted, turn) { attempt in
-                copied.count += attempt.byteCounts.count
-                copied.byteCount += attempt.byteCounts.reduce(0, +)
-                absent += attempt.absent
-                unread += attempt.unread
-                progress(copied.count, count)
+            for start in stride(from: 0, to: wanted.count, by: Self.checkedCountMax) {
+                var part = Array(wanted[start...].prefix(Self.checkedCountMax))
+                if turn == 0, absent.count >= searchedAbsentCountMax {
+                    let answers = zip(part, try await source.areInFiles(part))
+                    copied.absent += answers.filter { !$1 }.map(\.0)
+                    part = answers.filter { $1 }.map(\.0)
+                }
+                try await copy(part, turn + start / Self.batchCount) { attempt in
+                    copied.count += attempt.byteCounts.count
+                    copied.byteCount += attempt.byteCounts.reduce(0, +)
+                    absent += attempt.absent
+                    unread += attempt.unread
+                    progress(copied.count, count)
+                }
             }
             // A chunk's upload may have finished since the chunk was requested.
             let saved = try await inFiles(among: absent)

@@ -38,6 +38,10 @@ package struct SealedBackupStore: BackupStore {
         try store.names(in: folder).compactMap(plainName).sorted()
     }
 
+    package func forEachName(in folder: String, _ body: (String) -> Void) throws(FileError) {
+        try store.forEachName(in: folder) { if let name = plainName($0) { body(name) } }
+    }
+
     package func contains(_ name: String) throws(FileError) -> Bool {
         try store.contains(sealedName(name))
     }

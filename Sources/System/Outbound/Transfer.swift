@@ -124,6 +124,11 @@ internal import Synchronization
         }
         unsafe _ = cairn_set_transfer(handle, CURLOPT_WRITEFUNCTION) { buffer, _, count, context in
             let transfer = unsafe Transfer.from(context)
+            // Doubling would take three times a large body's size. Untouched pages cost nothing.
+            if transfer.received.count > 1 << 20 {
+                transfer.received.reserveCapacity(
+                    transfer.received.count + max(count, transfer.responseByteCountLeft))
+            }
             unsafe transfer.received += UnsafeRawBufferPointer(start: buffer, count: count)
             return transfer.accept(count)
         }

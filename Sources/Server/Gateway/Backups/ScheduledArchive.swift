@@ -142,6 +142,10 @@ private struct StoppableStore: BackupStore {
         try store(for: folder).names(in: folder)
     }
 
+    func forEachName(in folder: String, _ body: (String) -> Void) throws(FileError) {
+        try store(for: folder).forEachName(in: folder, body)
+    }
+
     func contains(_ name: String) throws(FileError) -> Bool { try store(for: name).contains(name) }
     func read(_ name: String) throws(FileError) -> [UInt8] { try store(for: name).read(name) }
 

@@ -3,6 +3,7 @@ import Crypto
 import Schema
 import Synchronization
 import Testing
+import World
 
 /// Tests for how a backup reports chunks that it can't get.
 @Suite struct ChunkBackupTests {
@@ -93,5 +94,74 @@ import Testing
             .copy(for: &manifest)
         let queryCount = source.queryCount.load(ordering: .relaxed)
         #expect(copied.absent == ids.sorted() && copied.lost.isEmpty && queryCount == 4)
+    }
+
+    /// Has one chunk, which a file refers to.
+    private final class CountingSource: ChunkSource {
+        let searchedCount = Atomic(0)
+
+        func contents(of read: ClientReadChunks, turn: Int) -> ChunkContents {
+            searchedCount.add(1, ordering: .relaxed)
+            let isThere = read.chunks.starts(with: ChunkBackupTests.id.array)
+            return ChunkContents(chunks: [isThere ? ChunkBackupTests.whole : ChunkBackupTests.none])
+        }
+
+        func areInFiles(_ chunks: [Digest]) -> [Bool] { chunks.map { $0 == ChunkBackupTests.id } }
+        func pause() {}
+    }
+
+    @Test func `a backup stops searching for chunks that were never sent, but copies all files`()
+        async throws
+    {
+        let fixture = BackupArchiveTests.BackupFixture()
+        var manifest = try fixture.archive.manifest(fixture.make(10, log: []))
+        // All of these sort before the file's chunk.
+        let ids = (0..<5_000).map { n in
+            Digest(bytes: .init { $0 < 30 ? 0 : UInt8(truncatingIfNeeded: n >> (($0 - 30) * 8)) })
+        }
+        let list = try fixture.archive.put((ids + [Self.id]).flatMap(\.array))
+        manifest.groups[0].chunks = [BackupBlob(sum: FixedBytes { list[$0] }, byteCount: 160_032)]
+        let source = CountingSource()
+        var backup = ChunkBackup(from: source, to: fixture.archive, isVerified: true)
+        backup.searchedAbsentCountMax = 1_000
+        let copied = try await backup.copy(for: &manifest)
+        let searchedCount = source.searchedCount.load(ordering: .relaxed)
+        #expect(searchedCount == 1_025 && copied.absent == ids.sorted() && copied.lost.isEmpty)
+        #expect(try fixture.archive.blob(Self.id.array) == Self.content)
+    }
+
+    /// Stands for a store whose listing of blobs wouldn't fit into memory.
+    private struct EndlessStore: BackupStore {
+        let store = MemoryBackupStore()
+
+        func names(in folder: String) -> [String] {
+            #expect(folder != BackupArchive.blobs)
+            return store.names(in: folder)
+        }
+
+        func forEachName(in folder: String, _ body: (String) -> Void) {
+            for name in store.names(in: folder) { body(name) }
+        }
+
+        func read(_ name: String) throws(FileError) -> [UInt8] { try store.read(name) }
+        func write(_ name: String, _ bytes: [UInt8]) {
+            store.objects.withLock { $0[name] = bytes }
+        }
+        func rename(_ name: String, to other: String) {}
+        func remove(_ name: String) { store.objects.withLock { $0[name] = nil } }
+        func sync() {}
+        func sweep() {}
+    }
+
+    @Test func `neither a backup nor a sweep keeps the whole listing of blobs`() async throws {
+        let archive = BackupArchive(EndlessStore())
+        var manifest = BackupManifest(
+            version: FormatVersion.current, cluster: FixedBytes { _ in 1 }, time: 10, made: 10,
+            groups: [])
+        _ = try await ChunkBackup(from: EmptySource(), to: archive, isVerified: true)
+            .copy(for: &manifest)
+        _ = try archive.put(Self.content)
+        #expect(try archive.sums { $0 != Self.id }.isEmpty)
+        #expect(try archive.sweep().count == 1)
     }
 }
