@@ -27,7 +27,7 @@ enum Optimization: String {
 let testable = [
     "Chaos", "Chunks", "Cluster", "Crypto", "DAV", "Drive", "Files", "HTTP", "Identity", "Node",
     "Replication", "Scanner", "Scenarios", "Storage", "StorageMachines", "TextMerge",
-    "VirtualWorld",
+    "Thumbnails", "VirtualWorld",
 ]
 
 func settings(of name: String, _ optimization: Optimization, flags: [String] = []) -> [SwiftSetting]
@@ -258,7 +258,8 @@ let package = Package(
         module(
             "Thumbnails", in: "Server", optimize: .size,
             uses: [
-                "Control", "Drive", "Files", "Identity", "Jobs", "OfficeText", "Platform", "Schema",
+                "Control", "CSandbox", "Drive", "Files", "Identity", "Jobs", "OfficeText",
+                "Platform", "Schema",
                 "World",
             ]),
         module(
@@ -378,6 +379,7 @@ let package = Package(
         .target(name: "CRocksDBEncryption", path: "Sources/CLibraries/CRocksDBEncryption"),
         .target(name: "CRocksDBFailures", path: "Sources/CLibraries/CRocksDBFailures"),
         library("CSQLite"),
+        library("CSandbox"),
         library("CStemmer"),
         library("CWslay"),
         library("CZlib"),
@@ -612,6 +614,7 @@ let package = Package(
         tests(of: "Telemetry", in: "Unit/System", uses: ["World"]),
         tests(of: "TextIndex", in: "Unit/Disk", uses: ["VirtualWorld", "World"]),
         tests(of: "TextMerge", in: "Unit/Pure"),
+        tests(of: "Thumbnails", in: "Unit/Server"),
         tests(of: "Timeline", in: "Unit/Simulation"),
         tests(of: "Vault", in: "Unit/Tools", uses: ["Coding"]),
         tests(of: "VirtualWorld", in: "Unit/Simulation", uses: ["World"]),

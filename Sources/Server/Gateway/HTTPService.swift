@@ -31,7 +31,6 @@ package final class HTTPService: Sendable {
     private let files: Files
     private let jobs: BackgroundJobs
     private let indexing: SearchIndexing
-    private let workFolder: WorkFolder
     private let backups: BackupScheduler
     private let backupTasks: [Task<Void, Never>]
     private let alerting: Task<Void, Never>
@@ -61,7 +60,7 @@ package final class HTTPService: Sendable {
         self.files = files
         let disk = try folder.files(in: ".")
         indexing = try await SearchIndexing(files, queries, authenticator, node: node, disk)
-        workFolder = WorkFolder(in: folder.path, isInMemory: disk is EncryptedFileSystem)
+        let workFolder = WorkFolder(in: folder.path, isInMemory: disk is EncryptedFileSystem)
         let thumbnails = try Thumbnails(in: folder.path, disk, workFolder, files, admission) {
             try EventLoop(name: $0, mayBlock: true)
         }
@@ -200,7 +199,6 @@ package final class HTTPService: Sendable {
         for server in servers { await server.stop(within: time) }
         await metricsServer?.stop(within: time)
         await indexing.stop()
-        workFolder.close()
     }
 
     private static func authenticator(

@@ -1,5 +1,4 @@
 internal import Glibc
-internal import Platform
 internal import World
 
 /// A disk cache of thumbnails with two generations, each in a folder. New entries go into the young
@@ -75,28 +74,4 @@ actor ThumbnailCache: ThumbnailStore {
         AlignedBuffer(capacity: (byteCount / AlignedBuffer.alignment + 1) * AlignedBuffer.alignment)
     }
 
-    /// Removes a folder and the files in it.
-    static func remove(_ folder: String) {
-        for name in (try? SmallFile.names(in: folder)) ?? [] {
-            _ = unsafe unlink("\(folder)/\(name)")
-        }
-        _ = unsafe rmdir(folder)
-    }
-
-    /// Reads a regular file of a thumbnail's size. A sandboxed program may have made the file, so it
-    /// may be anything else, such as a symbolic link to a key.
-    static func bytes(of path: String) -> [UInt8]? {
-        let file = unsafe open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK)
-        guard file >= 0 else { return nil }
-        defer { close(file) }
-        var status = stat()
-        guard unsafe fstat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
-            1...Thumbnails.byteCountMax ~= Int(status.st_size)
-        else { return nil }
-        let size = Int(status.st_size)
-        let bytes = unsafe [UInt8](unsafeUninitializedCapacity: size) { room, count in
-            count = max(0, unsafe pread(file, room.baseAddress, size, 0))
-        }
-        return bytes.count == size ? bytes : nil
-    }
 }

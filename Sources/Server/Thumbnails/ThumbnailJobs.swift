@@ -22,8 +22,8 @@ package struct ThumbnailJobs: JobHandler {
     }
 
     package func obstacle() async -> String? {
-        Sandbox.hasPrograms(for: .image)
-            ? nil : "install the packages bubblewrap and libvips-tools"
+        if let advice = ToolPackage.advice(for: [.vips]) { return advice }
+        return await thumbnails.sandboxObstacle()
     }
 
     /// A file without a thumbnail gets an empty result. A request for the thumbnail says why.

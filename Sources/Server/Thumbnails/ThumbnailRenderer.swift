@@ -1,10 +1,8 @@
 internal import Files
 internal import Identity
-internal import Platform
 internal import World
 
-/// Renders one thumbnail or document at a time, on an executor that may block and in a folder of
-/// its own.
+/// Renders one thumbnail or document at a time, on an executor that may block.
 actor ThumbnailRenderer {
     struct Output {
         let bytes: [UInt8]
@@ -14,18 +12,15 @@ actor ThumbnailRenderer {
     typealias Work<Result> =
         @Sendable (isolated ThumbnailRenderer, Workspace) async throws -> Result
 
-    private let name: String
     private let workFolder: WorkFolder
     private let lane: any Lane
-    private var source: (any File)?
-    private var startsAsPDF = false
+    private var source: WorkFile?
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    init(_ name: String, in workFolder: WorkFolder, on lane: any Lane) {
-        self.name = name
+    init(in workFolder: WorkFolder, on lane: any Lane) {
         self.workFolder = workFolder
         self.lane = lane
     }
@@ -35,39 +30,46 @@ actor ThumbnailRenderer {
         _ kind: SourceFileType, _ size: Thumbnails.Size, wantsBlurHash: Bool,
         fetch: @Sendable () async throws -> Void
     ) async throws -> Output? {
-        let folder = try workFolder.makeFolder(name)
-        defer {
-            source = nil
-            ThumbnailCache.remove(folder)
-        }
-        let files = try OSFileSystem(root: folder)
-        source = try files.open("source", OpenMode(.mustBeNew))
-        for name in ["thumbnail", "pixels"] { _ = try files.open(name, OpenMode(.mustBeNew)) }
+        let workspace = Workspace(in: workFolder, isBackground: false)
+        try workspace.chooseSandbox()
+        source = try workspace.makeFile(Workspace.source)
+        defer { source = nil }
         try await fetch()
-        // Tell PDFs from images by content, as the image loader does. Otherwise a false media type
-        // could enable all loaders.
-        let kind = kind == .video ? kind : startsAsPDF ? .pdf : .image
-        let (thumbnail, pixels) = ("\(folder)/thumbnail", "\(folder)/pixels")
-        let command = Sandbox.thumbnailCommand(kind, size, from: "\(folder)/source", to: thumbnail)
-        guard let bytes = run(command, output: thumbnail) else { return nil }
-        guard wantsBlurHash else { return Output(bytes: bytes, blurHash: nil) }
-        let map = run(Sandbox.pixelsCommand(from: thumbnail, to: pixels), output: pixels)
+        func convert(_ input: String, to output: String, with tool: SandboxedTool) -> [UInt8]? {
+            guard (try? workspace.convert(input, to: output, with: tool)) != nil,
+                let file = workspace.files[output], file.byteCount <= Thumbnails.byteCountMax
+            else { return nil }
+            return try? workspace.bytes(of: output)
+        }
+        var input = Workspace.source
+        let pixels = size.pixelCount
+        // Media types are often wrong. libvips would read a PDF only with all its loaders enabled.
+        if kind != .video, try workspace.bytes(of: input, countMax: 5) == Array("%PDF-".utf8) {
+            guard convert(input, to: "page", with: .pageImage(1, pixelCount: pixels)) != nil else {
+                return nil
+            }
+            input = "page"
+        }
+        let tool: SandboxedTool = kind == .video ? .videoThumbnail(pixels) : .imageThumbnail(pixels)
+        guard let bytes = convert(input, to: "thumbnail", with: tool) else { return nil }
+        let map = wantsBlurHash ? convert("thumbnail", to: "pixels", with: .blurHashPixels) : nil
         return Output(bytes: bytes, blurHash: map.flatMap(BlurHash.text))
     }
 
-    /// Runs `work` in an empty folder, which is removed afterwards.
+    /// Says why no sandbox can start, or returns nil.
+    func sandboxObstacle() -> String? {
+        do { try Workspace(in: workFolder, isBackground: false).chooseSandbox() } catch {
+            return "\(error)"
+        }
+        return nil
+    }
+
+    /// Runs `work` in an empty workspace.
     func withWorkspace<Result: Sendable>(isBackground: Bool, _ work: Work<Result>) async throws
         -> Result
     {
-        let folder = try workFolder.makeFolder(name)
-        defer {
-            source = nil
-            ThumbnailCache.remove(folder)
-        }
-        let workspace = Workspace(
-            folder: folder, fileByteCountMax: workFolder.fileByteCountMax,
-            isBackground: isBackground)
-        return try await work(self, workspace)
+        defer { source = nil }
+        return try await work(self, Workspace(in: workFolder, isBackground: isBackground))
     }
 
     /// Writes a whole version into the workspace, as its source.
@@ -75,8 +77,7 @@ actor ThumbnailRenderer {
         _ content: FileContent, from files: Files, into workspace: Workspace,
         reserve: FairShare.Lease? = nil, for caller: Caller
     ) async throws {
-        source = try OSFileSystem(root: workspace.folder).open(
-            Workspace.source, OpenMode(.mustBeNew))
+        source = try workspace.makeFile(Workspace.source)
         try await Self.copy(content, from: files, to: self, reserve, caller)
     }
 
@@ -96,22 +97,6 @@ actor ThumbnailRenderer {
 
     /// Writes a part of the source. Parts that are never written stay holes in the file.
     func write(_ buffer: AlignedBuffer, _ range: Range<Int>, at offset: Int) throws {
-        let copy = AlignedBuffer(capacity: 256 << 10)
-        for start in stride(from: range.lowerBound, to: range.upperBound, by: copy.capacity) {
-            copy.removeAll()
-            _ = buffer.withBytes { copy.append($0.extracting(start..<range.upperBound)) }
-            let position = offset + start - range.lowerBound
-            if position == 0 {
-                startsAsPDF = copy.withBytes { bytes in
-                    unsafe bytes.withUnsafeBytes { unsafe $0.starts(with: "%PDF-".utf8) }
-                }
-            }
-            try source?.write([copy], at: position)
-        }
-    }
-
-    private func run(_ command: [String], output: String) -> [UInt8]? {
-        guard HelperProcess.run(command, within: .seconds(30)) == 0 else { return nil }
-        return ThumbnailCache.bytes(of: output)
+        try buffer.withBytes { try source?.write($0.extracting(range), at: offset) }
     }
 }

@@ -100,8 +100,8 @@ package actor Thumbnails {
         documents = DocumentCache(in: workFolder)
         sourceByteCountMax = workFolder.fileByteCountMax
         // The two instances share the lanes, and begin at opposite ends of them.
-        idleRenderers = (foreign == nil ? lanes.reversed() : lanes).enumerated().map {
-            ThumbnailRenderer(foreign == nil ? "foreign-\($0)" : "\($0)", in: workFolder, on: $1)
+        idleRenderers = (foreign == nil ? lanes.reversed() : lanes).map {
+            ThumbnailRenderer(in: workFolder, on: $0)
         }
     }
 
@@ -183,6 +183,11 @@ package actor Thumbnails {
         }
     }
 
+    /// Says why no sandbox can start, or returns nil.
+    func sandboxObstacle() async -> String? {
+        await ThumbnailRenderer(in: documents.folder, on: lane).sandboxObstacle()
+    }
+
     /// Acquires a slot among the thumbnail renderers, and the memory to fetch the source file with.
     /// Requests usually queue for a renderer without holding memory, so that a gallery doesn't
     /// block its user's transfers.
@@ -223,10 +228,9 @@ package actor Thumbnails {
                 "thumbnails exist only for videos, and for images and PDFs up to "
                     + "\(sourceByteCountMax >> 20) MB")
         }
-        guard Sandbox.hasPrograms(for: kind) else {
+        if let advice = ToolPackage.advice(for: kind.packages) {
             throw Self.noThumbnail(
-                "thumbnails are off; the packages bubblewrap, libvips-tools and, for videos, "
-                    + "ffmpeg are needed for them")
+                "thumbnails of this type are off; an administrator can \(advice)")
         }
         return Source(version: Self.version(of: content), kind: kind)
     }

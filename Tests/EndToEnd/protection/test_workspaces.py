@@ -28,6 +28,13 @@ def files_with(text, folder):
     return [path for path in folder.rglob("*") if contains(path)]
 
 
+def is_document_in_memory(descriptor):
+    try:
+        return descriptor.readlink().name.startswith("memfd:") and descriptor.read_bytes() == PDF
+    except FileNotFoundError:  # the node has just closed it
+        return False
+
+
 @needs("bwrap", "pdftotext", "vipsthumbnail")
 def test_programs_get_their_files_in_memory_and_caches_are_encrypted(start_cluster, tmp_path):
     cluster = start_cluster(LOCAL_KEY_FILE=str(tmp_path / "key"))
@@ -35,27 +42,22 @@ def test_programs_get_their_files_in_memory_and_caches_are_encrypted(start_clust
     file = anna.put("root", "a.pdf", PDF, "application/pdf")
 
     def view(page):
-        """Returns the node's folder in memory, which has the viewed document."""
+        """The viewed document is in the node's own memory, which no other user can fill and a crash frees."""
         anna.api("GET", f"files/{file}/pages/{page}")
         descriptors = Path(f"/proc/{(cluster.folder / '1/pid').read_text().strip()}/fd")
-        [folder] = {path.parent for path in map(Path.resolve, descriptors.iterdir()) if path.match("/dev/shm/*/LOCK")}
-        assert files_with(MARKER, folder / "work-documents") and folder.stat().st_mode & 0o077 == 0
-        return folder
+        assert any(map(is_document_in_memory, descriptors.iterdir()))
 
     thumbnail = anna.api("GET", f"files/{file}/thumbnail")
     assert b"WEBP" in thumbnail
     eventually(lambda: anna.api("GET", f"search?q={MARKER.decode()}")["results"])
-    crashed = view("1/text")
+    view("1/text")
     cluster.run("kill", 1)
     data = cluster.data(1)
     assert len(files_with(b"CAIRNENC", data / "pictures")) >= 3 and files_with(b"CAIRNENC", data / "search")
     assert files_with(MARKER, data) == files_with(thumbnail[:64], data) == []
 
     cluster.run("restart", 1)
-    assert not crashed.exists()
     cached = {path: path.stat().st_mtime_ns for path in data.glob("pictures/new/*")}
     assert anna.api("GET", f"files/{file}/thumbnail") == thumbnail
     assert cached == {path: path.stat().st_mtime_ns for path in cached}
-    stopped = view("1")
-    cluster.run("down")
-    assert not stopped.exists()
+    view("1")

@@ -167,9 +167,6 @@ import Testing
         let svg = Array(#"<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>"#.utf8)
         let disguised = try fixture.save(svg, as: "disguised", type: "application/pdf")
         #expect(try fixture.client.status("GET", "files/\(disguised)/thumbnail") == 404)
-
-        // With a file in place of the work folder, every further rendering would be an error.
-        _ = try fixture.shell.output("cd ../data/pictures; touch work-{0..3}")
         #expect(try fixture.client.status("GET", "files/\(damaged)/thumbnail") == 404)
         #expect(try fixture.client.status("GET", "files/\(image)/thumbnail") == 200)
     }

@@ -4,7 +4,7 @@ internal import Platform
 
 /// A Debian package with programs that run in the sandbox.
 enum ToolPackage: String {
-    case bubblewrap
+    case ffmpeg
     case poppler = "poppler-utils"
     case tesseract = "tesseract-ocr"
     case vips = "libvips-tools"
@@ -12,7 +12,7 @@ enum ToolPackage: String {
 
     /// Says what to install, or returns nil if all the packages are installed.
     static func advice(for packages: [ToolPackage]) -> String? {
-        let missing = ([.bubblewrap] + packages).filter { package in
+        let missing = packages.filter { package in
             !package.files.allSatisfy { unsafe access($0, F_OK) == 0 }
         }
         return missing.isEmpty ? nil : "install " + missing.map(\.rawValue).joined(separator: ", ")
@@ -20,10 +20,10 @@ enum ToolPackage: String {
 
     private var files: [String] {
         switch self {
-        case .bubblewrap: ["/usr/bin/bwrap"]
+        case .ffmpeg: ["/usr/bin/ffmpeg"]
         case .poppler: ["/usr/bin/pdftotext"]
         case .tesseract: ["/usr/bin/tesseract"]
-        case .vips: [SourceFileType.image.program]
+        case .vips: ["/usr/bin/vipsthumbnail"]
         // Without one of these, LibreOffice would report good files as damaged.
         case .libreOffice:
             ["soffice.bin", "libswlo.so", "libsclo.so", "libslideshowlo.so"].map {
@@ -44,8 +44,6 @@ extension SandboxedTool {
     /// The long side of a picture for character recognition. An A4 page gets about 210 dpi.
     private static let scanPixelCount = 2_500
 
-    static let nothing = SandboxedTool(["/usr/bin/true"])
-
     /// Describes a PDF, or says why it can't be opened.
     static let pdfInfo = SandboxedTool(shell("exec pdfinfo input >output 2>&1"))
 
@@ -53,8 +51,8 @@ extension SandboxedTool {
         ["/usr/bin/pdftotext", "-q", "-enc", "UTF-8", "input", "output"],
         processorSeconds: documentSeconds, outputByteCountMax: textByteCountMax)
 
-    static func pageImage(_ page: Int) -> SandboxedTool {
-        let options = ["-jpeg", "-jpegopt", "quality=85", "-scale-to", "1600"]
+    static func pageImage(_ page: Int, pixelCount: Int = 1_600) -> SandboxedTool {
+        let options = ["-jpeg", "-jpegopt", "quality=85", "-scale-to", "\(pixelCount)"]
         return SandboxedTool(renderer(of: page, options), output: "output.jpg")
     }
 
@@ -75,9 +73,9 @@ extension SandboxedTool {
 
     static let scanOfImage = SandboxedTool(
         [
-            SourceFileType.image.program, "input", "--size", "\(scanPixelCount)x\(scanPixelCount)>",
+            "/usr/bin/vipsthumbnail", "input", "--size", "\(scanPixelCount)x\(scanPixelCount)>",
             "-o", "output.ppm[background=255,strip]",
-        ], output: "output.ppm", options: ["--setenv", "VIPS_BLOCK_UNTRUSTED", "1"],
+        ], output: "output.ppm",
         processorSeconds: documentSeconds, outputByteCountMax: 100 << 20)
 
     /// The input must be a scan, never a user's file: Tesseract reads text as a list of paths.
@@ -89,29 +87,29 @@ extension SandboxedTool {
         let choice = 1...4 ~= languages.count ? ["-l", languages.joined(separator: "+")] : []
         return SandboxedTool(
             ["/usr/bin/tesseract", "input", "output"] + choice + ["-c", "tessedit_create_tsv=1"],
-            output: "output.tsv", options: ["--setenv", "OMP_THREAD_LIMIT", "1"],
+            output: "output.tsv", variables: ["OMP_THREAD_LIMIT=1"],
             processorSeconds: documentSeconds)
     }
 
     /// LibreOffice's launcher needs `/proc`, so the script starts the program itself. The program
-    /// exits with 81 after it has created its profile.
+    /// exits with 81 after it has created its profile. It can't follow a link to a file without a name.
     static let officeToPDF = SandboxedTool(
         shell(
             """
+            cd "$TMPDIR" && cat >input || exit
             convert() {
-                \(libreOfficeFolder)/soffice.bin -env:UserInstallation=file:///tmp/profile \
-                    --headless --norestore --convert-to pdf --outdir /tmp input
+                HOME=$PWD \(libreOfficeFolder)/soffice.bin "-env:UserInstallation=file://$PWD/profile" \
+                    --headless --norestore --convert-to pdf --outdir . input
             }
             convert
             status=$?
             if [ $status = 81 ]; then convert || exit; elif [ $status != 0 ]; then exit $status; fi
-            exec cat /tmp/input.pdf >output
+            exec cat input.pdf >"$OLDPWD/output"
             """),
-        options: [
-            "--ro-bind", "/etc/libreoffice", "/etc/libreoffice", "--setenv", "HOME", "/tmp",
-            "--setenv", "LD_LIBRARY_PATH", libreOfficeFolder,
-        ], processorSeconds: documentSeconds, outputByteCountMax: documentByteCountMax,
-        temporaryByteCountMax: 256 << 20)
+        variables: ["LD_LIBRARY_PATH=\(libreOfficeFolder)"],
+        readablePaths: ["/etc/libreoffice", "/var/lib/libreoffice", "/var/spool/libreoffice"],
+        processorSeconds: documentSeconds, outputByteCountMax: documentByteCountMax,
+        hasTemporaryFolder: true)
 
     /// Runs this executable, with the shared libraries that it has loaded from outside `/usr`.
     static let officeText: SandboxedTool = {
@@ -122,14 +120,17 @@ extension SandboxedTool {
         if path.hasSuffix(" (deleted)") { path.removeLast(" (deleted)".count) }
         let mapped = ((try? SmallFile.text(at: "/proc/self/maps")) ?? "").split(separator: "\n")
             .map { String($0.drop { $0 != "/" }) }
-        let libraries = Set(mapped.filter { $0.hasSuffix(".so") && !$0.hasPrefix("/usr/") })
+        let libraries = Set(
+            mapped.filter { ($0.hasSuffix(".so") || $0.contains(".so.")) && !$0.hasPrefix("/usr/") }
+        )
         let folders = Set(libraries.map { $0.dropLast($0.reversed().prefix { $0 != "/" }.count) })
         return SandboxedTool(
-            ["/cairn"],
-            options: libraries.flatMap { ["--ro-bind", $0, $0] } + [
-                "--ro-bind", path, "/cairn", "--setenv", "LD_LIBRARY_PATH",
-                folders.joined(separator: ":"), "--setenv", OfficeTextCommand.variable, "1",
-            ], processorSeconds: documentSeconds, outputByteCountMax: 2 * textByteCountMax)
+            [path],
+            variables: [
+                "LD_LIBRARY_PATH=" + folders.joined(separator: ":"),
+                OfficeTextCommand.variable + "=1",
+            ], readablePaths: libraries + [path], processorSeconds: documentSeconds,
+            outputByteCountMax: 2 * textByteCountMax)
     }()
 
     private static func shell(_ script: String) -> [String] { ["/usr/bin/sh", "-c", script] }

@@ -134,7 +134,8 @@ extension Thumbnails {
         }
         let (files, documents, version) = (files, documents, Self.version(of: content))
         return try await renderer.withWorkspace(isBackground: false) { renderer, workspace in
-            if documents.link(version, to: workspace.path("cached")) {
+            if let cached = documents.file(version) {
+                workspace.files["cached"] = cached
                 return try rendering(workspace, "cached")
             }
             try await renderer.fetch(
@@ -142,8 +143,7 @@ extension Thumbnails {
             let isMisnamed = try content.textSource == .pdf && workspace.signature() != .pdf
             if isMisnamed { throw UnreadableDocument(.damaged) }
             let pdf = try workspace.makePDF()
-            documents.add(
-                version, from: workspace.path(pdf), byteCount: workspace.byteCount(of: pdf))
+            documents.add(try workspace.file(pdf), as: version)
             return try rendering(workspace, pdf)
         }
     }

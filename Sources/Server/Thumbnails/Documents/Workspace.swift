@@ -1,7 +1,6 @@
 internal import Glibc
-internal import Platform
 internal import Schema
-internal import World
+internal import Synchronization
 
 /// A property of a file that keeps it from being read. Trying again wouldn't help.
 struct UnreadableDocument: Error {
@@ -10,30 +9,34 @@ struct UnreadableDocument: Error {
     init(_ problem: TextProblem) { self.problem = problem }
 }
 
-/// A failure of this machine to run a program. It says nothing about the file.
-struct SandboxFailure: Error, CustomStringConvertible {
-    let description: String
-}
-
-/// A temporary folder in which sandboxed programs turn files into other files. All calls block.
-struct Workspace {
+/// The files of one task, which sandboxed programs turn into other files. All calls block.
+final class Workspace {
     /// The name of the fetched file.
     static let source = "source"
 
     /// The container format of a file, as its first bytes show it.
     enum Signature { case pdf, zip, compoundFile, richText, unknown }
 
-    let folder: String
-    let fileByteCountMax: Int
-    /// Background work has the lowest priority and more time, and it ends when its task is cancelled.
-    let isBackground: Bool
+    /// The sandbox that has last worked on this machine.
+    private static let chosen = Mutex<Sandbox?>(nil)
 
-    func path(_ name: String) -> String { "\(folder)/\(name)" }
+    var files: [String: WorkFile] = [:]
+    private let folder: WorkFolder
+    private let isBackground: Bool
+
+    init(in folder: WorkFolder, isBackground: Bool) {
+        self.folder = folder
+        self.isBackground = isBackground
+    }
 
     /// Runs a program, and returns its exit code. An exceeded limit on processor time throws
     /// `UnreadableDocument`.
     func run(_ tool: SandboxedTool, on input: String, to output: String) throws -> Int32 {
-        let status = try launch(tool, input, output)
+        let sandbox = try chooseSandbox()
+        var tool = tool
+        tool.outputByteCountMax = min(tool.outputByteCountMax, folder.fileByteCountMax)
+        let status = try sandbox.run(
+            tool, from: file(input), to: makeFile(output), in: folder, isBackground: isBackground)
         if status == 128 + SIGXCPU || status == nil && !isBackground {
             throw UnreadableDocument(.tooSlow)
         }
@@ -44,14 +47,17 @@ struct Workspace {
                 description: "\(tool.words[0]) didn't start, was killed or got no processor time")
         }
         // Bubblewrap reports its own failures as 1, like many programs.
-        if status == 1 { try checkSandbox(with: tool.options) }
+        if status == 1, try !works(sandbox, for: tool) {
+            Self.chosen.withLock { $0 = nil }
+            throw SandboxFailure(description: "the sandbox didn't start for \(tool.words[0])")
+        }
         return status
     }
 
     /// Runs a program that must succeed.
     func convert(_ input: String, to output: String, with tool: SandboxedTool) throws {
         switch try run(tool, on: input, to: output) {
-        case 0 where byteCount(of: output) > 0: return
+        case 0 where files[output]?.byteCount != 0: return
         case 128 + SIGXFSZ: throw UnreadableDocument(.tooLarge)
         default:
             try checkSpace()
@@ -59,53 +65,49 @@ struct Workspace {
         }
     }
 
-    /// Throws unless a program can be started in the sandbox.
-    func checkSandbox(with options: [String] = []) throws {
-        var tool = SandboxedTool.nothing
-        tool.options = options
-        guard try launch(tool, "probe", "probe") == 0 else {
-            throw SandboxFailure(
-                description: "bubblewrap can't create a sandbox; allow user namespaces")
+    /// Returns the best sandbox that works on this machine, or throws what an operator can do.
+    @discardableResult
+    func chooseSandbox() throws -> Sandbox {
+        if let known = Self.chosen.withLock({ $0 }) { return known }
+        var failure = ""
+        for sandbox in Sandbox.allCases {
+            do {
+                guard try works(sandbox, for: SandboxedTool([])) else { continue }
+                Self.chosen.withLock { $0 = sandbox }
+                return sandbox
+            } catch { failure = " (\(error))" }
         }
+        throw SandboxFailure(
+            description: "no sandbox can start\(failure); install bubblewrap and allow user "
+                + "namespaces, or use Linux 5.13 or later with Landlock enabled")
     }
 
-    /// Throws if the folder is so full that an output may be incomplete.
-    func checkSpace() throws {
-        var status = statvfs()
-        guard unsafe statvfs(folder, &status) == 0, status.f_bavail * status.f_frsize < 1 << 20
-        else { return }
-        throw SandboxFailure(description: "the file system of \(folder) is full; free some space")
+    /// Whether a harmless program can use its two files, with the settings of `tool`.
+    private func works(_ sandbox: Sandbox, for tool: SandboxedTool) throws -> Bool {
+        var probe = tool
+        (probe.words, probe.output) = (["/usr/bin/sh", "-c", ": <input && echo >output"], "output")
+        let output = try folder.makeFile()
+        let status = try sandbox.run(
+            probe, from: folder.makeFile(), to: output, in: folder, isBackground: false)
+        if status != 0 { try checkSpace() }
+        return status == 0 && output.byteCount == 1
     }
 
-    private func launch(_ tool: SandboxedTool, _ input: String, _ output: String) throws -> Int32? {
-        let file = unsafe open(path(output), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
-        guard file >= 0 else { throw FileError("create", path(output), code: errno) }
-        close(file)
-        var tool = tool
-        tool.outputByteCountMax = min(tool.outputByteCountMax, fileByteCountMax)
-        let command = Sandbox.command(
-            tool, from: path(input), to: path(output), niceness: isBackground ? 19 : 10)
-        let seconds = isBackground ? 5 * tool.processorSeconds : tool.processorSeconds + 10
-        return HelperProcess.run(command, within: .seconds(seconds), isCancellable: isBackground)
-    }
+    func checkSpace() throws { try folder.checkSpace() }
 
     // MARK: Files
 
-    func byteCount(of name: String) -> Int {
-        var status = stat()
-        return unsafe stat(path(name), &status) == 0 ? Int(status.st_size) : 0
+    func makeFile(_ name: String) throws -> WorkFile {
+        let file = try folder.makeFile()
+        files[name] = file
+        return file
     }
+
+    func file(_ name: String) throws -> WorkFile { try files[name] ?? makeFile(name) }
 
     /// Reads the beginning of a file.
     func bytes(of name: String, countMax: Int = Thumbnails.byteCountMax) throws -> [UInt8] {
-        let file = unsafe open(path(name), O_RDONLY | O_CLOEXEC | O_NOFOLLOW)
-        guard file >= 0 else { throw FileError("read", path(name), code: errno) }
-        defer { close(file) }
-        var bytes = [UInt8](repeating: 0, count: min(byteCount(of: name), countMax))
-        guard unsafe pread(file, &bytes, bytes.count, 0) == bytes.count else {
-            throw FileError("read", path(name), code: errno)
-        }
-        return bytes
+        try file(name).bytes(countMax: countMax)
     }
 
     func signature() throws -> Signature {

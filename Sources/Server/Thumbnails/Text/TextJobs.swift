@@ -24,7 +24,6 @@ package final class TextJobs: JobHandler {
     private let makeLane: @Sendable (String) throws -> any Lane
     /// A renderer is created when all are busy. The job runner limits their number.
     private let renderers = Mutex(Renderers())
-    private let isSandboxChecked = Atomic(false)
 
     /// `kind` is `text` or `ocr`. `makeLane` returns a new serial executor with the given name,
     /// which must allow blocking.
@@ -45,11 +44,8 @@ package final class TextJobs: JobHandler {
     package func obstacle() async -> String? {
         let packages: [ToolPackage] = kind == .ocr ? [.poppler, .tesseract, .vips] : []
         if let advice = ToolPackage.advice(for: packages) { return advice }
-        guard !isSandboxChecked.load(ordering: .relaxed) else { return nil }
         do {
-            try await withWorkspace { _, workspace in try workspace.checkSandbox() }
-            isSandboxChecked.store(true, ordering: .relaxed)
-            return nil
+            return try await withWorkspace { renderer, _ in renderer.sandboxObstacle() }
         } catch { return "\(error)" }
     }
 
@@ -130,8 +126,7 @@ package final class TextJobs: JobHandler {
         let renderer = try renderers.withLock { renderers in
             if let idle = renderers.idle.popLast() { return idle }
             renderers.count += 1
-            let name = "\(kind)-\(renderers.count)"
-            return ThumbnailRenderer(name, in: folder, on: try makeLane(name))
+            return ThumbnailRenderer(in: folder, on: try makeLane("\(kind)-\(renderers.count)"))
         }
         defer { renderers.withLock { $0.idle.append(renderer) } }
         return try await renderer.withWorkspace(isBackground: true, body)

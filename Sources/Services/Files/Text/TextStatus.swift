@@ -35,8 +35,8 @@ package struct TextStatus: Sendable, Equatable {
         case .plain, .html:
             let isCut = byteCount > Limits.textByteCountMax
             self.init(.searchable, isCut ? "Only the first megabyte is searched." : nil)
-        case .pdf: self.init(.pending, waiting + "bubblewrap and poppler-utils for that.")
-        case .officeXML: self.init(.pending, waiting + "bubblewrap for that.")
+        case .pdf: self.init(.pending, waiting + "poppler-utils for that.")
+        case .officeXML: self.init(.pending, waiting + "bubblewrap or Landlock for that.")
         case .legacyOffice: self.init(.pending, waiting + "LibreOffice for that.")
         case .image: self.init(.pending, waiting + "tesseract-ocr for that.")
         }

@@ -3,13 +3,12 @@ internal import World
 
 /// Runs an external program to completion.
 package enum HelperProcess {
-    /// Returns the exit code, or nil if the program can't start, was killed, or took too long. The
+    /// Returns the exit code, or nil if the program can't start or took too long. The
     /// program gets only the given `NAME=VALUE` variables and no input, and its output is discarded.
-    /// This call blocks. If `isCancellable`, cancelling the current task kills the program.
-    package static func run(
-        _ words: [String], variables: [String] = [], within time: Duration,
-        isCancellable: Bool = false
-    ) -> Int32? {
+    /// This call blocks.
+    package static func run(_ words: [String], variables: [String] = [], within time: Duration)
+        -> Int32?
+    {
         checkMayBlock()
         var actions = unsafe posix_spawn_file_actions_t()
         var attributes = posix_spawnattr_t()
@@ -39,6 +38,16 @@ package enum HelperProcess {
             unsafe posix_spawn(
                 &process, words[0], &actions, &attributes, &arguments, &environment) == 0
         else { return nil }
+        return wait(for: process, within: time)
+    }
+
+    /// Waits for a child that leads a process group. Returns its exit code, or 128 plus the number
+    /// of its signal. Kills the group and returns nil after `time`, or if the current task is
+    /// cancelled and `isCancellable`.
+    package static func wait(for process: Int32, within time: Duration, isCancellable: Bool = false)
+        -> Int32?
+    {
+        checkMayBlock()
         let end = SystemClock.shared.now() + time
         var status: Int32 = 0
         while unsafe waitpid(process, &status, WNOHANG) == 0 {
@@ -49,6 +58,6 @@ package enum HelperProcess {
             }
             usleep(2_000)
         }
-        return status & 0x7f == 0 ? status >> 8 & 0xff : nil
+        return status & 0x7f == 0 ? status >> 8 & 0xff : 128 + status & 0x7f
     }
 }
