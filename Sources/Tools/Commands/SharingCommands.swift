@@ -115,7 +115,10 @@ struct SharingCommands {
         }
     }
 
-    func listShares() throws { try settings[Self.byMe] ? listSharedByMe() : listShared() }
+    func listShares() throws {
+        try settings[Self.byMe]
+            ? Self.list(client.list(API.ListSharedByMe()), settings) : listShared()
+    }
 
     private var expiry: WallTime? {
         settings[Self.expires]?.expiry(from: SystemClock.shared.wallTime())
@@ -164,13 +167,16 @@ struct SharingCommands {
             return settings.sayDone("You no longer have access.")
         }
         let access = try client.call(API.ListShares { $0.item = item.id })
-        var table = Table(["who", "permission", "shared item", "expires", "id"])
-        table.add([access.owner.name, "owner", item.name, "", ""])
+        let hasLinks = access.items.contains { $0.url != nil }
+        var table = Table(
+            ["who", "permission", "shared item", "expires", "id"] + (hasLinks ? ["link"] : []))
+        table.add([access.owner.name, "owner", item.name, "", ""] + (hasLinks ? [""] : []))
         for share in access.items {
-            table.add([
-                share.name, share.permission.label, share.itemName ?? "-",
-                share.blockedBy.map { "blocked by \($0)" } ?? share.expires?.text ?? "", share.id,
-            ])
+            table.add(
+                [
+                    share.name, share.permission.label, share.itemName ?? "-",
+                    share.expiryText, share.id,
+                ] + (hasLinks ? [share.url ?? ""] : []))
         }
         settings.say(table.text, access.json)
         if access.isTruncated, !settings[Terminal.json] {
@@ -209,14 +215,14 @@ struct SharingCommands {
         settings.say(table.text, object([("items", array(json))]))
     }
 
-    private func listSharedByMe() throws {
-        let items = try client.list(API.ListSharedByMe())
-        var table = Table(["name", "who", "permission", "expires", "id"])
+    static func list(_ items: [API.OutgoingShare], _ settings: Settings) {
+        var table = Table(["name", "who", "permission", "shared by", "expires", "id"])
         for shared in items {
             for share in shared.shares {
+                let members = share.members.map { " (\($0.joined(separator: ", ")))" } ?? ""
                 table.add([
-                    shared.item.name, share.name, share.permission.label,
-                    share.expires?.text ?? "", share.id,
+                    shared.item.name, share.name + members, share.permission.label, share.grantedBy,
+                    share.expiryText, share.id,
                 ])
             }
         }
@@ -228,4 +234,10 @@ extension API.SharePermission {
     /// The permission's name in the API, plus its name on the web page if that differs: `write
     /// (editor)`.
     var label: String { rawValue + (roleName.map { " (\($0))" } ?? "") }
+}
+
+extension API.Share {
+    fileprivate var expiryText: String {
+        isEnded == true ? "ended" : blockedBy.map { "blocked by \($0)" } ?? expires?.text ?? ""
+    }
 }

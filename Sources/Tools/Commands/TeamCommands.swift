@@ -77,6 +77,14 @@ struct TeamCommands {
                     sections: [options, APITokenCommands.confirmation, connection],
                     action: CommandAction { try TeamCommands($0).restore() }),
                 Command(
+                    "shares",
+                    summary:
+                        "List everybody who can reach anything in a team drive. For its managers.",
+                    discussion:
+                        "A share ends when its creator loses access. To keep it, share the item again.",
+                    arguments: [name], sections: [connection],
+                    action: CommandAction { try TeamCommands($0).listShares() }),
+                Command(
                     "empty-trash", summary: "Empty a team drive's trash. For its managers.",
                     arguments: [name], sections: [confirmed, connection],
                     action: CommandAction { try TeamCommands($0).emptyTrash() }),
@@ -157,6 +165,10 @@ struct TeamCommands {
         guard try proceed(to: "restore team:\(name)") else { return }
         try APITokenCommands(settings).call(API.RestoreTeam { $0.name = name })
         settings.sayDone("Restored team:\(name).")
+    }
+
+    private func listShares() throws {
+        SharingCommands.list(try client.list(API.ListTeamShares { $0.name = name }), settings)
     }
 
     private func emptyTrash() throws {

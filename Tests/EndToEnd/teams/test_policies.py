@@ -98,7 +98,7 @@ def test_an_administrator_sets_one_policy_with_each_request(admin, anna, name, v
         return anna.api("GET", "policies?resource_id=root")["cluster"]
 
     def change(settings):
-        return admin.refusal("PATCH", "admin/policies", settings | {"current_password": admin.password})
+        return admin.refusal("PATCH", "admin/policies", settings)
 
     before = policies()
     assert change({}) == change(before) == change({"trash.time": 0}) == (400, "bad_field")

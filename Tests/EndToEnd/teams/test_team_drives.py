@@ -59,7 +59,7 @@ def test_a_group_finds_the_files_that_it_may_read(admin, anna, ben, team):
 
 def test_managers_hear_of_an_appointment_and_of_a_full_drive(admin, anna, ben):
     name, root = create_team(admin, anna)
-    admin.api("POST", f"teams/{name}/managers", {"user": ben.name, "current_password": admin.password})
+    admin.api("POST", f"teams/{name}/managers", {"user": ben.name})
     eventually(lambda: f'{ben.name} was made a manager of the team "{name}" by {admin.name}' in notifications(anna))
     assert admin.name in ben.cairn("audit", "--team", name)
     admin.cairn("team", "set", name, "--quota", "1MB")

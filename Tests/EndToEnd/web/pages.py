@@ -32,3 +32,16 @@ def wait_until_cached(page, path):
         const answers = (await Promise.all(stores.map((store) => store.keys()))).flat();
         return answers.some(({ url }) => url.includes(path)) && Boolean(await caches.match("/drive"));
     }""", f"/api/v1/{path}"))
+
+
+def answer_as_to_an_older_session(page, pattern):
+    """Refuses the POSTs to a path until the page has confirmed the login."""
+    confirmations = []
+    page.on("response", lambda response: response.url.endswith("me/confirm") and response.ok and confirmations.append(1))
+
+    def answer(route):
+        if route.request.method != "POST" or confirmations:
+            return route.continue_()
+        route.fulfill(status=403, json={"error": {"code": "confirmation_required", "message": "log in again"}})
+
+    page.route(pattern, answer)

@@ -15,7 +15,7 @@ from PIL import Image
 from playwright.sync_api import expect
 
 from harness.cluster import User
-from web.pages import url
+from web.pages import answer_as_to_an_older_session, url
 
 
 def code(secret):
@@ -121,12 +121,7 @@ def test_an_older_session_confirms_a_new_token_with_its_password(open_page):
     user = User(f"emil-{uuid.uuid4().hex[:8]}")
     page = open_page("/drive/settings", user=user, service_workers="block")
 
-    def answer_as_to_an_older_session(route):
-        if route.request.method != "POST" or "current_password" in route.request.post_data_json:
-            return route.continue_()
-        route.fulfill(status=403, json={"error": {"code": "confirmation_required", "message": "log in again"}})
-
-    page.route("**/api/v1/me/tokens", answer_as_to_an_older_session)
+    answer_as_to_an_older_session(page, "**/api/v1/me/tokens")
     page.get_by_role("button", name="New token").click()
     page.get_by_label("Token name").fill("Backup")
     page.keyboard.press("Enter")

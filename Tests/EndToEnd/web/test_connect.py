@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from harness.cluster import User
+from web.pages import answer_as_to_an_older_session
 from harness.machine import CAIRN, require
 
 
@@ -50,13 +51,8 @@ def test_a_phone_that_opens_the_settings_directly_gets_its_key(open_page, user):
 
 
 def test_an_older_session_confirms_with_its_password(open_page, user):
-    def answer_as_to_an_older_session(route):
-        if "current_password" in route.request.post_data_json:
-            return route.continue_()
-        route.fulfill(status=403, json={"error": {"code": "confirmation_required", "message": "log in again"}})
-
     page = open_page(user=user, service_workers="block")
-    page.route("**/api/v1/me/tokens", answer_as_to_an_older_session)
+    answer_as_to_an_older_session(page, "**/api/v1/me/tokens")
     open_from_menu(page, user)
     page.get_by_role("button", name="Continue").click()
     page.get_by_label("Your password").fill(user.password)

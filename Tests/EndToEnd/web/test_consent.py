@@ -7,7 +7,7 @@ import uuid
 from playwright.sync_api import expect
 
 from harness.cluster import PORT, TLS, User
-from web.pages import url
+from web.pages import answer_as_to_an_older_session, url
 
 
 def post_as_app(target):
@@ -38,14 +38,9 @@ def test_a_user_logs_in_and_grants_access(open_page):
 
 
 def test_an_older_session_confirms_the_access_with_its_password(open_page, anna):
-    def answer_as_to_an_older_session(route):
-        if "current_password" in route.request.post_data_json:
-            return route.continue_()
-        route.fulfill(status=403, json={"error": {"code": "confirmation_required", "message": "log in again"}})
-
     address, poll = begin_flow()
     page = open_page(address, service_workers="block")
-    page.route("**/api/v1/me/login-flows", answer_as_to_an_older_session)
+    answer_as_to_an_older_session(page, "**/api/v1/me/login-flows")
     page.get_by_role("button", name="Grant access").click()
     page.get_by_label("Your password").fill(anna.password)
     page.keyboard.press("Enter")

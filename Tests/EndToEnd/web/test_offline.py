@@ -89,7 +89,7 @@ def test_the_cached_page_has_the_same_policy(open_page):
 
 def test_an_object_of_s3_is_never_cached_as_the_page(open_page, anna, bob, folder):
     bob.put(bob.create_folder(folder), "page.html", b"<h1>Call this number</h1>", kind="text/html")
-    key = bob.api("POST", "me/access-keys", {"name": "Trap", "current_password": bob.password})
+    key = bob.api("POST", "me/access-keys", {"name": "Trap"})
     expires = int(time.time()) + 3600
     path = f"/{folder}/page.html"
     code = hmac.digest(key["secret_access_key"].encode(), f"GET\n\n\n{expires}\n{path}".encode(), "sha1")

@@ -106,7 +106,8 @@ struct Shard {
         switch try machine.answer(ShardQuery(question: .drive(query)), from: rows, ancestors) {
         case .drive(let answer): return answer.answer
         case .refused(let error): return .refused(error)
-        case .references, .referencedChunks, .due, .deliveries, .export, .jobs, .footprint:
+        case .references, .referencedChunks, .due, .deliveries, .export, .jobs, .footprint,
+            .delegators:
             Issue.record("not what was asked")
             return .refused(DriveError(code: .malformed))
         }

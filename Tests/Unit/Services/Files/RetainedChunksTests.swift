@@ -76,9 +76,9 @@ import World
         try node.command(.updateAccount(UpdateAccount(account: account, isAuditor: true)))
         let (ada, anna, ben) = try (node.logIn("ada"), node.logIn("anna"), node.logIn("ben"))
         let authenticator = try #require(node.authenticator)
-        let password = Confirmation(password: "ada")
+
         let auditor = try node.run { _ in
-            try await authenticator.addHold("case", on: "anna", confirmation: password, for: ada)
+            try await authenticator.addHold("case", on: "anna", for: ada)
             return try await authenticator.auditor(of: anna.account, in: "case", ada)
         }
         let held = try saveAndDestroy(chunkCount: chunkCount, for: anna).samples
@@ -100,7 +100,7 @@ import World
 
         try node.run { _ in
             try await authenticator.releaseHold(
-                "case", on: anna.account, confirmation: password, for: ada)
+                "case", on: anna.account, for: ada)
         }
         collect(keeping: [], purging: held, of: anna)
     }

@@ -59,8 +59,8 @@ import World
 
     @Test func `credentials are managed by a recent session, or with all factors`() throws {
         let gateway = try VirtualGateway()
-        let (anna, root) = (try gateway.logIn().caller, try gateway.logIn("root").caller)
-        let (id, secret) = try gateway.run {
+        let (token, anna) = try gateway.logIn()
+        let (_, secret) = try gateway.run {
             try await $0.createToken("a", isReadOnly: false, for: anna)
         }
         let program = try gateway.run { try await $0.admit(secret) }
@@ -68,9 +68,11 @@ import World
             -> String?
         {
             try gateway.refusal {
-                try await $0.createToken(
-                    "b", isReadOnly: false,
-                    confirmation: Confirmation(password: password, code: code), for: caller)
+                if let password {
+                    try await $0.confirmLogin(password: password, code: code, for: caller)
+                }
+                try await $0.requireRecentLogin(
+                    of: $0.admit(caller.token?.isSession == true ? token : secret))
             }
         }
         #expect(try create(by: program, Self.password) == "session_required")
@@ -78,12 +80,11 @@ import World
         #expect(throws: ServiceError.self) { try enableTwoFactor(gateway, anna) }
         gateway.simulator.run(for: .seconds(21))
         #expect(try create(by: anna) == "confirmation_required")
-        #expect(
-            try gateway.refusal { try await $0.revokeToken(id, for: anna) }
-                == "confirmation_required")
+
         #expect(try create(by: anna, "guess", codes[0]) == "wrong_password")
         #expect(try create(by: anna, Self.password) == "code_required")
         #expect(try create(by: anna, Self.password, codes[0]) == nil)
+        #expect(try create(by: anna) == nil)
         #expect(
             try gateway.refusal {
                 try await $0.changePassword(Self.password, to: "another horse", for: anna)
@@ -96,9 +97,7 @@ import World
                     try await $0.disableTwoFactor(password: Self.password, code: code, for: anna)
                 } == refusal)
         }
-        #expect(
-            try gateway.refusal { try await $0.resetPassword(of: anna.account, for: root) }
-                == "confirmation_required")
+
     }
 
     @Test func `a reset revokes API tokens, and a new password does on request`() throws {

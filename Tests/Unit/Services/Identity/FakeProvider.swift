@@ -96,7 +96,7 @@ extension VirtualGateway {
 
     func hasRecentLogin(_ token: String?) throws -> Bool {
         let caller = try caller(token)
-        return try refusal { try await $0.createToken("t", isReadOnly: true, for: caller) } == nil
+        return try refusal { try await $0.requireRecentLogin(of: caller) } == nil
     }
 }
 

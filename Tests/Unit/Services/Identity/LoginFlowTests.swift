@@ -20,7 +20,10 @@ import World
 
     /// Returns the error code, or nil if the approval succeeds.
     private func approve(as caller: Caller) throws -> String? {
-        try gateway.refusal { try await $0.approveLoginFlow(code: flow.code, for: caller) }
+        try gateway.refusal {
+            try await $0.requireRecentLogin(of: caller)
+            try await $0.approveLoginFlow(code: flow.code, for: caller)
+        }
     }
 
     /// Polls several times at once, and returns the tokens that were handed out.

@@ -108,10 +108,8 @@ import World
         let (root, begun) = try (gateway.logIn("root").caller, registration())
         #expect(errorCode { try add(begun, for: other) } == "bad_passkey")
         gateway.simulator.run(for: .seconds(21))
-        #expect(errorCode { try registration() } == "confirmation_required")
-        #expect(
-            try gateway.refusal { try await $0.removePasskey("", for: anna) }
-                == "confirmation_required")
+        #expect(try !gateway.hasRecentLogin(token))
+
         #expect(errorCode { try add(challenge(for: anna), for: anna) } == "bad_passkey")
         #expect(errorCode { try logIn(with: challenge(for: root)) } == "other_identity")
         #expect(try logIn(with: challenge(for: other)) == nil && gateway.hasRecentLogin(token))

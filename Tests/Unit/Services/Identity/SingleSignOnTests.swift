@@ -125,11 +125,7 @@ import World
         let carla = try gateway.caller(logIn()?.token)
         #expect(
             try gateway.refusal { try await $0.unlinkIdentity(for: carla) } == "last_login_method")
-        gateway.simulator.run(for: .seconds(21))
-        #expect(errorCode { try link(anna) } == "confirmation_required")
-        #expect(
-            try gateway.refusal { try await $0.setProvider(nil, for: root) }
-                == "confirmation_required")
+
     }
 
     @Test func `groups and the administrator's role follow the claim, and other groups stay`()

@@ -1,11 +1,9 @@
 // The consent screen, on which a user lets an app such as Nextcloud's log in. The app has opened
 // /authorize#FLOW, and polls the server until the user has granted access. It is loaded on demand.
 import { h, logo } from "../base/dom.js";
-import { errorMessage, request, requestWithRetry } from "../api/request.js";
+import { api } from "../api/client.js";
+import { errorMessage, request } from "../api/request.js";
 import { form } from "../base/dialogs.js";
-import { sendConfirmed } from "./confirm.js";
-
-const api = (method, path, body) => requestWithRetry(method, path, { body });
 
 customElements.define(
     "cairn-authorize",
@@ -47,7 +45,7 @@ customElements.define(
 
         #showConsent(flow, app, user) {
             const grant = async () => {
-                await sendConfirmed(api, "POST", "me/login-flows", { flow });
+                await api("POST", "me/login-flows", { flow });
                 this.#show(
                     "Access granted",
                     "You can close this window and return to the app. " +

@@ -2,7 +2,6 @@
 // on demand.
 import { field, form, openDialog } from "../base/dialogs.js";
 import { h, iconButton } from "../base/dom.js";
-import { sendConfirmed } from "./confirm.js";
 import { drawQRCode } from "./qr-code.js";
 
 const kinds = {
@@ -60,7 +59,7 @@ export function openConnectDialog(api, onCreated) {
             async ({ kind, name, is_read_only }) => {
                 const { title, path, steps } = kinds[kind];
                 const user = await api("GET", "me");
-                const created = await sendConfirmed(api, "POST", path, {
+                const created = await api("POST", path, {
                     name: name.trim() || title,
                     is_read_only: Boolean(is_read_only),
                 });

@@ -2,7 +2,6 @@
 import { confirmAction, promptForText } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
-import { sendConfirmed } from "./confirm.js";
 import { canUsePasskeys, createPasskey } from "./passkeys.js";
 import { goToProvider } from "./provider-login.js";
 
@@ -38,7 +37,7 @@ export function loginMethodSections(host, passwordSections) {
 function passkeyParts({ api }, options, methods, reload) {
     const add = async (name) => {
         if (!name) throw { code: "name_empty" };
-        const { challenge } = await sendConfirmed(api, "POST", "me/passkeys/challenge");
+        const { challenge } = await api("POST", "me/passkeys/challenge");
         const passkey = await createPasskey(challenge, await api("GET", "me"));
         await api("POST", "me/passkeys", { name, ...passkey });
         await reload();
@@ -50,7 +49,7 @@ function passkeyParts({ api }, options, methods, reload) {
                 `“${name}” will no longer log you in.`,
                 "Remove",
                 async () => {
-                    await sendConfirmed(api, "DELETE", `me/passkeys/${passkey_id}`);
+                    await api("DELETE", `me/passkeys/${passkey_id}`);
                     await reload();
                 },
             );
@@ -86,7 +85,7 @@ function passkeyParts({ api }, options, methods, reload) {
 
 function providerParts({ api, showError }, options, methods, reload) {
     const link = () =>
-        sendConfirmed(api, "POST", "me/sso").then(
+        api("POST", "me/sso").then(
             goToProvider,
             (error) => showError("Couldn't link your account.", error),
         );
@@ -96,7 +95,7 @@ function providerParts({ api, showError }, options, methods, reload) {
             "You will log in with your password.",
             "Unlink",
             async () => {
-                await sendConfirmed(api, "DELETE", "me/sso");
+                await api("DELETE", "me/sso");
                 await reload();
             },
         );

@@ -4,7 +4,8 @@ import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
 import { openAuditLog } from "../base/lazy-dialogs.js";
-import { codeField, sendConfirmed } from "./confirm.js";
+import { blockedUsersSection } from "./blocked-users.js";
+import { codeField } from "./confirm.js";
 import { openConnectDialog } from "./connect.js";
 import { loginMethodSections } from "./login-methods.js";
 import { notificationSettingsSection } from "./notification-settings.js";
@@ -50,6 +51,7 @@ customElements.define(
                 h("section", {}, h("h2", {}, "Active sessions"), this.sessions),
                 h("section", {}, h("h2", {}, "Linked devices"), this.devices),
                 unfinishedUploadsSection(this.host),
+                blockedUsersSection(this.host),
                 this.#auditSection(),
                 takeoutSection(this.host),
                 h(
@@ -132,7 +134,7 @@ customElements.define(
                         "label.check",
                         {},
                         h("input", { type: "checkbox", name: "revoke_tokens" }),
-                        "Also revoke my access tokens and passkeys",
+                        "Also revoke my access tokens, passkeys and linked single sign-on",
                     ),
                 ],
                 "Change password",
@@ -303,9 +305,11 @@ customElements.define(
                 item.expires_at && `expires ${timeText(item.expires_at)}`,
                 item.kind === "access_key" && "S3 access key",
                 item.is_read_only && "read-only",
+                !isSession && item.scope === "administration" && "for administration",
+                item.is_blocked && "blocked, because it was created without a second factor",
             ];
             const revoke = async () => {
-                await sendConfirmed(this.host.api, "DELETE", `me/tokens/${item.token_id}`);
+                await this.host.api("DELETE", `me/tokens/${item.token_id}`);
                 this.host.showToast(`Access revoked for “${item.name}”.`);
                 this.#load();
             };
@@ -337,7 +341,8 @@ customElements.define(
             );
         }
 
-        #createToken() {
+        async #createToken() {
+            const user = await this.host.api("GET", "me").catch(() => ({}));
             openDialog("New token", (close) =>
                 form(
                     [
@@ -348,15 +353,23 @@ customElements.define(
                             h("input", { type: "checkbox", name: "is_read_only" }),
                             "Read-only",
                         ),
+                        Boolean(user.is_administrator || user.is_auditor) &&
+                        h(
+                            "label.check",
+                            {},
+                            h("input", { type: "checkbox", name: "administers" }),
+                            "Also read administrative data, for 90 days",
+                        ),
                     ],
                     "Create",
-                    async ({ name, is_read_only }) => {
+                    async ({ name, is_read_only, administers }) => {
                         if (!name.trim()) {
                             throw { message: "Enter a name for the token." };
                         }
-                        const { token } = await sendConfirmed(this.host.api, "POST", "me/tokens", {
+                        const { token } = await this.host.api("POST", "me/tokens", {
                             name: name.trim(),
                             is_read_only: Boolean(is_read_only),
+                            scope: administers ? "administration" : "files",
                         });
                         close();
                         this.#load();

@@ -330,6 +330,8 @@ export const itemCommands = [
     "details",
     "rewind",
     null,
+    "decline",
+    "block",
     "restore",
     "trash",
     "deletePermanently",

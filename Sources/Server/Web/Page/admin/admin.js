@@ -1,7 +1,6 @@
 // The administration page: cluster status, users, groups, domains and public links. It is loaded on
 // demand. `host` is { api }.
 import { roleNames } from "../sharing/access.js";
-import { sendConfirmed } from "../account/confirm.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
@@ -11,7 +10,12 @@ import { backgroundJobs } from "./background-jobs.js";
 import { auditSection } from "./cluster-audit.js";
 import { policiesSection } from "./cluster-policies.js";
 import { renderClusterStatus } from "./cluster-status.js";
-import { containAccount, provisioningSection, securityAlerts } from "./security.js";
+import {
+    containAccount,
+    openCredentials,
+    provisioningSection,
+    securityAlerts,
+} from "./security.js";
 import { erasureButtons } from "./erasure.js";
 import { singleSignOnSection } from "./single-sign-on.js";
 import { table } from "./table.js";
@@ -193,7 +197,7 @@ customElements.define(
                 async () => {
                     const body = { status: "active", reset_password: true };
                     const path = `admin/users/${id}`;
-                    showLoginLink(name, await sendConfirmed(this.host.api, "PATCH", path, body));
+                    showLoginLink(name, await this.host.api("PATCH", path, body));
                     this.#load();
                 },
             );
@@ -216,7 +220,12 @@ customElements.define(
                     `the password of ${user.name}`,
                     () => this.#resetPassword(user),
                 ),
-                this.#containButton(user),
+                h(
+                    "span",
+                    {},
+                    rowButton("Logins", user.name, () => openCredentials(this.host, user)),
+                    this.#containButton(user),
+                ),
             ]);
             return h(
                 "section",
@@ -342,14 +351,9 @@ customElements.define(
                             ...(status !== user.status && { status }),
                         });
                         if ("isAuditor" in values !== user.is_auditor) {
-                            await sendConfirmed(
-                                this.host.api,
-                                "PATCH",
-                                `admin/users/${user.user_id}`,
-                                {
-                                    is_auditor: !user.is_auditor,
-                                },
-                            );
+                            await this.host.api("PATCH", `admin/users/${user.user_id}`, {
+                                is_auditor: !user.is_auditor,
+                            });
                             this.#load();
                         }
                         for (const { group_id: id } of groups) {
@@ -398,7 +402,7 @@ customElements.define(
                 "Reset password",
                 async () => {
                     const path = `admin/users/${user.user_id}`;
-                    const created = await sendConfirmed(this.host.api, "PATCH", path, {
+                    const created = await this.host.api("PATCH", path, {
                         reset_password: true,
                     });
                     showLoginLink(user.name, created);

@@ -1,5 +1,4 @@
 // The section of the administration page that sets the policies of all drives.
-import { sendConfirmed } from "../account/confirm.js";
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
 import { editPolicies } from "../teams/policies.js";
@@ -9,7 +8,7 @@ async function edit(api) {
     const save = async (changes) => {
         // A request changes one setting. After a failure, `own` shows which ones were saved.
         for (const [name, value] of Object.entries(changes)) {
-            await sendConfirmed(api, "PATCH", "admin/policies", { [name]: value });
+            await api("PATCH", "admin/policies", { [name]: value });
             own[name] = value;
         }
     };

@@ -1,12 +1,11 @@
 // The buttons with which an administrator destroys an account's data before it would expire.
-import { sendConfirmed } from "../account/confirm.js";
 import { confirmAction } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
 
 export function erasureButtons({ name, user_id: id }, host, finish) {
     function button(title, route, consequence, outcome) {
         const send = async () => {
-            await sendConfirmed(host.api, "POST", `admin/users/${id}/${route}`);
+            await host.api("POST", `admin/users/${id}/${route}`);
             finish();
             host.showToast(outcome);
         };

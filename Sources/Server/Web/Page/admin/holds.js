@@ -1,6 +1,5 @@
 // The auditors' page: legal holds, and the files of held drives. It is loaded on demand. `host` is
 // { api, showToast }.
-import { sendConfirmed } from "../account/confirm.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
@@ -130,7 +129,7 @@ customElements.define(
                 form(fields, "Put on hold", async (values) => {
                     const hold = { case: values.case.trim(), name: values.name.trim() };
                     if (!hold.case || !hold.name) throw { message: "Enter a case and a name." };
-                    await sendConfirmed(this.host.api, "POST", "holds", hold);
+                    await this.host.api("POST", "holds", hold);
                     close();
                     this.#load();
                 }));
@@ -143,7 +142,7 @@ customElements.define(
                 "Release hold",
                 async () => {
                     const path = `holds/${hold.case}/accounts/${hold.account_id}/release`;
-                    await sendConfirmed(this.host.api, "POST", path);
+                    await this.host.api("POST", path);
                     this.host.showToast("Hold released.");
                     this.#load();
                 },

@@ -1,5 +1,4 @@
 // Security alerts, containing an account, and the SCIM token, for the administration page.
-import { sendConfirmed } from "../account/confirm.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, openDialog } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
@@ -74,7 +73,7 @@ function rewindAdvice({ items }) {
 
 export function provisioningSection(api) {
     const create = async () => {
-        const { url, token } = await sendConfirmed(api, "POST", "admin/scim-token", {});
+        const { url, token } = await api("POST", "admin/scim-token", {});
         openDialog("SCIM token", [
             h("p", {}, "Enter these at your identity provider. The token is shown only once."),
             copyField("SCIM URL", url),
@@ -100,4 +99,44 @@ export function provisioningSection(api) {
             action("Revoke", "Provisioning will stop. Users and groups will stay.", revoke),
         ),
     );
+}
+
+const credentialNames = {
+    password: "Password",
+    passkey: "Passkey",
+    sso_identity: "Single sign-on",
+    session: "Session",
+    program: "Access token",
+    access_key: "S3 access key",
+    administrator: "Admin token",
+};
+
+// Shows every way into an account.
+export async function openCredentials({ api, showError }, { name, user_id: id }) {
+    const row = (item) => {
+        const notes = [
+            item.created_at && `Created ${timeText(item.created_at)}`,
+            item.address && `from ${item.address}`,
+            item.is_blocked && "blocked",
+        ];
+        return h(
+            "li",
+            {},
+            h(
+                "div",
+                {},
+                h("p", {}, [credentialNames[item.kind], item.name].filter(Boolean).join(": ")),
+                h("p.hint", {}, notes.filter(Boolean).join(", ")),
+            ),
+        );
+    };
+    try {
+        const { items } = await api("GET", `admin/users/${id}/credentials`);
+        openDialog(`Ways to log in as ${name}`, [
+            items.length > 0 ? h("ul.panel-list", {}, items.map(row)) : h("p", {}, "None."),
+            h("p.hint", {}, "Resetting the password or containing the account closes them."),
+        ]);
+    } catch (error) {
+        showError("Couldn't load the list.", error);
+    }
 }

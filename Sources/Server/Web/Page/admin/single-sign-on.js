@@ -1,5 +1,4 @@
 // The section of the administration page that sets up single sign-on.
-import { sendConfirmed } from "../account/confirm.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
@@ -20,7 +19,7 @@ export function singleSignOnSection(api) {
             "Users without a password or passkey won't be able to log in.",
             "Turn off",
             async () => {
-                await sendConfirmed(api, "DELETE", "admin/sso");
+                await api("DELETE", "admin/sso");
                 await load();
             },
         );
@@ -85,7 +84,7 @@ function editProvider(api, provider, site, reload) {
         ),
         form(fields, "Save", async (values) => {
             const save = async () => {
-                await sendConfirmed(api, "PUT", "admin/sso", {
+                await api("PUT", "admin/sso", {
                     ...values,
                     client_secret: values.client_secret || undefined,
                 });

@@ -13,6 +13,11 @@ export async function api(method, path, body) {
         update({ isConnected: true });
         return response;
     } catch (error) {
+        if (error.code === "confirmation_required") {
+            await import("../account/confirm-dialog.js");
+            await globalThis.cairnConfirmLogin(api);
+            return api(method, path, body);
+        }
         if (error.code === "unauthorized" && !state.access) update({ user: null });
         if (error.isOutage) loseConnection(error);
         throw error;

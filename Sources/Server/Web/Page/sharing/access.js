@@ -51,6 +51,7 @@ export function effectiveShares(items) {
 // Describes who has access, as in "Bob can edit, Carla and Dan can view; anyone with the link can
 // view until 3 May."
 export function accessText({ items }, currentUserName) {
+    items = items.filter((share) => !share.is_ended);
     const people = effectiveShares(items).filter((share) => share.kind !== "link");
     const links = items.filter((share) => share.kind === "link" && !share.is_disabled);
     const parts = permissionsByStrength.map((permission) => {

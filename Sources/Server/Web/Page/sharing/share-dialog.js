@@ -5,13 +5,13 @@ import { openAuditLog } from "../base/lazy-dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { errorMessage } from "../api/request.js";
 import { defineCommands } from "../base/commands.js";
-import { field, form, openDialog } from "../base/dialogs.js";
+import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { timeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
 import { showError, showToast } from "../base/toasts.js";
 import { hasRoute } from "../api/routes.js";
 import { api } from "../api/client.js";
-import { loadPreference, savePreference, state } from "../base/state.js";
+import { state } from "../base/state.js";
 import { showUploadLimits, uploadLimitFields, uploadLimits, uploadNotes } from "./upload-limits.js";
 
 const assignablePermissions = ["write", "comment", "read"];
@@ -47,7 +47,51 @@ export function setUpSharing() {
             isEnabled,
             run: ([item]) => copyLink(item),
         },
+        decline: {
+            title: "Remove",
+            icon: "close",
+            isEnabled: (items) => isIncoming(items),
+            run: decline,
+        },
+        block: {
+            title: "Block sender",
+            icon: "lock",
+            isEnabled: (items) => isIncoming(items) && items.length === 1,
+            run: ([item]) => block(item),
+        },
     });
+}
+
+// MARK: Shared with me
+
+const isIncoming = (items) =>
+    state.place.kind === "shared" && items.length > 0 && !items.some((item) => item.is_team);
+
+async function decline(items) {
+    const set = (is_declined) =>
+        Promise.all(
+            items.map((item) => api("PATCH", `shared-with-me/${item.file_id}`, { is_declined })),
+        )
+            .finally(() => state.listing.refresh());
+    try {
+        await set(true);
+        const undo = () => set(false).catch((error) => showError("Couldn't undo that.", error));
+        showToast("Removed from Shared with me.", { title: "Undo", run: undo });
+    } catch (error) {
+        showError("Couldn't remove the share.", error);
+    }
+}
+
+function block({ shared_by, shared_by_user, shared_by_id }) {
+    confirmAction(
+        `Block ${shared_by} (${shared_by_user})?`,
+        "You won't see what they share with you, or their requests for access. You can unblock them in the settings.",
+        "Block",
+        async () => {
+            await api("PUT", `me/blocked-users/${shared_by_id}`);
+            state.listing.refresh();
+        },
+    );
 }
 
 // MARK: Links
@@ -72,37 +116,23 @@ async function copyText(promise) {
     return true;
 }
 
-// The server stores only a public link's hash, so the browser that created the link saves its URL.
-const savedLinkCountMax = 500;
-
-function saveLink(share) {
-    const links = Object.entries({
-        ...loadPreference("links", {}),
-        [share.share_id]: share.share_link,
-    });
-    savePreference("links", Object.fromEntries(links.slice(-savedLinkCountMax)));
-}
-
 async function copyKnownLink(share) {
-    const url = Promise.resolve(loadPreference("links", {})[share.share_id]);
-    if (await copyText(url)) showToast("Link copied.");
+    if (await copyText(Promise.resolve(share.share_link))) showToast("Link copied.");
 }
 
-// Finds an unrestricted view-only link that this browser has created.
+// Finds an unrestricted view-only link whose address the user may see.
 async function knownLink(item) {
     const { items } = await api("GET", `shares?resource_id=${item.file_id}`);
     return items.find((share) =>
         share.kind === "link" && share.resource_id === item.file_id && !share.is_disabled &&
         !share.has_password && !share.expires_at && !share.download_limit && !share.blocked_by &&
-        share.permission === "read" && share.share_id in loadPreference("links", {})
+        share.permission === "read" && share.share_link && !share.is_ended
     );
 }
 
-async function createLink(item, options) {
+function createLink(item, options) {
     const body = { resource_id: item.file_id, permission: "read", ...options };
-    const share = await api("POST", "shares/public", body);
-    saveLink(share);
-    return share;
+    return api("POST", "shares/public", body);
 }
 
 function linkCopiedText({ has_password, permission }) {
@@ -115,7 +145,7 @@ function linkCopiedText({ has_password, permission }) {
 async function copyLink(item, oncreated = () => {}) {
     const known = knownLink(item);
     const url = known.then((share) =>
-        share ? loadPreference("links", {})[share.share_id] : Promise.reject(new Error("no link"))
+        share ? share.share_link : Promise.reject(new Error("no link"))
     );
     const copied = copyText(url).catch(() => false);
     try {
@@ -342,6 +372,7 @@ function shareRow(share, item, isOwnDrive, onchanged) {
         onchanged();
     };
     const notes = [
+        share.is_ended && `ended, because ${share.granted_by} can no longer share it`,
         isInherited && `inherited from “${share.resource_name}”`,
         share.expires_at && `expires ${timeText(share.expires_at)}`,
         share.has_password && "password protected",
@@ -363,7 +394,29 @@ function shareRow(share, item, isOwnDrive, onchanged) {
                 expiry: permission === "none" ? null : share.expires_at,
             }, "shares"),
     }));
+    const changePassword = () =>
+        openDialog(
+            "Link password",
+            (close) =>
+                form(
+                    [field("New password (leave empty for none)", {
+                        name: "password",
+                        autocapitalize: "none",
+                        spellcheck: "false",
+                    })],
+                    "Save",
+                    async ({ password }) => {
+                        await api("PATCH", `shares/${share.share_id}`, {
+                            password: password || null,
+                        });
+                        close();
+                        onchanged();
+                    },
+                ),
+        );
     const changes = [
+        Boolean(share.is_ended) &&
+        { title: "Restore access", icon: "undo", run: () => change("PATCH", { adopt: true }) },
         ...(isLink ? assignablePermissions : permissions).map((permission) => ({
             title: names[permission],
             isChecked: share.permission === permission,
@@ -377,8 +430,14 @@ function shareRow(share, item, isOwnDrive, onchanged) {
             }
         ),
         null,
-        isLink && share.share_id in loadPreference("links", {}) &&
+        Boolean(share.share_link) &&
         { title: "Copy link", icon: "link", run: () => copyKnownLink(share) },
+        isLink &&
+        {
+            title: share.has_password ? "Change password" : "Set password",
+            icon: "lock",
+            run: changePassword,
+        },
         isLink && isOwnDrive && hasRoute("GET shares/{}/log") &&
         {
             title: "Download history",

@@ -2,13 +2,13 @@
 // { api, showError, go(place), openSharing(item) }.
 import { roleNames } from "../sharing/access.js";
 import { openAuditLog } from "../base/lazy-dialogs.js";
-import { sendConfirmed } from "../account/confirm.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
 import { h, icon, iconButton, replaceKeepingFocus } from "../base/dom.js";
 import { sizeText, timeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
 import { openPolicies } from "./policies.js";
+import { openTeamAccess } from "./team-access.js";
 
 const gigabyte = 1e9;
 
@@ -99,6 +99,12 @@ customElements.define(
                 permission && { title: "Members", icon: "people", run: () => this.#members(team) },
                 ["write", "owner"].includes(permission) &&
                 { title: "Trash", icon: "trash", run: () => go({ kind: "trash", team: name }) },
+                permission === "owner" &&
+                {
+                    title: "Who has access",
+                    icon: "link",
+                    run: () => openTeamAccess(team, this.host),
+                },
                 permission === "owner" && {
                     title: "Audit log",
                     icon: "clock",
@@ -155,7 +161,7 @@ customElements.define(
                 "",
                 "Appoint",
                 async (user) => {
-                    await sendConfirmed(this.host.api, "POST", `teams/${name}/managers`, { user });
+                    await this.host.api("POST", `teams/${name}/managers`, { user });
                     this.#load();
                 },
             );

@@ -1,0 +1,31 @@
+// The settings' list of blocked users. It is hidden while it is empty.
+import { h } from "../base/dom.js";
+
+export function blockedUsersSection({ api, showError }) {
+    const list = h("ul.panel-list", {});
+    const section = h("section", { hidden: true }, h("h2", {}, "Blocked users"), list);
+    const row = ({ user_id, name, display_name }) =>
+        h(
+            "li",
+            {},
+            h("div", {}, h("p", {}, `${display_name} (${name})`)),
+            h("button.command", {
+                type: "button",
+                "aria-label": `Unblock ${name}`,
+                onclick: () =>
+                    api("DELETE", `me/blocked-users/${user_id}`).then(
+                        load,
+                        (error) => showError("Couldn't unblock the user.", error),
+                    ),
+            }, "Unblock"),
+        );
+
+    async function load() {
+        const { items } = await api("GET", "me/blocked-users");
+        list.replaceChildren(...items.map(row));
+        section.hidden = items.length === 0;
+    }
+
+    load().catch((error) => showError("Couldn't load the blocked users.", error));
+    return section;
+}

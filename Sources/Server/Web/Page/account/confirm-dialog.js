@@ -1,0 +1,43 @@
+// Changes to credentials, and all that administrators change, need a recent login. An older session
+// logs in again here. The dialog is loaded on demand.
+import { field, form, openDialog } from "../base/dialogs.js";
+import { h } from "../base/dom.js";
+import { codeField, loginChoices } from "./confirm.js";
+import { canUsePasskeys, usePasskey } from "./passkeys.js";
+import { confirmAtProvider } from "./provider-login.js";
+
+// Lets the user log in again in any of the account's ways. Throws if they close the dialog.
+async function confirmLogin(api) {
+    const [user, methods, options] = await Promise.all(
+        ["me", "me/login-methods", "login/options"].map((source) => api("GET", source)),
+    );
+    return new Promise((resolve, reject) => {
+        const done = () => {
+            resolve();
+            dialog.close();
+        };
+        const fields = [
+            field("Your password", {
+                name: "password",
+                type: "password",
+                autocomplete: "current-password",
+            }),
+            user.has_two_factor && codeField(),
+        ];
+        const dialog = openDialog("Confirm that it's you", [
+            h("p", {}, "You logged in a while ago, so this change needs you to log in again."),
+            methods.has_password &&
+            form(fields, "Confirm", (values) => api("POST", "me/confirm", values).then(done)),
+            loginChoices([
+                methods.has_sso && options.url === location.origin &&
+                [`Continue with ${options.sso}`, () => confirmAtProvider().then(done)],
+                methods.passkeys.length > 0 && canUsePasskeys(options) &&
+                ["Use a passkey", () => usePasskey("me/confirm/passkey").then(done)],
+            ]),
+        ]);
+        dialog.addEventListener("close", () => reject({ message: "This needs a recent login." }));
+    });
+}
+
+// This bundle is loaded on demand, so it can't have exports.
+globalThis.cairnConfirmLogin = confirmLogin;

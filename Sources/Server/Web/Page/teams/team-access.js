@@ -1,0 +1,70 @@
+// Everybody who can reach anything in a team drive, for its managers.
+import { errorMessage } from "../api/request.js";
+import { openDialog } from "../base/dialogs.js";
+import { h, replaceKeepingFocus } from "../base/dom.js";
+import { nameOfShare, permissionPhrases } from "../sharing/access.js";
+
+async function allShares(name, api) {
+    const rows = [];
+    let cursor = "";
+    do {
+        const query = cursor && `&cursor=${encodeURIComponent(cursor)}`;
+        const page = await api("GET", `teams/${name}/shares?limit=500${query}`);
+        rows.push(...page.items.flatMap((item) => item.shares.map((share) => ({ item, share }))));
+        cursor = page.cursor;
+    } while (cursor);
+    // Ended shares need a decision, so they come first. The members are on the last page.
+    return rows.reverse().sort((a, b) => Boolean(b.share.is_ended) - Boolean(a.share.is_ended));
+}
+
+export function openTeamAccess({ name, root_folder_id }, { api, showError }) {
+    const list = h("ul.panel-list", {}, h("li.hint", {}, "Loading…"));
+
+    function row({ item, share }) {
+        const who = share.kind === "link" ? "Anyone with the link" : nameOfShare(share);
+        const place = item.file_id === root_folder_id ? "the whole drive" : `“${item.name}”`;
+        const button = (title, method, body) =>
+            h("button.command", {
+                type: "button",
+                "aria-label": `${title}: ${who}, ${place}`,
+                onclick: () =>
+                    api(method, `shares/${share.share_id}`, body).then(load, (error) =>
+                        showError("Couldn't save the change.", error)),
+            }, title);
+        const notes = [
+            share.is_ended
+                ? `Ended, because ${share.granted_by} can no longer share it`
+                : `Shared by ${share.granted_by}`,
+            share.members?.join(", "),
+        ];
+        return h(
+            "li",
+            {},
+            h(
+                "div",
+                {},
+                h(
+                    "p",
+                    {},
+                    share.is_ended
+                        ? `${who}: ${place}`
+                        : `${who} ${permissionPhrases[share.permission]}: ${place}`,
+                ),
+                h("p.hint", {}, notes.filter(Boolean).join(" · ")),
+            ),
+            Boolean(share.is_ended) && button("Restore", "PATCH", { adopt: true }),
+            button("Remove", "DELETE"),
+        );
+    }
+
+    async function load() {
+        try {
+            replaceKeepingFocus(list, (await allShares(name, api)).map(row));
+        } catch (error) {
+            list.replaceChildren(h("li", { role: "alert" }, errorMessage(error)));
+        }
+    }
+
+    openDialog(`Who has access to “${name}”`, [list]);
+    load();
+}

@@ -1,0 +1,227 @@
+"""Access that one user has passed on to another, and the shares that reach a user."""
+
+import os
+import time
+import urllib.parse
+
+import pytest
+
+from clients.test_nextcloud import ocs
+from harness.accounts import MIB, Account
+from harness.cluster import create_team
+from harness.waiting import eventually
+from teams.members import Member, admin_command, unique
+from teams.test_credentials import new_token
+
+SHARES = "apps/files_sharing/api/v1/shares"
+
+
+@pytest.fixture
+def app_user(tmp_path):
+    return Account(tmp_path / "user")
+
+
+def share(user, item, recipient, permission="write"):
+    name = recipient if isinstance(recipient, str) else recipient.name
+    return user.api("POST", "shares", {"resource_id": item, "share_with": [name], "permission": permission})["share_id"]
+
+
+def remove(manager, root, member):
+    shares = manager.api("GET", f"shares?resource_id={root}")["items"]
+    manager.api("DELETE", "shares/" + next(item["share_id"] for item in shares if item["name"] == member.name))
+
+
+def reads(user, item):
+    return user.refusal("GET", f"files/{item}") is None
+
+
+def group_of(admin, *members):
+    name = unique("group")
+    number = admin.api("POST", "admin/groups", {"name": name})["group_id"]
+    paths = [f"admin/groups/{number}/members/{member.api('GET', 'me')['user_id']}" for member in members]
+    for path in paths:
+        admin.api("PUT", path)
+    return f"group:{name}", paths
+
+
+def guest_status(user, path):
+    return (user.refusal("GET", path, headers={"Authorization": ""}) or [200])[0]
+
+
+@pytest.mark.smoke
+def test_what_a_removed_member_has_shared_ends_unless_a_manager_adopts_it(admin, anna, ben):
+    deputy, friend, newcomer = Member(), Member(), Member()
+    name, root = create_team(admin, anna, write=ben, owner=deputy)
+    plans, notes = anna.create_folder("plans", root), anna.create_folder("notes", root)
+    share(ben, plans, group_of(admin, ben)[0])
+    to_friend = share(ben, plans, friend)
+    share(friend, plans, group_of(admin, ben, friend)[0])
+    share(anna, notes, ben)
+    share(deputy, notes, deputy, "owner")
+    share(deputy, root, newcomer, "read")
+
+    remove(anna, root, ben)
+    remove(anna, root, deputy)
+    assert [reads(user, item) for user in (ben, friend, deputy) for item in (plans, notes)] == [False] * 6
+    assert reads(newcomer, plans)
+
+    listed = [found for item in anna.api("GET", f"teams/{name}/shares")["items"] for found in item["shares"]]
+    assert [bool(found.get("is_ended")) for found in listed].count(True) == 5
+    assert sorted(found["members"] for found in listed if "members" in found and len(found["members"]) == 1) == [[ben.name]]
+    assert newcomer.refusal("GET", f"teams/{name}/shares")[0] == 403
+    assert "ended" in anna.cairn("team", "shares", name)
+    anna.api("PATCH", f"shares/{to_friend}", {"adopt": True})
+    assert reads(friend, plans) and not reads(ben, plans)
+
+
+@pytest.mark.parametrize("how", [pytest.param("group", marks=pytest.mark.smoke), "disable"])
+def test_shares_end_when_the_cluster_takes_their_creators_access_away(admin, anna, ben, team, how):
+    group, (membership,) = group_of(admin, ben)
+    friend, plans = Member(), anna.create_folder("plans", team["root_folder_id"])
+    share(anna, team["root_folder_id"], group)
+    share(ben, plans, friend)
+    assert reads(friend, plans)
+    admin.api("DELETE", membership) if how == "group" else admin_command("user", "disable", ben.name)
+    eventually(lambda: not reads(friend, plans), seconds=15)
+
+
+def test_managers_hear_who_joins_their_team_through_a_group(admin, anna, ben, team):
+    group, (membership,) = group_of(admin, ben)
+    admin.api("DELETE", membership)
+    share(anna, team["root_folder_id"], group)
+    member = Member()
+    admin.api("PUT", membership.rsplit("/", 1)[0] + "/" + member.api("GET", "me")["user_id"])
+    eventually(lambda: f"{member.name} joined" in str(anna.api("GET", "notifications")), seconds=15)
+
+
+def test_containment_ends_the_intruders_shares(admin, anna, ben, team):
+    old, new = anna.create_folder("old"), anna.create_folder("new")
+    share(anna, old, ben)
+    link = anna.api("POST", "shares/public", {"resource_id": old, "password": "secret"})
+    time.sleep(1.1)
+    since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    share(anna, new, ben)
+    share(anna, team["root_folder_id"], ben, "owner")
+    anna.api("PATCH", f"shares/{link['share_id']}", {"password": None})
+    admin.api("POST", f"admin/users/{anna.api('GET', 'me')['user_id']}/contain", {"since": since})
+    eventually(lambda: not reads(ben, new) and not reads(ben, team["root_folder_id"]), seconds=15)
+    admin_command("user", "enable", anna.name)
+    assert reads(ben, old) and guest_status(ben, f"files/{old}?link={link['short_code']}") == 404
+
+
+@pytest.mark.smoke
+def test_a_folder_with_a_hidden_part_is_not_deleted_moved_or_passed_on(admin, anna, ben):
+    _, root = create_team(admin, anna, write=ben)
+    hr, public = anna.create_folder("hr", root), anna.create_folder("public", root)
+    salaries = anna.create_folder("salaries", hr)
+    friend, link = Member(), ben.api("POST", "shares/public", {"resource_id": hr, "permission": "write"})["short_code"]
+    share(ben, hr, friend)
+    share(anna, salaries, ben, "none")
+    assert ben.refusal("DELETE", f"files/{hr}") == (403, "forbidden")
+    assert ben.refusal("PATCH", f"files/{hr}", {"parent_folder_id": public}) == (403, "forbidden")
+    assert ben.refusal("POST", "shares", {"resource_id": hr, "share_with": [friend.name]}) == (403, "forbidden")
+    assert not reads(friend, salaries)
+    assert [guest_status(anna, f"files/{item}?link={link}") for item in (hr, salaries)] == [200, 404]
+    assert anna.names(hr) == ["salaries"]
+
+
+def test_a_download_ends_with_its_share(anna, app_user):
+    file = anna.put("root", "large", os.urandom(40 * MIB))
+    granted = share(anna, file, app_user, "read")
+    with app_user.open("GET", f"/api/v1/files/{file}/download", headers={"Authorization": f"Bearer {app_user.token}"}) as response:
+        count = len(response.read(MIB))
+        anna.api("DELETE", f"shares/{granted}")
+        time.sleep(5.5)
+        while part := response.read1(MIB):
+            count += len(part)
+    assert count < 30 * MIB
+
+
+def test_a_request_that_is_held_open_ends_with_its_token(app_user):
+    def body():
+        yield b'{"name": "late", '
+        time.sleep(0.5)
+        app_user.api("DELETE", "me/tokens/" + next(
+            item["token_id"] for item in app_user.api("GET", "me/tokens")["items"] if item["kind"] == "program"))
+        time.sleep(5.5)
+        yield b'"parent_folder_id": "root"}'
+
+    reply = app_user.request("POST", "/api/v1/folders", body(), {"Authorization": f"Bearer {app_user.app_password}"})
+    assert reply.status == 401 and app_user.names("root") == []
+
+
+def shared_names(user):
+    reply = user.dav("PROPFIND", "Shared with me", headers={"Depth": "1"})
+    hrefs = [] if reply.status == 404 else [element.text for element in reply.xml.iter("{DAV:}href")][1:]
+    return sorted(urllib.parse.unquote(href.rstrip("/").rsplit("/", 1)[1]) for href in hrefs)
+
+
+@pytest.mark.smoke
+def test_a_name_under_shared_with_me_never_passes_to_another_share(admin, anna, ben, app_user):
+    name, root = create_team(admin, anna)
+    trap, plans = ben.create_folder(name), anna.create_folder("plans")
+    share(ben, trap, app_user)
+    first = share(anna, plans, app_user)
+    eventually(lambda: len(shared_names(app_user)) == 2)
+    share(anna, root, app_user)
+    eventually(lambda: len(shared_names(app_user)) == 3)
+    assert app_user.dav("PUT", f"Shared with me/{name}/secret", b"x").status == 201
+    assert (anna.names(root), ben.names(trap)) == (["secret"], [])
+
+    share(ben, ben.create_folder("plans"), app_user)
+    anna.api("DELETE", f"shares/{first}")
+    eventually(lambda: shared_names(app_user) == sorted([name, f"{name} ({ben.name})", f"plans ({ben.name})"]), seconds=15)
+
+
+@pytest.mark.smoke
+def test_a_user_declines_a_share_and_blocks_its_sender(admin, ben, app_user):
+    group, _ = group_of(admin, app_user)
+    direct, common = ben.create_folder("direct"), ben.create_folder("common")
+    share(ben, direct, app_user)
+    share(ben, common, group)
+    eventually(lambda: shared_names(app_user) == ["common", "direct"])
+    app_user.api("PATCH", f"shared-with-me/{common}", {"is_declined": True})
+    assert shared_names(app_user) == ["direct"]
+    assert [item["name"] for item in app_user.api("GET", "shared-with-me?declined=true")["items"]] == ["common"]
+    blocked = f"me/blocked-users/{ben.api('GET', 'me')['user_id']}"
+    app_user.api("PUT", blocked)
+    share(ben, ben.create_folder("more"), app_user)
+    assert app_user.api("GET", "shared-with-me")["items"] == []
+    assert [user["name"] for user in app_user.api("GET", "me/blocked-users")["items"]] == [ben.name]
+    app_user.api("DELETE", blocked)
+    eventually(lambda: shared_names(app_user) == ["direct", "more"])
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("kind", ["read", "comment", "write", "upload", "user"])
+def test_writing_back_what_was_read_changes_nothing(app_user, ben, kind):
+    folder = app_user.create_folder("box")
+    body = {"resource_id": folder, "expiry": "2099-01-31T12:34:56.789Z"}
+    if kind == "user":
+        made = app_user.api("POST", "shares", body | {"share_with": [ben.name], "permission": "comment"})
+    else:
+        made = app_user.api("POST", "shares/public", body | {"permission": kind, "password": "secret"})
+    path = f"shares/{made['share_id']}"
+    before, trail = app_user.api("GET", path), app_user.api("GET", "audit")["items"]
+    fields = {"permission", "download_limit", "is_disabled", "upload_limit", "upload_file_limit"} & set(before)
+    app_user.api("PATCH", path, {name: before[name] for name in fields} | {"expiry": before["expires_at"]})
+    (shown,) = ocs(app_user, "GET", SHARES, path="/box")
+    ocs(app_user, "PUT", f"{SHARES}/{shown['id']}", password=shown["password"] or "", expireDate=shown["expiration"],
+        permissions=shown["permissions"], note=shown["note"], label=shown["label"], hideDownload="false")
+    assert (app_user.api("GET", path), app_user.api("GET", "audit")["items"]) == (before, trail)
+    if kind != "user":
+        assert app_user.api("POST", f"links/{made['short_code']}/open", {"password": "secret"})["key"]
+        assert (before["short_code"], shown["url"]) == (made["short_code"], made["share_link"])
+
+
+@pytest.mark.smoke
+def test_only_its_creator_and_owners_see_a_links_code(admin, anna, ben):
+    other, viewer = Member(), Member()
+    _, root = create_team(admin, anna, write=ben, read=viewer)
+    share(anna, root, other)
+    folder = anna.create_folder("box", root)
+    made = ben.api("POST", "shares/public", {"resource_id": folder})
+    reader = new_token(ben, is_read_only=True)
+    codes = [user.api("GET", f"shares/{made['share_id']}").get("short_code") for user in (ben, anna, other, viewer, reader)]
+    assert codes == [made["short_code"]] * 2 + [None] * 3
+    assert made["short_code"] not in str(admin.api("GET", "admin/links?limit=1000"))

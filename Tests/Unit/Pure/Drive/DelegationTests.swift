@@ -1,0 +1,107 @@
+import Drive
+import DriveModel
+import KeyValue
+import Schema
+import Testing
+
+/// A drive whose owner has shared a folder with an editor. One command checks only a few grants.
+@Suite struct DelegationTests {
+    private let (editor, friend): (UInt64, UInt64) = (21, 22)
+    private var shard: Shard
+    private let owner: UInt64
+    private let folder: UInt64
+
+    init() throws {
+        var limits = Limits()
+        limits.delegationWorkMax = 300
+        shard = try Shard(limits: limits)
+        owner = shard.actor.user
+        folder =
+            try shard.done(
+                .create(
+                    CreateItem(
+                        parent: .item(WellKnownItem.root), name: "a", kind: .folder,
+                        onClash: .refuse)))[0].item ?? 0
+        try share(with: editor, by: owner)
+    }
+
+    private mutating func share(
+        with user: UInt64, by creator: UInt64, on item: UInt64? = nil, role: AccessRole = .editor,
+        expires: UInt64? = nil
+    ) throws {
+        shard.actor.user = creator
+        _ = try shard.done(
+            .grantAccess(
+                GrantAccess(
+                    item: .item(item ?? folder), principal: Principal(kind: .user, number: user),
+                    role: role, expires: expires)))
+    }
+
+    private mutating func revoke(_ user: UInt64) throws {
+        shard.actor.user = owner
+        _ = try shard.done(
+            .revokeAccess(
+                RevokeAccess(item: .item(folder), principal: Principal(kind: .user, number: user))))
+    }
+
+    private mutating func role(of user: UInt64, on item: UInt64? = nil) throws -> AccessRole? {
+        shard.actor.user = user
+        return try shard.stat(item ?? folder)?.role
+    }
+
+    private mutating func child() throws -> UInt64 {
+        shard.actor.user = owner
+        return try shard.done(
+            .create(CreateItem(parent: .item(folder), name: "b", kind: .folder, onClash: .rename)))[
+                0
+            ].item ?? 0
+    }
+
+    @Test mutating func `users who share with each other lose their access together`() throws {
+        let child = try child()
+        try share(with: friend, by: editor, on: child)
+        try share(with: editor, by: friend, on: child)
+        try revoke(editor)
+        #expect(try [role(of: editor, on: child), role(of: friend, on: child)] == [nil, nil])
+        // Access that returns revives nothing.
+        try share(with: editor, by: owner)
+        #expect(try role(of: friend, on: child) == nil)
+    }
+
+    @Test mutating func `sweeps end the grants that one command can't`() throws {
+        let users = Array(100..<160 as Range<UInt64>)
+        for user in users { try share(with: user, by: editor) }
+        try revoke(editor)
+        try #require(users.contains { try role(of: $0) != nil })
+        for _ in 0..<40 { _ = try shard.apply(.sweep(SweepDrives())) }
+        #expect(try users.allSatisfy { try role(of: $0) == nil })
+    }
+
+    @Test mutating func `an ended grant still restricts`() throws {
+        let child = try child()
+        try share(with: friend, by: owner, role: .owner)
+        try share(with: editor, by: friend, on: child, role: .viewer)
+        try revoke(friend)
+        #expect(try role(of: editor, on: child) == .viewer)
+        try revoke(editor)
+        #expect(try role(of: editor, on: child) == nil)
+    }
+
+    @Test mutating func `a grant lasts no longer than its creator's shortened access`() throws {
+        try share(with: friend, by: editor)
+        try share(with: editor, by: owner, expires: shard.time + 1_000_000)
+        #expect(try role(of: friend) == .editor)
+        shard.time += 2_000_000
+        #expect(try role(of: friend) == nil)
+    }
+
+    @Test mutating func `the grants of a disabled account end, and the owner's stay`() throws {
+        try share(with: friend, by: editor)
+        for user in [owner, editor] {
+            let set = SetDelegator(
+                drive: Shard.drive, user: user, row: DelegatorRow(isActive: false))
+            #expect(try shard.apply(.setDelegator(set)).refused == nil)
+        }
+        #expect(try [role(of: editor), role(of: friend)] == [.editor, nil])
+    }
+}
