@@ -6,7 +6,8 @@ import Testing
 
 /// A drive whose owner has shared a folder with an editor. One command checks only a few grants.
 @Suite struct DelegationTests {
-    private let (editor, friend): (UInt64, UInt64) = (21, 22)
+    private let editor: UInt64 = 21
+    private let friend: UInt64 = 22
     private var shard: Shard
     private let owner: UInt64
     private let folder: UInt64
@@ -21,7 +22,8 @@ import Testing
                 .create(
                     CreateItem(
                         parent: .item(WellKnownItem.root), name: "a", kind: .folder,
-                        onClash: .refuse)))[0].item ?? 0
+                        onClash: .refuse))
+            ).item ?? 0
         try share(with: editor, by: owner)
     }
 
@@ -52,9 +54,8 @@ import Testing
     private mutating func child() throws -> UInt64 {
         shard.actor.user = owner
         return try shard.done(
-            .create(CreateItem(parent: .item(folder), name: "b", kind: .folder, onClash: .rename)))[
-                0
-            ].item ?? 0
+            .create(CreateItem(parent: .item(folder), name: "b", kind: .folder, onClash: .rename))
+        ).item ?? 0
     }
 
     @Test mutating func `users who share with each other lose their access together`() throws {
