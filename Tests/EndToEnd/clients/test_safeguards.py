@@ -107,7 +107,8 @@ def test_a_get_can_send_whatever_a_put_accepts(anna, s3, seed):
         if dice.random() < 0.1:
             headers = {f"x-amz-meta-{number:02}": "a" * 115 for number in range(64)}
         put = signer.request("PUT", "box/a", b"text", headers)
-        assert put.status in (200, 400, 431), headers
+        # A name that isn't a token of HTTP can't be signed.
+        assert put.status in (200, 400, 431) or put.status == 403 and odd, headers
         if put.status == 200:
             accepted += 1
             got = signer.request("GET", "box/a")

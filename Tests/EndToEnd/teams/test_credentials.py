@@ -42,7 +42,7 @@ def requests(wanted):
         for method, operation in methods.items():
             path = path.removeprefix("/api/v1").lstrip("/")
             if wanted(method.upper(), path):
-                yield method.upper(), re.sub(r"\{.*?\}", "1", path)
+                yield method.upper(), re.sub(r"\{.*?\}", "1", path.replace("{file_id}", "root"))
 
 
 def is_administrative(method, path):
@@ -145,9 +145,11 @@ def test_the_scim_token_takes_over_no_account_and_no_group(provider, anna, admin
     scim, subject = SCIMClient(), unique("subject")
     scim("PUT", scim.path_of(anna), {"userName": anna.name, "externalId": subject}, status=403)
     made = scim("POST", "Users", {"userName": unique("user"), "externalId": unique("subject")})
+    log_in(provider, anna, sub=made["externalId"])
     scim("PUT", f"Users/{made['id']}", {"userName": made["userName"], "externalId": subject}, status=403)
     name = unique("group")
-    group = "Groups/" + admin.api("POST", "admin/groups", {"name": name})["group_id"]
+    admin.api("POST", "admin/groups", {"name": name})
+    group = "Groups/" + scim.find("Groups", f'displayName eq "{name}"')[0]["id"]
     join = {"op": "add", "path": "members", "value": [{"value": made["id"]}]}
     scim.patch(group, join, status=403)
     scim("DELETE", group, status=403)

@@ -130,6 +130,7 @@ def test_deleted_users_do_not_block_a_change_of_members(scim, method):
 def test_a_leaver_is_logged_out_everywhere_and_the_files_stay(scim, anna, ben, deletes):
     file = anna.put("root", "plan.txt", b"plan")
     anna.api("POST", "shares", {"resource_id": file, "share_with": [ben.name]})
+    admin_command("sso", "adopt", anna.name)
     path = scim.path_of(anna)
     if deletes:
         scim("DELETE", path)
@@ -145,6 +146,7 @@ def test_a_leaver_is_logged_out_everywhere_and_the_files_stay(scim, anna, ben, d
 def test_a_leaver_is_disabled_even_if_the_new_address_is_taken(scim, anna, ben):
     address = f"{ben.name}@example.org"
     admin_command("user", "set", ben.name, "--email", address)
+    admin_command("sso", "adopt", anna.name)
     request = "PUT", scim.path_of(anna), {"userName": anna.name, "active": False, "emails": [{"value": address}]}
     refusal = scim(*request, status=409)
     assert anna.refusal("GET", "me") == (401, "unauthorized")
@@ -167,6 +169,7 @@ def test_only_the_latest_token_works_and_only_for_scim(scim, admin, anna):
 
 def test_an_auditor_can_be_deactivated_but_not_taken_over(scim, anna):
     path = scim.path_of(anna)
+    admin_command("sso", "link", anna.name, anna.name)
     scim.patch(path, {"op": "add", "path": "externalId", "value": anna.name})
     admin_command("user", "set", anna.name, "--auditor")
     scim.patch(path, {"op": "replace", "path": "externalId", "value": unique("intruder")}, status=403)

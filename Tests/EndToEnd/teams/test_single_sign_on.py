@@ -206,9 +206,8 @@ def test_another_issuer_needs_confirmation_and_accounts_can_be_linked_again(prov
     def unlinked():
         return {anna.name, ben.name} & set(json.loads(admin_command("sso", "show", "--json"))["unlinked"])
 
-    scim, other = SCIMClient(), ForgingProvider()
-    link = scim.path_of(ben), {"op": "add", "path": "externalId", "value": ben.name}
-    scim.patch(*link)
+    other = ForgingProvider()
+    admin_command("sso", "link", ben.name, ben.name)
     anna.api(*begin(provider, anna, "me/sso"))
     move = other.issuer, "--client", "cairn", "--credentials", tmp_path / "secret"
     for change in move, ("--subject-claim", "oid"):
@@ -220,8 +219,7 @@ def test_another_issuer_needs_confirmation_and_accounts_can_be_linked_again(prov
     for user in anna, ben:
         admin_command("sso", "unlink", user.name)
     anna.api(*begin(other, anna, "me/sso"))
-    scim.patch(link[0], {"op": "remove", "path": "externalId"})
-    scim.patch(*link)
+    admin_command("sso", "link", ben.name, ben.name)
     assert not unlinked()
     assert account(ben.name)["sso_identity"] == {"issuer": other.issuer, "subject": ben.name}
     assert log_in(other, anna, sub=ben.name).api("GET", "me")["name"] == ben.name

@@ -52,6 +52,7 @@ extension Transaction {
         }
         if let replaced = create.replaces { try redeem(replaced, of: create.account) }
         try makeSpace(for: create)
+        try claim(create.account)
         var token = AccountTokenRow(
             kind: create.kind, hash: create.hash, name: create.name, created: time,
             expires: expires, isReadOnly: create.isReadOnly, origin: origin, method: method,

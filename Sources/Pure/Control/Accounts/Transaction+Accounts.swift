@@ -106,6 +106,7 @@ extension Transaction {
         remove(ControlKeys.credentials(number))
         remove(ControlKeys.login(number))
         try replaceProvisioned(.user, number, with: nil)
+        try claim(number)
         try removeTokens(of: number) { _ in true }
         for group in try groups(of: number) { try removeMember(number, of: group) }
     }

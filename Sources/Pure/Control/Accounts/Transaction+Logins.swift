@@ -25,6 +25,7 @@ extension Transaction {
             try notify(set.account, of: isReset ? .passwordReset : .passwordChanged)
         }
         credentials.password = set.password
+        try claim(set.account)
         try put(credentials, of: set.account)
         var login = try login(of: set.account)
         login.failureCount = 0

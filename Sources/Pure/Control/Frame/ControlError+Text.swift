@@ -301,9 +301,9 @@ extension ControlError: CustomStringConvertible {
             "\(account) is the local administrator, which provisioning can't change; "
                 + "change it with `cairn admin user set`"
         case .notProvisioned:
-            "provisioning didn't create \(name); an administrator can hand it over with `cairn admin sso adopt \(name)`"
+            "provisioning didn't create \(name); an administrator can hand it over with `cairn admin sso adopt \(self.name ?? "")`"
         case .identityFixed:
-            "provisioning can't change who logs in as \(name); an administrator can, with `cairn admin sso link \(name) EXTERNAL_ID`"
+            "provisioning can't change who logs in as \(name); an administrator can, with `cairn admin sso link \(self.name ?? "") EXTERNAL_ID`"
         case .tooManyAccountTokens:
             "\(account) has \(limit) tokens, the most allowed; revoke some"
         case .requestReused:

@@ -57,6 +57,7 @@ internal import Schema
 ///   123  provisioned      | kind (1) | number → ProvisionedRow; kind 0 has the token's SHA-256
 ///   124  provisioned name | kind (1) | 0 and folded name, or 1 and external id → number
 ///   125  pending notice   | subject | event | revision → PendingNotice
+///   126  unclaimed        | account           → nothing: SCIM has created it, and nobody has used it
 enum ControlKeys {
     enum Table: UInt8, CaseIterable {
         case cluster = 0
@@ -112,6 +113,7 @@ enum ControlKeys {
         case provisioned = 123
         case provisionedName = 124
         case pendingNotice = 125
+        case unclaimed = 126
     }
 
     static let cluster = table(.cluster)

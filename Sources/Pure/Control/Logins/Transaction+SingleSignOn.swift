@@ -69,7 +69,11 @@ extension Transaction {
         guard indexes(of: account, number) != indexes(of: before, number) else { return }
         if subject != before.identity?.subject || isSelfLinked {
             account.isSelfLinked = isSelfLinked ? true : nil
-            if subject != nil, before.created != time { try notify(number, of: .identityLinked) }
+            if subject != nil, before.created != time,
+                try bytes(at: ControlKeys.unclaimed(number)) == nil
+            {
+                try notify(number, of: .identityLinked)
+            }
         }
         try removeTokens(of: number) { $0.method == .provider }
         try replace(before, with: account, number)

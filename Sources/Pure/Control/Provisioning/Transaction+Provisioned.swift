@@ -115,6 +115,10 @@ extension Transaction {
 extension ControlKeys {
     static let provisioningToken = table(.provisioned) + [0]
 
+    static func unclaimed(_ account: UInt64) -> [UInt8] {
+        table(.unclaimed) + [UInt8](fixed: account)
+    }
+
     static func provisioned(_ kind: ProvisionedKind) -> [UInt8] {
         table(.provisioned) + [kind.byte]
     }

@@ -10,7 +10,8 @@ package import Schema
 // 3. Deactivating or deleting a user disables the account and revokes all its tokens. Files stay.
 // 4. The provider changes only accounts and groups that it has created, that are linked to the same
 //    user, or that an administrator has handed to it. It never changes the local administrator.
-// 5. It links only an account that has never had a way in. So its token opens nobody's drive.
+// 5. It links only an account that it has created, until that gets a session or a password. So its
+//    token opens nobody's drive.
 extension Transaction {
     func provision(_ command: Provision) throws(Failure) -> ControlAnswer {
         switch command.step {
@@ -58,6 +59,7 @@ extension Transaction {
                 CreateAccount(
                     name: freeName(for: put.row.name, .user), displayName: displayName,
                     email: put.email, isAdministrator: false))
+            self.put(bytes: [], at: ControlKeys.unclaimed(answer.number ?? 0))
         }
         let number = answer.number ?? 0
         try follow(externalID: put.row.externalId, of: number)
@@ -74,10 +76,19 @@ extension Transaction {
         guard let externalID, externalID != former, externalID != linked,
             linked == nil || linked == former
         else { return }
-        guard account.created == time else {
+        guard try bytes(at: ControlKeys.unclaimed(number)) != nil, !account.isAdministrator,
+            account.isAuditor != true
+        else {
             throw refusal(.identityFixed, number, name: account.name)
         }
         try link(number, toSubject: externalID)
+    }
+
+    /// Records that the account may have a user, whose identity the provider can no longer change.
+    func claim(_ number: UInt64) throws(Failure) {
+        if try bytes(at: ControlKeys.unclaimed(number)) != nil {
+            remove(ControlKeys.unclaimed(number))
+        }
     }
 
     /// The account that a new user already has, from a login or from before a deletion.
