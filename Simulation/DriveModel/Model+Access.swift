@@ -267,7 +267,9 @@ extension Model {
         }
     }
 
-    mutating func grant(_ grant: GrantAccess) throws(Refusal) -> DriveResult {
+    mutating func grant(_ grant: GrantAccess, narrowing old: GrantRow? = nil) throws(Refusal)
+        -> DriveResult
+    {
         let number = try shareable(grant.item)
         let isOpenLink = grant.principal.kind == .link && grant.role != .denied
         let isToldWrongly = grant.tell != nil && grant.principal.kind == .link
@@ -285,7 +287,7 @@ extension Model {
         }
         grants.removeAll { Self.isSame($0.principal, grant.principal) }
         items[number]?.grants = grants
-        let depth = try depth(of: grant, isFirm: isFirm, at: number)
+        let depth = try old != nil ? nil : depth(of: grant, isFirm: isFirm, at: number)
         noteDelegator()
         isDelegationCheckDue = true
         grants.append(
@@ -293,6 +295,10 @@ extension Model {
                 principal: grant.principal, role: grant.role, expires: grant.expires,
                 grantedBy: actor.user, granted: time, told: grant.tell,
                 isFirm: isFirm ? true : nil, depth: depth))
+        if var old {
+            (old.role, old.expires) = (grant.role, grant.expires)
+            grants[grants.count - 1] = old
+        }
         try tell(before, grants[grants.count - 1])
         if grants.count > limits.grantCountMax { throw Refusal(code: .tooManyGrants) }
         items[number]?.grants = grants
@@ -326,7 +332,7 @@ extension Model {
     }
 
     mutating func tell(_ before: GrantRow?, _ after: GrantRow?) throws(Refusal) {
-        let after = after?.role == .denied ? nil : after
+        let after = after?.role == .denied || after?.isEnded == true ? nil : after
         if let told = before?.told, told != after?.told { sentCounts[told, default: 0] += 1 }
         guard let told = after?.told else { return }
         if waitingCount >= limits.deliveryCountMax { throw Refusal(code: .outboxFull) }
@@ -409,11 +415,15 @@ extension Model {
         if let expires = update.expires, !Self.isSameSecond(expires.value, old.expires) {
             new.expires = expires.value
         }
-        if update.adopts == true || new.role != old.role || new.expires != old.expires {
+        let isWider =
+            new.role.rawValue > old.role.rawValue || new.expires ?? .max > old.expires ?? .max
+        if update.adopts == true || new.role == .denied || isWider && old.isEnded != true {
             return try grant(new)
         }
         try requireMayChange(old, at: number)
-        return result(number)
+        if isWider { throw Refusal(code: .noGrant) }
+        return try new.role == old.role && new.expires == old.expires
+            ? result(number) : grant(new, narrowing: old)
     }
 
     private static func isSameSecond(_ left: UInt64?, _ right: UInt64?) -> Bool {
@@ -441,11 +451,29 @@ extension Model {
         if let limit = update.downloadCountMax { new.downloadCountMax = limit.value }
         if let isDisabled = update.isDisabled { new.isDisabled = isDisabled }
         if let isUploadOnly = update.isUploadOnly { new.isUploadOnly = isUploadOnly ? true : nil }
-        if update.adopts == true || new != unchanged { return try put(new) }
-        if try requireMayGrant(old.role, at: number).role != .owner, old.isFirm == true {
+        if try requireMayGrant(old.role, at: number).role != .owner,
+            old.isFirm == true || old.grantedBy != actor.user
+        {
             throw Refusal(code: .roleTooHigh)
         }
-        return result(number)
+        guard update.adopts == true || new != unchanged else { return result(number) }
+        var visitor = self
+        let standing = delegators[old.grantedBy]
+        visitor.actor.link = ActorLink(
+            token: update.token, groups: standing?.groups ?? [], domain: standing?.domain)
+        let isWider =
+            new.role.rawValue > old.role.rawValue || new.expires ?? .max > old.expires ?? .max
+            || old.password != nil && new.password != old.password
+            || new.isUploadOnly != unchanged.isUploadOnly
+        let adopts =
+            update.adopts == true || isWider && visitor.isBacked(old, along: way(up: number))
+        let result = try put(new)
+        if !adopts, old.grantedBy != actor.user {
+            links[update.token]?.grantedBy = old.grantedBy
+            links[update.token]?.isFirm = old.isFirm
+            links[update.token]?.changed = old.changed
+        }
+        return result
     }
 
     mutating func remove(_ remove: RemoveLink) throws(Refusal) -> DriveResult {

@@ -244,6 +244,12 @@ extension Model {
             item.parent = try folder(parent)
         } else {
             item.parent = way(up: mark.parent).contains(1) ? mark.parent : 1
+            let wasHidden = formerWay(up: number).dropFirst().contains {
+                $0 != 1 && live($0).contains { $0.role == .denied }
+            }
+            if item.parent != mark.parent, items[1]?.grants.isEmpty == false, wasHidden {
+                throw Refusal(code: .accessKept)
+            }
         }
         try requireMayMove(from: formerWay(up: number), to: item.parent)
         try checkDepth(item.parent, item.height)

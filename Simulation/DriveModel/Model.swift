@@ -376,7 +376,10 @@ package struct Model {
         // `NoticeJobTests` covers this operation.
         case .recordReads, .recordTakeout, .setPolicy, .setRetention:
             throw Refusal(code: .malformed)
-        case .changeNotices, .changeIncomingShares: throw Refusal(code: .malformed)
+        case .changeNotices: throw Refusal(code: .malformed)
+        // The names of incoming shares change no item and no access.
+        case .changeIncomingShares:
+            return made.count < answered.count ? answered[made.count] : DriveResult()
         case .seeNotices:
             if actor.user != owner { throw Refusal(code: .noDrive) }
             return DriveResult()

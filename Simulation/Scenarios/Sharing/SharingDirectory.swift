@@ -167,7 +167,8 @@ final class SharingDirectory: ControlClient, @unchecked Sendable {
             drive: Self.drive(of: account), rewindTime: rewindTime)
         if let hash = query.token, let token {
             let row = AccountTokenRow(
-                kind: .program, hash: hash, name: "", created: 0, isReadOnly: token.isReadOnly)
+                kind: .program, hash: hash, name: "", created: 0, isReadOnly: token.isReadOnly,
+                isAdministrative: true)
             answer.token = AccountTokenInfo(token: 1, row: row)
         }
         return .account(answer)

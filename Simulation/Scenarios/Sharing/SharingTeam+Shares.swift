@@ -65,7 +65,9 @@ extension SharingTeam {
         if mayExpire, let imminent { expires = imminent }
         let actions = recipients.map { [expires] _, principal -> DriveOperationAction in
             let nearest = inherited.first { $0.principal == principal }
-            let kept = nearest?.role == .denied || role?.stored == .denied ? nil : nearest
+            let kept =
+                nearest?.role == .denied || nearest?.isEnded == true && nearest?.role == .owner
+                    || role?.stored == .denied ? nil : nearest
             let list = directory.shareList(of: principal)
             return .grantAccess(
                 GrantAccess(
@@ -208,7 +210,8 @@ extension SharingTeam {
                 isDisabled: settings.isDisabled == true,
                 isUploadOnly: settings.access == .uploadOnly ? true : nil,
                 uploadByteCountMax: settings.uploadLimit ?? nil,
-                uploadFileCountMax: settings.uploadFileLimit ?? nil)
+                uploadFileCountMax: settings.uploadFileLimit ?? nil,
+                sealedCode: after.links[token]?.sealedCode)
             return [DriveOperation(action: .putLink(put))]
         }
         intention.answer = { view, _ in [view.line(ofLink: token), code] }

@@ -77,7 +77,7 @@ package struct Drive: Sendable {
                 }
             case .setDelegator(let set):
                 try change(set.drive, time: time, on: state, ancestors) { (drive) throws(Failure) in
-                    try drive.putDelegator(set.row, set.user)
+                    try drive.setDelegator(set)
                 }
             case .setRetention(let set):
                 try change(set.drive, time: time, on: state, ancestors) { (drive) throws(Failure) in

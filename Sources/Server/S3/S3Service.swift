@@ -62,6 +62,7 @@ package final class S3Service: ProtocolService {
             var caller = caller
             caller.isPresigned = lifetime != nil
             let call = try S3Call(request, origin, head, payload, caller, ticket)
+            call.lifetime = lifetime
             try call.checkExpectedOwner()
             call.caller = try await files.caller(inBucket: head.bucket, caller)
             if let lifetime {

@@ -292,7 +292,12 @@ struct UserCommands {
         let step =
             "\(found.row.name) gets a new password, and every other way in is closed"
         guard try await admin.change(.setPassword(set), step) != nil else { return }
-        await say(password, of: found.account, at: page, "Reset the password of \(found.row.name).")
+        await say(
+            password, of: found.account, at: page,
+            "Reset the password of \(found.row.name)."
+                + (found.row.hasSecondFactor
+                    ? " Its second factor stays; if that is lost or an intruder's, run `cairn admin user set \(found.row.name) --disable-two-factor`."
+                    : ""))
     }
 
     private func set() async throws {

@@ -72,6 +72,7 @@ struct SharingCommands {
             ], arguments: [FileCommands.one],
             sections: [
                 HelpSection("Options", [with, permission, expires, forever, revoke]),
+                APITokenCommands.confirmation,
                 FileCommands.connection,
             ],
             action: CommandAction { try SharingCommands($0).share() }),
@@ -155,7 +156,7 @@ struct SharingCommands {
         }
         if let names = settings[Self.revoke] { try revokeShares(names, on: item) }
         if let names = settings[Self.with] {
-            try client.call(
+            try APITokenCommands(settings).call(
                 API.CreateShares {
                     ($0.item, $0.recipients) = (item.id, names)
                     $0.permission = settings[Self.permission]?.value

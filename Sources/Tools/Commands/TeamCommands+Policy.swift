@@ -22,7 +22,10 @@ extension TeamCommands {
         examples: [
             Example("cairn team policy design links.max-age 7d", "Ends each link after a week.")
         ], arguments: [name, setting, value],
-        sections: [HelpSection("Options", [FileCommands.dryRun]), FileCommands.connection],
+        sections: [
+            HelpSection("Options", [FileCommands.dryRun]), APITokenCommands.confirmation,
+            FileCommands.connection,
+        ],
         action: CommandAction { try TeamCommands($0).policy() })
 
     private func policy() throws {
@@ -34,7 +37,8 @@ extension TeamCommands {
             guard !settings[FileCommands.dryRun] else {
                 return settings.plan(["set \(setting) of team:\(name) to \(text)"])
             }
-            try client.call(API.UpdateTeamPolicy { ($0.team, $0.policy) = (name, change) })
+            try APITokenCommands(settings).call(
+                API.UpdateTeamPolicy { ($0.team, $0.policy) = (name, change) })
         }
         let found = try client.call(API.GetPolicies { $0.item = root })
         var table = Table(["setting", "cluster", "team", "in effect"])

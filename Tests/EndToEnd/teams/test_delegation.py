@@ -225,3 +225,61 @@ def test_only_its_creator_and_owners_see_a_links_code(admin, anna, ben):
     codes = [user.api("GET", f"shares/{made['share_id']}").get("short_code") for user in (ben, anna, other, viewer, reader)]
     assert codes == [made["short_code"]] * 2 + [None] * 3
     assert made["short_code"] not in str(admin.api("GET", "admin/links?limit=1000"))
+
+
+def test_an_intruders_manager_cant_hide_their_origin(admin, anna, ben):
+    _, root = create_team(admin, anna)
+    second, body = Member(), {"resource_id": root, "share_with": [ben.name], "permission": "owner"}
+    assert new_token(anna).refusal("POST", "shares", body) == (403, "session_required")
+    time.sleep(1.1)
+    since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    share(anna, root, ben, "owner")
+    share(ben, root, second, "owner")
+    remove(second, root, ben)
+    share(second, root, ben, "owner")
+    remove(ben, root, anna)
+    admin.api("POST", f"admin/users/{anna.api('GET', 'me')['user_id']}/contain", {"since": since})
+    eventually(lambda: not reads(ben, root) and not reads(second, root), seconds=15)
+
+
+def test_a_token_changes_no_policy(anna, team):
+    assert new_token(anna).refusal("PATCH", f"teams/{team['name']}/policies", {"trash.time": 1}) == (403, "session_required")
+
+
+@pytest.mark.smoke
+def test_only_the_owner_gives_a_folder_a_name_that_stands_for_other_drives(anna, ben):
+    folder = anna.create_folder("a")
+    share(anna, folder, ben)
+    for name in "Shared with me", "team--design":
+        assert ben.refusal("PATCH", f"files/{folder}", {"name": name}) == (400, "name_reserved")
+        anna.api("PATCH", f"files/{folder}", {"name": name})
+
+
+def test_the_trash_opens_no_hidden_folder(admin, anna, ben):
+    _, root = create_team(admin, anna, write=ben)
+    hr = anna.create_folder("hr", root)
+    salaries = anna.create_folder("salaries", hr)
+    pay = anna.put(salaries, "pay", b"text")
+    share(anna, salaries, ben, "none")
+    for item in pay, salaries:
+        anna.api("DELETE", f"files/{item}")
+    assert ben.refusal("POST", "shares", {"resource_id": hr, "share_with": [Member().name]}) == (403, "forbidden")
+    assert anna.refusal("POST", f"files/{pay}/restore", {})[1] == "access_kept"
+
+
+def test_restricting_a_share_doesnt_adopt_it(admin, anna, ben):
+    friend, other = Member(), Member()
+    _, root = create_team(admin, anna, write=ben)
+    share(anna, root, other)
+    folder = anna.create_folder("a", root)
+    grant, link = f"shares/{share(ben, folder, friend)}", ben.api("POST", "shares/public", {"resource_id": folder})
+    path, visit = f"shares/{link['share_id']}", f"files/{folder}?link={link['short_code']}"
+    assert other.refusal("PATCH", path, {"permission": "write"}) == (403, "role_too_high")
+    anna.api("PATCH", grant, {"permission": "comment"})
+    anna.api("PATCH", path, {"download_limit": 9})
+    remove(anna, root, ben)
+    anna.api("PATCH", grant, {"permission": "read"})
+    anna.api("PATCH", path, {"permission": "write"})
+    assert not reads(friend, folder) and guest_status(anna, visit) == 404
+    anna.api("PATCH", path, {"adopt": True})
+    assert guest_status(anna, visit) == 200

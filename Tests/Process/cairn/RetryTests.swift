@@ -35,6 +35,8 @@ import Testing
     private static let comment = #"POST files/{file_id}/comments {"text":"hello"}"#
     private static let share = #"POST shares {"resource_id":"{file_id}","share_with":["zoe"]}"#
     private static let link = #"POST shares/public {"resource_id":"{file_id}"}"#
+    private static let block = "PUT me/blocked-users/{user_id}"
+    private static let unblock = "DELETE me/blocked-users/{user_id}"
     private static let revoke = "DELETE shares/{share_id}"
     private static let device = #"POST devices/register {"device_name":"phone"}"#
     private static let token = #"POST me/tokens {"name":"program"}"#
@@ -125,6 +127,9 @@ import Testing
         Case(send: #"POST me/access-keys {"name":"backup"}"#),
         Case(send: #"POST me/login-flows {"flow":"{flow}"}"#),
         Case(before: token, "GET me/tokens", send: "DELETE me/tokens/{token_id}"),
+        Case(before: account, send: block, between: unblock),
+        Case(before: account, send: unblock, between: block),
+        Case(send: #"PATCH shared-with-me/{file_id} {"is_declined":false}"#),
         Case(send: "DELETE me/sso"), Case(send: "DELETE admin/sso"),
         Case(send: "DELETE me/push", between: subscribe),
         Case(send: subscribe, between: "DELETE me/push"),
@@ -202,7 +207,7 @@ import Testing
         "PUT admin/sso", "POST admin/sso/check", "POST login/sso", "POST login/sso/finish",
         "POST login/sso/logout", "POST me/sso", "POST me/confirm/sso", "POST login/passkey",
         "POST login/passkey/finish", "POST me/confirm/passkey", "POST me/passkeys/challenge",
-        "POST me/passkeys", "DELETE me/passkeys/{passkey_id}",
+        "POST me/confirm", "POST me/passkeys", "DELETE me/passkeys/{passkey_id}",
     ]
 
     @Test func `a retry through another node gets the first answer, and changes nothing`() throws {
@@ -484,15 +489,23 @@ import Testing
         func state() throws -> [String] {
             try [
                 "activity?limit=1", "me", "me/tokens", "devices", "notifications",
-                "me/notification-settings", "me/push", "admin/users",
+                "me/notification-settings", "me/blocked-users", "me/push", "admin/users",
                 "admin/groups", "admin/teams", "admin/domains",
             ].map { path in
                 let answer = try send("GET " + path)
                 #expect(answer.status == 200, "\(path): \(answer)")
-                // These values decrease in the background, some time after a file is deleted.
-                return answer.body.replacing(/"(used|metadata|file_count)":\d+/, with: "")
-                    // Sealing makes each cursor different.
-                    .replacing(/"(sync_)?cursor":"[^"]*"/, with: "")
+                // Security notifications arrive in the background.
+                if path == "notifications",
+                    case .array(let items) = try answer.json["items"]?.content
+                {
+                    return items.filter { $0["type"]?.string != "security" }.map(\.text).joined()
+                }
+                // These values change in the background, some time after a request.
+                return answer.body.replacing(
+                    /"(used|metadata|file_count|unread_count)":\d+/, with: ""
+                )
+                // Sealing makes each cursor different.
+                .replacing(/"(sync_)?cursor":"[^"]*"/, with: "")
             }
         }
 

@@ -137,7 +137,7 @@ import Testing
         (viewers.union([.administrator]), "GET teams/{name}"),
         (viewers, "GET teams/{name}/trash"),
         ([.owner], #"PATCH teams/{name}/policies {"links.allowed":false}"#),
-        ([.owner], "GET teams/{name}/audit\nDELETE teams/{name}/trash"),
+        ([.owner], "GET teams/{name}/audit\nGET teams/{name}/shares\nDELETE teams/{name}/trash"),
         (
             [.administrator],
             """
@@ -150,6 +150,7 @@ import Testing
             GET admin/users
             POST admin/users {"name":"{name}"}
             PATCH admin/users/{user_id} {}
+            GET admin/users/{user_id}/credentials
             GET admin/alerts
             GET admin/users/{user_id}/rewinds
             POST admin/users/{user_id}/contain {}
@@ -202,6 +203,12 @@ import Testing
             PUT me/two-factor {}
             POST me/two-factor/remove {}
             GET me/tokens
+            GET me/credentials
+            POST me/confirm {}
+            GET me/blocked-users
+            PUT me/blocked-users/{user_id}
+            DELETE me/blocked-users/{user_id}
+            PATCH shared-with-me/{file_id} {}
             POST me/tokens {"name":"program"}
             POST me/access-keys {"name":"backup"}
             GET me/push

@@ -50,7 +50,7 @@ extension API {
         package static let definition = OperationDefinition(
             .patch, "teams/{name}/policies",
             "Tighten the policies of a team that you manage. With null, it follows the cluster.",
-            access: .write)
+            access: .recentLogin)
 
         package var team = ""
         package var policy = Policy()

@@ -61,6 +61,7 @@ extension Transaction {
             tokens.append(number)
         }
         for token in tokens { try removeToken(token) }
+        remove(ControlKeys.provisioningToken)
         var accounts: [UInt64] = []
         // Lift the limit on rows read: a restore runs once, before the cluster serves requests, and
         // has to visit every account.

@@ -8,7 +8,8 @@ package import Schema
 // 2. Each has a depth, and only grants of a lower depth support it. So users who have shared with
 //    themselves or with each other don't keep their access that way.
 // 3. A grant to a member of the team ends with the membership.
-// 4. Any grant ends if an intruder may have made it.
+// 4. Any grant ends if an intruder may have made it. If an intruder has made somebody a manager, all
+//    memberships since then end, because managers can add each other again to hide their origin.
 // 5. The command that takes access away also ends what depended on it. In a drive with thousands of
 //    grants, sweeps finish that work. No limit refuses the command because of it.
 // 6. The drive stores each creator's groups and status. The control group's leader updates them.
@@ -60,6 +61,22 @@ extension Transaction {
         guard try delegator(user) != row else { return }
         try put(row, at: keys.delegator(user))
         wantsDelegationCheck = true
+    }
+
+    /// Stores what the control group says about a user. The row of user 0 has the periods in which all
+    /// new memberships are suspect (invariant 4).
+    func setDelegator(_ set: SetDelegator) throws(Failure) {
+        let known = try delegator(set.user)?.periods.map(\.since) ?? []
+        let appointed = try counter(keys.appointed(by: set.user))
+        for period in set.row.periods
+        where !known.contains(period.since) && appointed > 0 && period.since <= appointed {
+            let periods =
+                try (delegator(0)?.periods ?? []) + [
+                    SuspectPeriod(since: period.since, until: time)
+                ]
+            try putDelegator(DelegatorRow(isActive: false, periods: Array(periods.suffix(8))), 0)
+        }
+        try putDelegator(set.row, set.user)
     }
 
     /// Whether a link's creator has lost the right to it, as far as the drive knows.
@@ -123,16 +140,13 @@ extension Transaction {
     private func review(_ grant: GrantRow, on number: UInt64, by maker: DelegatorRow)
         throws(Failure) -> Bool
     {
-        let isSuspect = maker.wasSuspect(at: grant.granted)
+        var isSuspect = maker.wasSuspect(at: grant.granted)
+        if !isSuspect, number == WellKnownItem.root, drive.team != nil {
+            isSuspect = try delegator(0)?.wasSuspect(at: grant.granted) == true
+        }
         guard grant.givesAccess, !isOver(grant.expires), isSuspect || grant.depth != nil,
             try item(number) != nil, case let walk = try walk(from: number), !walk.isDoomed
         else { return false }
-        // A team keeps its last manager, until an administrator has appointed another.
-        if number == WellKnownItem.root,
-            drive.team?.managers.map({ Principal.user($0.user) }) == [grant.principal]
-        {
-            return false
-        }
         var right: AccessRight?
         if !isSuspect, maker.isActive,
             try grant.isForMember != true ? true : isMember(grant.principal)
@@ -193,9 +207,10 @@ extension Drive {
                 drive: found.drive, actor: Actor(user: 0), time: 0, limits, on: state, nil,
                 even: [.notServed, .unmade, .deleted])
             let table = rows.keys.table(.delegator)
-            let after = found.drive == query.first ? query.after.map { [UInt8](fixed: $0) } : nil
+            // User 0 is no account.
+            let after = [UInt8](fixed: found.drive == query.first ? query.after ?? 0 : 0)
             for pair in try rows.rows(
-                behind: table, after: after ?? [], countMax: 100 - answer.delegators.count)
+                behind: table, after: after, countMax: 100 - answer.delegators.count)
             {
                 var reader = KeyReader(pair.key[...])
                 guard let user = reader.fixed() else {

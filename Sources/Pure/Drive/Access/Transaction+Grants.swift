@@ -15,8 +15,11 @@ internal import Schema
 // 5. An item row counts the grants and links on its item, so that items without any need no search.
 //    Expired ones are counted until the limit is reached.
 extension Transaction {
-    /// The appointment of a team's manager needs no rights in the drive.
-    func grant(_ grant: GrantAccess, isAppointment: Bool = false) throws(Failure) -> DriveResult {
+    /// The appointment of a team's manager needs no rights in the drive. A grant that only
+    /// narrows an `old` one keeps its creator.
+    func grant(_ grant: GrantAccess, isAppointment: Bool = false, narrowing old: GrantRow? = nil)
+        throws(Failure) -> DriveResult
+    {
         let walk = try isAppointment ? walk(from: WellKnownItem.root) : shareable(grant.item)
         guard let principalKey = grant.principal.keyBytes else {
             throw refusal(.principalMalformed)
@@ -46,19 +49,32 @@ extension Transaction {
         }
         // The new grant must not rest on the one that it replaces.
         if let before { try removeGrant(before, on: walk.number) }
-        let depth = try isAppointment ? nil : depth(of: grant, isFirm: isFirm, on: walk)
-        let granted = GrantRow(
-            principal: grant.principal, role: grant.role, expires: grant.expires,
-            grantedBy: actor.user, granted: time, told: grant.tell, isFirm: isFirm ? true : nil,
-            depth: depth,
-            isForMember: try depth != nil ? (isMember(grant.principal) ? true : nil) : nil)
+        var granted =
+            if let old { old } else {
+                try newGrant(grant, isFirm: isFirm, isAppointment: isAppointment, on: walk)
+            }
+        (granted.role, granted.expires) = (grant.role, grant.expires)
         try putGrant(granted, on: walk.number)
         try noteDelegator()
         wantsDelegationCheck = true
         try updateManagers(on: walk, grant.principal, granted)
+        if !isAppointment, before?.role != .owner || before?.isEnded == true {
+            try noteNewManager(granted, on: walk)
+        }
         try audit(of: walk, .granted, grant.principal, grant.role)
         try tell(of: walk, before, granted)
         return try changeAccess(of: walk, grants: change, grant.principal)
+    }
+
+    private func newGrant(
+        _ grant: GrantAccess, isFirm: Bool, isAppointment: Bool, on walk: AncestorWalk
+    ) throws(Failure) -> GrantRow {
+        let depth = try isAppointment ? nil : depth(of: grant, isFirm: isFirm, on: walk)
+        return GrantRow(
+            principal: grant.principal, role: grant.role, expires: grant.expires,
+            grantedBy: actor.user, granted: time, told: grant.tell, isFirm: isFirm ? true : nil,
+            depth: depth,
+            isForMember: try depth != nil ? (isMember(grant.principal) ? true : nil) : nil)
     }
 
     func revoke(_ revoke: RevokeAccess) throws(Failure) -> DriveResult {
@@ -84,7 +100,9 @@ extension Transaction {
     func replace(_ grant: GrantRow, with changed: GrantRow, on walk: AncestorWalk) throws(Failure) {
         try putGrant(changed, on: walk.number)
         if changed.isEnded == true {
-            try updateManagers(on: walk, grant.principal, nil)
+            if walk.number == WellKnownItem.root {
+                drive.team?.managers.removeAll { grant.principal == .user($0.user) }
+            }
             try audit(of: walk, .revoked, grant.principal, grant.role)
             try tell(of: walk, grant, nil)
         }
@@ -317,7 +335,7 @@ extension Transaction {
 
     // MARK: Links
 
-    func putLink(_ put: PutLink) throws(Failure) -> DriveResult {
+    func putLink(_ put: PutLink, keepsCreator: Bool = false) throws(Failure) -> DriveResult {
         let walk = try shareable(put.item)
         guard put.role != .denied, put.role != .owner else {
             throw refusal(.roleTooHigh, item: walk.number)
@@ -334,20 +352,22 @@ extension Transaction {
         }
         let expires = try checkedExpiry(of: put, replacing: before)
         let fee = before == nil ? MetadataFee.row : before?.fee
+        let kept = keepsCreator ? before : nil
         replaceFee(before?.fee, with: fee)
         try self.put(
             LinkRow(
                 item: walk.number, role: put.role, expires: expires, password: put.password,
                 downloadCountMax: put.downloadCountMax,
                 downloadCount: before?.downloadCount ?? 0, isDisabled: put.isDisabled,
-                grantedBy: actor.user, granted: before?.granted ?? time,
-                isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly, fee: fee,
+                grantedBy: kept?.grantedBy ?? actor.user, granted: before?.granted ?? time,
+                isFirm: kept.map(\.isFirm) ?? (isFirm ? true : nil), isUploadOnly: put.isUploadOnly,
+                fee: fee,
                 uploadByteCountMax: put.uploadByteCountMax,
                 uploadFileCountMax: put.uploadFileCountMax,
                 uploadedByteCount: before?.uploadedByteCount,
                 uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount,
                 sealedCode: put.sealedCode ?? before?.sealedCode,
-                changed: before == nil ? nil : time),
+                changed: kept.map(\.changed) ?? (before == nil ? nil : time)),
             at: keys.link(put.token))
         try noteDelegator()
         try self.put(bytes: [], at: keys.linked(walk.number, put.token))
@@ -356,9 +376,14 @@ extension Transaction {
         return try changeAccess(of: walk, grants: 0)
     }
 
-    func requireMayChange(_ link: LinkRow, on walk: AncestorWalk) throws(Failure) {
+    /// Editors may remove each other's links, but not change them: that would hand them the code.
+    func requireMayChange(_ link: LinkRow, on walk: AncestorWalk, isRemoving: Bool) throws(Failure)
+    {
         let own = try requireMayGrant(link.role, on: walk)
-        guard own.role == .owner || link.isFirm != true else {
+        guard
+            own.role == .owner
+                || link.isFirm != true && (isRemoving || link.grantedBy == actor.user)
+        else {
             throw refusal(.roleTooHigh, item: walk.number)
         }
     }
@@ -369,7 +394,7 @@ extension Transaction {
         }
         let walk = try visible(link.item)
         try requireInTreeOrRoot(walk)
-        try requireMayChange(link, on: walk)
+        try requireMayChange(link, on: walk, isRemoving: true)
         replaceFee(link.fee, with: nil)
         try self.remove(keys.link(remove.token))
         try self.remove(keys.linked(link.item, remove.token))

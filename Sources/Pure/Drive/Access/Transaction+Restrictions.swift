@@ -7,22 +7,27 @@ internal import Schema
 //    of it.
 // 2. Only a firm grant of less than editing takes that right away. An index lists those by principal,
 //    so the check doesn't depend on the folder's size.
+// 3. A team's editors can reach what was trashed from a folder. So that counts as part of the folder
+//    when it is shared or moved.
 extension Transaction {
-    func requireMayEdit(allBelow walk: AncestorWalk) throws(Failure) {
-        if try hasRestriction(below: walk) {
+    private static let restrictionCountMax = 20_000
+
+    func requireMayEdit(allBelow walk: AncestorWalk, withTrash: Bool = true) throws(Failure) {
+        if try hasRestriction(below: walk, withTrash: withTrash) {
             throw refusal(.forbidden, item: walk.number, value: 1)
         }
     }
 
     /// Past a limit on the work, it assumes that there is one.
-    func hasRestriction(below folder: AncestorWalk) throws(Failure) -> Bool {
-        guard !isOwner, drive.grantCount ?? 0 > 0, try entry(of: folder).folder?.childCount ?? 0 > 0
+    func hasRestriction(below folder: AncestorWalk, withTrash: Bool = true) throws(Failure) -> Bool
+    {
+        guard !isOwner, drive.grantCount ?? 0 > 0, try entry(of: folder).kind == .folder
         else { return false }
         var principals = actor.principals
         if let token = actor.link?.token, let link = try usableLink(token) {
             principals += [.link] + (backer(of: link)?.principals ?? [])
         }
-        var budget = limits.comparedGrantCountMax
+        var budget = Self.restrictionCountMax
         for principal in principals {
             for pair in try rows(behind: keys.restrictions(of: principal), countMax: budget) {
                 budget -= 1
@@ -30,7 +35,9 @@ extension Transaction {
                 var reader = KeyReader(pair.key[...])
                 guard let number = reader.ordered(), number != folder.number,
                     try item(number) != nil,
-                    case let walk = try walk(from: number), walk.contains(folder.number),
+                    case let walk = try walk(from: number),
+                    try (withTrash && drive.team != nil ? formerWalk(of: walk) : walk).contains(
+                        folder.number),
                     try liveGrant(to: principal, on: number) != nil
                 else { continue }
                 let role =

@@ -4,7 +4,8 @@ internal import Schema
 // Changes single fields of a grant or a link. The drive fills in the other fields, so concurrent
 // updates don't undo each other, and an update can't bring back a revoked share. The result needs the
 // same rights as a new share. An update that repeats the stored values changes nothing, not even who
-// has created the share.
+// has created the share. One that only restricts, or that concerns an ended share, keeps the creator too.
+// So a share is never adopted by accident.
 extension Transaction {
     func update(_ update: UpdateGrant) throws(Failure) -> DriveResult {
         let walk = try shareable(update.item)
@@ -16,11 +17,16 @@ extension Transaction {
             item: update.item, principal: update.principal, role: update.role ?? old.role,
             expires: expiry(update.expires, stored: old.expires, shown: old.expires), tell: old.told
         )
-        guard update.adopts != true, new.role == old.role, new.expires == old.expires else {
+        let isWider = !old.role.includes(new.role) || new.expires ?? .max > old.expires ?? .max
+        if update.adopts == true || new.role == .denied || isWider && old.isEnded != true {
             return try grant(new)
         }
         try requireMayChange(old, on: walk)
-        return result(walk.number, walk.item.name, try entry(of: walk))
+        guard !isWider else { throw refusal(.noGrant, item: walk.number, value: 1) }
+        guard new.role != old.role || new.expires != old.expires else {
+            return result(walk.number, walk.item.name, try entry(of: walk))
+        }
+        return try grant(new, narrowing: old)
     }
 
     /// Clients are shown whole seconds, and an expiry that a policy may have brought forward.
@@ -35,6 +41,7 @@ extension Transaction {
         let walk = try shareable(update.item)
         guard let old = try row(LinkRow.self, at: keys.link(update.token)), old.item == walk.number
         else { throw refusal(.noLink) }
+        try requireMayChange(old, on: walk, isRemoving: false)
         let password = update.password ?? old.password
         let isUploadOnly = update.isUploadOnly ?? old.isUploadOnly
         let new = PutLink(
@@ -57,8 +64,15 @@ extension Transaction {
             (new.uploadByteCountMax, new.uploadFileCountMax) == (
                 old.uploadByteCountMax, old.uploadFileCountMax
             )
-        else { return try putLink(new) }
-        try requireMayChange(old, on: walk)
+        else {
+            let isWider =
+                !old.role.includes(new.role) || new.expires ?? .max > old.expires ?? .max
+                || old.password != nil && new.password != old.password
+                || (old.isUploadOnly == true) != (new.isUploadOnly == true)
+            let isEnded = try isEnded(old)
+            let adopts = update.adopts == true || isWider && !isEnded
+            return try putLink(new, keepsCreator: !adopts && old.grantedBy != actor.user)
+        }
         return result(walk.number, walk.item.name, try entry(of: walk))
     }
 }

@@ -6,7 +6,8 @@ internal import Schema
 // 1. The members are the grants on the root. Those with the owner's role are the **managers**, who
 //    may do all that an owner may. The drive's row lists them, so `isOwner` reads no grant.
 // 2. A manager is a single user, and the grant doesn't expire. The last manager can't leave.
-// 3. An administrator can appoint a manager. All managers are notified of that.
+//    Only the end of an intruder's grants can leave a team without one.
+// 3. An administrator can appoint a manager. All managers are notified of each new one.
 // 4. The drive forwards its notifications to the managers' own drives.
 // 5. A closed drive refuses all users and guests. It keeps its files and grants.
 extension Transaction {
@@ -58,11 +59,23 @@ extension Transaction {
         guard let team = drive.team else { throw refusal(.noDrive) }
         guard !team.managers.contains(appoint.manager) else { return DriveResult() }
         try addManager(appoint.manager)
+        try putCounter(time, at: keys.appointed(by: actor.user))
         try notify(
             NoticeRow(
                 kind: .security, time: time, user: actor.user, name: team.name,
                 event: .managerAppointed, detail: appoint.name))
         return DriveResult()
+    }
+
+    func noteNewManager(_ grant: GrantRow, on walk: AncestorWalk) throws(Failure) {
+        guard let team = drive.team, walk.number == WellKnownItem.root, grant.role == .owner else {
+            return
+        }
+        try putCounter(time, at: keys.appointed(by: actor.user))
+        try notify(
+            NoticeRow(
+                kind: .security, time: time, user: actor.user, name: team.name,
+                event: .managerAppointed))
     }
 
     private func addManager(_ manager: TeamManager) throws(Failure) {

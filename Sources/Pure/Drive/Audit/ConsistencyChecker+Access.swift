@@ -56,10 +56,14 @@ extension ConsistencyChecker {
     /// Checks that a team drive's row lists exactly the owners of its root.
     private func auditManagers() throws(Failure) {
         guard let team = rows.drive.team, rows.drive.deleted == nil else { return }
-        let granted = try rows.liveGrants(on: WellKnownItem.root)
+        let all = try rows.liveGrants(on: WellKnownItem.root)
+        let granted =
+            all
             .filter { $0.role == .owner && $0.expires == nil && $0.givesAccess }.compactMap(
                 \.principal.number)
-        if granted.isEmpty || granted.sorted() != team.managers.map(\.user).sorted() {
+        if !all.contains(where: { $0.role == .owner })
+            || granted.sorted() != team.managers.map(\.user).sorted()
+        {
             report("the managers are \(granted), listed \(team.managers)")
         }
     }

@@ -251,6 +251,8 @@ extension DriveError: CustomStringConvertible {
         case .principalMalformed: "the recipient is invalid; choose a user, a group or a domain"
         case .tooManyGrants: "the item has reached the limit of \(limit) shares; share with a group"
         case .tooManyLinks: "the item has reached the limit of \(limit) links; remove some"
+        case .noGrant where self.value == 1:
+            "this share has ended; restore it first, or share the item again"
         case .noGrant: "the item has no such share; it may be inherited from a parent folder"
         case .noLink: "the link doesn't exist or has expired; ask its sender for a new one"
         case .roleTooHigh:
@@ -295,6 +297,8 @@ extension DriveError: CustomStringConvertible {
             "a manager must be a single user without an expiry date; choose a user, or another role"
         case .tooManyManagers: "the team drive has \(limit) managers, the most allowed; remove one"
         case .tooManyBlocked: "you have blocked \(limit) users, the most allowed; unblock some"
+        case .accessKept where self.value == 1:
+            "the item's folder was hidden from some users, and is in the trash too; restore that folder, or choose a destination"
         case .accessKept:
             "the move would change who owns the item or is denied access to it; ask an owner"
         case .fileTooLarge: "the file has \(value) bytes, and the limit is \(limit); split it"

@@ -40,6 +40,7 @@ internal import Schema
 ///   142  share mark | drive (8) | item           → ShareMark
 ///   143  share name | folded name                → nothing: the name has been used
 ///   144  incoming shares                         → IncomingSharesRow
+///   145  appointed | user (8)                    → when the user last made somebody a manager
 ///    30  audit    | sequence                     → DriveAuditRow
 ///    31  notice   | sequence                     → NoticeRow
 ///    32  download | sequence                     → DriveAuditRow: a download through a link
@@ -146,6 +147,7 @@ package struct DriveKeys: Sendable {
         case shareMark = 142
         case shareName = 143
         case incomingShares = 144
+        case appointed = 145
     }
 
     static let space: UInt8 = 1
@@ -369,6 +371,8 @@ package struct DriveKeys: Sendable {
     func shared(_ drive: UInt64, _ item: UInt64) -> [UInt8] { key(.shared, of: drive, item) }
 
     func shareMark(_ drive: UInt64, _ item: UInt64) -> [UInt8] { key(.shareMark, of: drive, item) }
+
+    func appointed(by user: UInt64) -> [UInt8] { key(.appointed, of: user) }
 
     func delegator(_ user: UInt64) -> [UInt8] { key(.delegator, of: user) }
 

@@ -15,7 +15,7 @@ extension Transaction {
         }
         try requireInTree(walk)
         try require(.editor, on: walk)
-        try requireMayEdit(allBelow: walk)
+        try requireMayEdit(allBelow: walk, withTrash: false)
         var item = walk.item
         item.parent = WellKnownItem.trash
         item.trashed = TrashMark(time: time, user: actor.user, parent: walk.item.parent)
@@ -36,6 +36,11 @@ extension Transaction {
             } else {
                 try self.walk(from: WellKnownItem.root)
             }
+        if restore.parent == nil, parent.number != mark.parent, parent.item.grantCount != nil,
+            try wasHidden(walk)
+        {
+            throw refusal(.accessKept, item: walk.number, value: 1)
+        }
         try requireMayMove(formerWalk(of: walk), to: parent)
         try checkDepth(below: parent, height: entry.folder?.height ?? 0)
         var item = walk.item
@@ -43,6 +48,17 @@ extension Transaction {
         item.parent = parent.number
         item.name = try freeName(item.name, in: parent.number, .rename)
         return try moveOver(walk, item, recording: .restored, parentBefore: nil)
+    }
+
+    /// Whether a former ancestor that is in the trash too has kept users from the item.
+    private func wasHidden(_ walk: AncestorWalk) throws(Failure) -> Bool {
+        for step in try formerWalk(of: walk).steps.dropFirst()
+        where step.number != WellKnownItem.root {
+            if try liveGrants(on: step.number, step.item).contains(where: { $0.role == .denied }) {
+                return true
+            }
+        }
+        return false
     }
 
     /// The folder that a trashed item came from, if that folder is still in the tree.

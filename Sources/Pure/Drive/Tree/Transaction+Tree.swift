@@ -159,6 +159,12 @@ extension Transaction {
     func freeName(
         _ name: String, in parent: UInt64, _ onClash: OnClash, for number: UInt64? = nil
     ) throws(Failure) -> String {
+        if parent == WellKnownItem.root, !isOwningAccount, drive.team == nil,
+            actor.user != 0 || actor.link != nil,
+            Self.namesOtherDrives(name), try child(of: parent, named: name)?.item ?? 0 != number
+        {
+            throw refusal(.nameReserved, name: name)
+        }
         func isFree(_ name: String) throws(Failure) -> Bool {
             if try self.isFree(NameKey(name), in: parent) { return true }
             guard let number else { return false }
@@ -181,6 +187,12 @@ extension Transaction {
             if try isFree(Names.numbered(name, middle)) { free = middle } else { taken = middle }
         }
         return Names.numbered(name, free)
+    }
+
+    /// Whether WebDAV or S3 use this name in a user's root for the drives of others. An item with it takes
+    /// over those paths, so only the user may choose it.
+    private static func namesOtherDrives(_ name: String) -> Bool {
+        ["Shared with me", "team--"].contains { name.utf8.starts(with: $0.utf8) }
     }
 
     /// The exponential search for a free name such as "file (2)" stops doubling at this number,

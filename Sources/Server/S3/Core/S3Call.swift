@@ -12,6 +12,8 @@ final class S3Call {
     var caller: Caller
     let head: RequestHead
     let payload: Payload
+    /// The seconds for which a presigned URL lasts.
+    var lifetime: Int64?
     /// All fields, with their names in lower case. They include the `x-amz-` fields of the
     /// query, where a presigned URL has them.
     let headers: [HeaderField]

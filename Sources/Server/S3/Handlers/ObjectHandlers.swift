@@ -127,7 +127,12 @@ extension S3Service {
     private func sourceObject(of call: S3Call) async throws -> StoredObject {
         let (bucket, key) = try call.copySource()
         let caller = try await files.caller(inBucket: bucket, call.signer)
-        let object = try await files.object(ObjectKey(bucket: bucket, key: key), for: caller)
+        let source = ObjectKey(bucket: bucket, key: key)
+        if let lifetime = call.lifetime {
+            try await files.requireMayPresign(
+                in: bucket, showing: source, for: .seconds(lifetime), caller)
+        }
+        let object = try await files.object(source, for: caller)
         let conditions = ObjectConditions(of: call, prefix: "x-amz-copy-source-")
         guard conditions.isExpected(object.info), conditions.isModified(object.info) else {
             throw S3Error.conditionFailed

@@ -89,7 +89,8 @@ extension NoticeRow {
     private var securityText: String {
         switch event {
         case .passwordChanged: "Your password was changed"
-        case .managerAppointed: "\(detail ?? "") was made a manager of the team \"\(name ?? "")\""
+        case .managerAppointed:
+            "\(detail ?? "A user") was made a manager of the team \"\(name ?? "")\""
         case .passwordReset: "An administrator reset your password"
         case .twoFactorEnabled: "Two-factor authentication was turned on"
         case .twoFactorDisabled: "Two-factor authentication was turned off"

@@ -17,7 +17,7 @@ package struct IncomingShare: Sendable {
     package let shared: WallTime
     package let expires: WallTime?
     /// The name that the share has been given in the user's tree.
-    fileprivate(set) var treeName: String?
+    var treeName: String?
 
     fileprivate init(_ found: SharedItem) {
         item = ItemID(drive: DriveID(rawValue: found.drive), number: found.item)
@@ -130,7 +130,9 @@ extension Files {
 
     /// Hides a share from the caller's lists, or shows it again.
     package func setDeclined(_ isDeclined: Bool, _ id: ItemID, for caller: Caller) async throws {
-        guard id.drive != caller.drive else { throw DriveError(code: .noGrant, item: id.number) }
+        guard id.drive != caller.drive || !isDeclined else {
+            throw DriveError(code: .noGrant, item: id.number)
+        }
         if isDeclined, id == .root(of: id.drive),
             await directory.userName(of: id.drive.owner)?.hasPrefix(TeamMark.prefix) == true
         {

@@ -133,7 +133,11 @@ extension Files {
                     $0.principal == principal && $0.expires ?? .max > now
                 }
                 // A change from or to a denial keeps none of the previous share's settings.
-                if kept?.role == .denied || role == .denied { kept = nil }
+                if kept?.role == .denied || kept?.isEnded == true && kept?.role == .owner
+                    || role == .denied
+                {
+                    kept = nil
+                }
                 let grant = GrantAccess(
                     item: id.reference, principal: principal,
                     role: role?.stored ?? kept?.role ?? .viewer,

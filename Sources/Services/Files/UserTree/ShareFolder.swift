@@ -1,3 +1,4 @@
+internal import Control
 internal import Crypto
 internal import Drive
 internal import Identity
@@ -115,6 +116,14 @@ extension Files {
             guard let next = page.next else {
                 let names = try await giveNames(
                     to: shares.filter { $0.treeName == nil }, marked.mapValues(\.count), caller)
+                // A team may have been created after another share got its name. That path then ends.
+                let teams = Set(shares.filter(\.isTeam).map { Names.folded($0.name) })
+                for index in shares.indices
+                where !shares[index].isTeam
+                    && teams.contains(Names.folded(shares[index].treeName ?? ""))
+                {
+                    shares[index].treeName = nil
+                }
                 return shares.map {
                     ShareFolder.Share(
                         id: $0.item,
@@ -160,12 +169,16 @@ extension Files {
     }
 
     private func nameChoices(for share: IncomingShare) async throws -> [String] {
-        var isReserved = false
-        if !share.isTeam {
-            do {
-                _ = try await authenticator.team(named: Names.folded(share.name))
+        // A name is reserved if it is a team's, or claims a sender as in "plans (anna)".
+        let claimed = share.name.split(separator: "(").dropFirst().last.map {
+            String($0.prefix { $0 != ")" })
+        }
+        var isReserved = claimed == "team"
+        for name in [TeamMark.prefix + share.name] + (claimed.map { [$0] } ?? [])
+        where !share.isTeam && name.utf8.count < 64 {
+            if case .account = try await directory.ask(.account(AccountQuery(name: name))) {
                 isReserved = true
-            } catch let error as ServiceError where error == Team.notFound {}
+            }
         }
         let sender =
             share.isTeam ? "team" : await directory.userName(of: share.sharedBy) ?? "shared"

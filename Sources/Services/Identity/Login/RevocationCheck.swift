@@ -105,7 +105,7 @@ package struct RevocationCheck {
         if case .refused(let refused) = answer,
             [.noItem, .noDrive, .noLink, .forbidden].contains(refused.code)
         {
-            throw refused
+            throw caller.account == .guest ? Authenticator.noLink : refused
         }
     }
 }

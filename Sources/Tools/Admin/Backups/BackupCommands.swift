@@ -549,7 +549,9 @@ struct BackupCommands {
 
                 cairn server --data \(path)\(key == nil ? "" : " --key-file FILE")
 
-            2. Have everyone log in again. Passwords still work, but tokens and access keys don't.
+            2. Have everyone log in again. Passwords still work, but tokens and access keys don't,
+               nor does the SCIM token. Passwords, shares and links are as they were at the time of the
+               backup, so repeat later resets and revocations.
                The new CA's fingerprint is:
 
                 \(fingerprint)

@@ -68,6 +68,8 @@ struct ContainCommand {
         admin.say(
             """
             Contained \(name): the account and its links are disabled, and its credentials are revoked.
+            Its shares from the suspect period end. To see what else it has done, such as creating
+            accounts or turning on two-factor authentication: cairn admin audit --user \(name)
             \(advice)
 
             To return the account to its owner: cairn admin user contain \(name) --undo

@@ -97,7 +97,7 @@ import Testing
             .onHold, .noHold, .tooManyHolds,  // `HoldTests` covers them.
             .noRegion, .otherRegion, .regionNotReady, .noEmptySlots,  // See `RegionTests`.
             .noColdStore, .coldStoreExists,  // See `ColdStoreTests`.
-            .accountContained, .administratorProtected,
+            .accountContained, .administratorProtected, .notProvisioned, .identityFixed,
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
             .shardTooSmall, .tokenUsedUp, .tooManyNodes, .requestReused, .readLimit,
             .challengeUsed, .ssoRequired, .identityTaken, .otherIdentity, .noPasskey,

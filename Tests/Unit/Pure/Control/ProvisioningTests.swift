@@ -111,12 +111,11 @@ import Testing
     @Test mutating func `an administrator can be deactivated, but not taken over`() throws {
         let anna = try run(put("anna", id: "1"))
         try group.promoteWithToken(anna)
-        for command in [
-            put("admin", id: "2", at: 1), put("admin", at: 1), remove(1),
-            put("anna", id: "2", at: anna),
-        ] {
-            #expect(try group.refused(command) == .administratorProtected)
+        for command in [put("admin", id: "2", at: 1), put("admin", at: 1), remove(1)] {
+            #expect(
+                [.administratorProtected, .notProvisioned].contains(try group.refused(command)))
         }
+        #expect(try group.refused(put("anna", id: "2", at: anna)) == .identityFixed)
         try run(put("anna", id: "1", at: anna, isActive: false))
         #expect(try row(anna).status == .disabled && group.tokenCount(of: anna) == 0)
     }

@@ -289,10 +289,10 @@ import Testing
         try group.done(.state(2, .draining))
         try group.done(group.placing(after: 1))
         let account = try group.account("ann", email: "ann@x.org")
-        try group.done(.token(account, 5))
         let factor = SecondFactor(secret: [1], recoveryCodes: [])
         try group.done(
             .setSecondFactor(SetSecondFactor(account: account, secondFactor: factor)))
+        try group.done(.token(account, 5))
         let team = try group.userGroup("team")
         try group.done(
             .addMembers(AddMembers(group: team, accounts: [AccountNumber(account: account)])))
@@ -300,7 +300,8 @@ import Testing
         #expect(try group.problems() == [])
         let all = try group.rows.pairs()
         #expect(Set(all.map { $0.key[0] }).isSuperset(of: Set(0...31).subtracting([21, 27])))
-        for pair in all {
+        // Nothing refers to the log of alerts, or to a notification that waits for its delivery.
+        for pair in all where ![121, 125].contains(pair.key[0]) {
             group.spoil(pair.key, nil)
             let problems = try group.problems()
             #expect(!problems.isEmpty, "without \(pair.key)")

@@ -270,11 +270,17 @@ import Testing
     {
         var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
-        _ = try story.grant(story.file, Self.ann, .denied)
+        let group = Principal(kind: .group, number: 77)
+        _ = try story.grant(story.file, group, .denied)
+        var member = Self.asAnn
+        member.groups = [ActorGroup(group: 77)]
+        story.shard.actor = member
+        #expect(try story.shard.refused(.trash(TrashItem(item: .item(story.middle)))) == .forbidden)
+        // She joins the group only after she has trashed the folder.
         story.shard.actor = Self.asAnn
         _ = try story.shard.done(.trash(TrashItem(item: .item(story.middle))))
-        #expect(try story.role(story.middle, Self.asAnn) == .editor)
-        #expect(try story.role(story.file, Self.asAnn) == nil)
+        #expect(try story.role(story.middle, member) == .editor)
+        #expect(try story.role(story.file, member) == nil)
         _ = try story.revoke(story.top, Self.ann)
         #expect(try story.role(story.middle, Self.asAnn) == nil)
         story.shard.actor = Self.asAnn

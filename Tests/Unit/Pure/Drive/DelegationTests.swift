@@ -90,9 +90,9 @@ import Testing
 
     @Test mutating func `a grant lasts no longer than its creator's shortened access`() throws {
         try share(with: friend, by: editor)
-        try share(with: editor, by: owner, expires: shard.time + 1_000_000)
+        try share(with: editor, by: owner, expires: shard.time + 100 * Shard.second)
         #expect(try role(of: friend) == .editor)
-        shard.time += 2_000_000
+        shard.time += 200 * Shard.second
         #expect(try role(of: friend) == nil)
     }
 
