@@ -297,6 +297,7 @@ extension Model {
                 isFirm: isFirm ? true : nil, depth: depth))
         if var old {
             (old.role, old.expires) = (grant.role, grant.expires)
+            if isFirm, old.isFirm != true { (old.isFirm, old.isRestricted) = (true, true) }
             grants[grants.count - 1] = old
         }
         try tell(before, grants[grants.count - 1])
@@ -465,12 +466,16 @@ extension Model {
             new.role.rawValue > old.role.rawValue || new.expires ?? .max > old.expires ?? .max
             || old.password != nil && new.password != old.password
             || new.isUploadOnly != unchanged.isUploadOnly
+            || old.isDisabled && !new.isDisabled
+            || new.downloadCountMax ?? .max > old.downloadCountMax ?? .max
+            || new.uploadByteCountMax != old.uploadByteCountMax
+            || new.uploadFileCountMax != old.uploadFileCountMax
         let adopts =
             update.adopts == true || isWider && visitor.isBacked(old, along: way(up: number))
         let result = try put(new)
         if !adopts, old.grantedBy != actor.user {
             links[update.token]?.grantedBy = old.grantedBy
-            links[update.token]?.isFirm = old.isFirm
+
             links[update.token]?.changed = old.changed
         }
         return result

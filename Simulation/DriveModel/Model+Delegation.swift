@@ -78,7 +78,8 @@ extension Model {
         var creator = self
         creator.actor = standing
         if !creator.hasRestriction(below: number),
-            let end = creator.backing(isFirm: grant.isFirm == true, depth, number)
+            let end = creator.backing(
+                isFirm: grant.isFirm == true && grant.isRestricted != true, depth, number)
         {
             guard end < grant.expires ?? .max else { return }
             items[number]?.grants[place].expires = end

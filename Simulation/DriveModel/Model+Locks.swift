@@ -62,6 +62,7 @@ extension Model {
 
     mutating func lock(_ request: LockItem) throws(Refusal) -> DriveResult {
         let number = try lockable(request.item)
+        if request.isDeep, hasRestriction(below: number) { throw Refusal(code: .forbidden) }
         let others = locks(covering: number) + (request.isDeep ? locks(below: number) : [])
         guard others.allSatisfy({ $0.row.isShared && request.isShared }) else {
             throw Refusal(code: .locked)

@@ -30,7 +30,8 @@ extension DriveError: ServiceErrorConvertible {
         switch code {
         case .noDrive, .noItem, .noUpload, .noVersion, .noGrant, .noLink, .noComment, .noDevice:
             .notFound
-        case .forbidden, .roleTooHigh, .accessKept, .linkExhausted: .forbidden
+        case .forbidden, .roleTooHigh, .accessKept, .linkExhausted, .confirmationRequired:
+            .forbidden
         case .nameTaken, .driveExists, .cycle, .notInTrash, .versionCurrent: .conflict
         case .parentMissing: .conflict
         case .infected: .forbidden

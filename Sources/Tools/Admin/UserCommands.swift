@@ -342,7 +342,8 @@ struct UserCommands {
     }
 
     private func listTokens() async throws {
-        let account = try await named().account.account
+        let owner = try await named()
+        let account = owner.account.account
         let query = AccountTokensQuery(account: account, wantsLogins: true)
         guard
             case .accountTokens(let answer) = try await admin.cluster.control(.accountTokens(query))
@@ -354,7 +355,9 @@ struct UserCommands {
         for item in answer.tokens {
             table.add([
                 "\(item.token)", "\(item.row.kind)", item.row.name, date(item.row.created),
-                item.row.expires.map(date) ?? "never", item.row.origin ?? "",
+                item.row.lacksSecondFactor(of: owner)
+                    ? "blocked: no second factor" : item.row.expires.map(date) ?? "never",
+                item.row.origin ?? "",
             ])
         }
         admin.say(

@@ -22,8 +22,9 @@ struct APITokenCommands {
         commands: [
             Command(
                 "create", summary: "Create an API token for a script or an app.",
-                discussion: "The token is printed once, and is valid until it is revoked. It opens "
-                    + "only files: it can't manage tokens, passwords or the cluster.",
+                discussion:
+                    "The token is printed once. Without --admin, it opens only files, and is "
+                    + "valid until it is revoked. No token can change credentials or the cluster.",
                 examples: [
                     Example(
                         "cairn api-token create backup --read-only",

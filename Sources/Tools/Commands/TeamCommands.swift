@@ -81,7 +81,7 @@ struct TeamCommands {
                     summary:
                         "List everybody who can reach anything in a team drive. For its managers.",
                     discussion:
-                        "A share ends when its creator loses access. To keep it, share the item again.",
+                        "A share ends when its creator loses access. To keep it, share the item again: `cairn share id:ITEM --with USER`. ITEM is the share's ID up to the dot.",
                     arguments: [name], sections: [connection],
                     action: CommandAction { try TeamCommands($0).listShares() }),
                 Command(

@@ -64,7 +64,11 @@ def test_an_administrators_token_opens_only_files_unless_it_says_otherwise():
         assert reader.refusal(*request) == (403, "session_required"), request
     listed = {item["scope"]: item for item in admin.api("GET", "me/tokens")["items"] if item["kind"] == "program"}
     assert listed["files"]["expires_at"] is None and listed["administration"]["expires_at"]
-    assert Member().refusal("POST", "me/tokens", {"name": "x", "scope": "administration"})[0] == 403
+    auditor, body = Member(), {"name": "x", "scope": "administration"}
+    assert auditor.refusal("POST", "me/tokens", body)[0] == 403
+    admin_command("user", "set", auditor.name, "--auditor")
+    auditor.api("POST", "me/tokens", body)
+    assert all(item["expires_at"] for item in auditor.api("GET", "me/tokens")["items"])
 
 
 @pytest.mark.smoke
@@ -118,6 +122,7 @@ def test_a_reset_revokes_tokens_for_cairn_admin():
 
 
 def test_only_what_has_proved_a_second_factor_passes_when_one_is_required(anna, setting):
+    anna.api("POST", "me/confirm", {"password": anna.password})
     token, required = new_token(anna), (403, "two_factor_required")
     setting("account.require-two-factor", "true")
     thief = new_session(anna)

@@ -1,5 +1,6 @@
 """Access that one user has passed on to another, and the shares that reach a user."""
 
+import json
 import os
 import time
 import urllib.parse
@@ -125,12 +126,14 @@ def test_a_folder_with_a_hidden_part_is_not_deleted_moved_or_passed_on(admin, an
     assert anna.names(hr) == ["salaries"]
 
 
-def test_a_download_ends_with_its_share(anna, app_user):
+@pytest.mark.parametrize("ending", ["share", "membership"])
+def test_a_download_ends_with_its_access(admin, anna, app_user, ending):
     file = anna.put("root", "large", os.urandom(40 * MIB))
-    granted = share(anna, file, app_user, "read")
+    group, (membership,) = group_of(admin, app_user)
+    granted = share(anna, file, group, "read")
     with app_user.open("GET", f"/api/v1/files/{file}/download", headers={"Authorization": f"Bearer {app_user.token}"}) as response:
         count = len(response.read(MIB))
-        anna.api("DELETE", f"shares/{granted}")
+        anna.api("DELETE", f"shares/{granted}") if ending == "share" else admin.api("DELETE", membership)
         time.sleep(5.5)
         while part := response.read1(MIB):
             count += len(part)
@@ -148,6 +151,20 @@ def test_a_request_that_is_held_open_ends_with_its_token(app_user):
 
     reply = app_user.request("POST", "/api/v1/folders", body(), {"Authorization": f"Bearer {app_user.app_password}"})
     assert reply.status == 401 and app_user.names("root") == []
+
+
+def test_an_administrators_request_that_is_held_open_ends_with_its_session(app_user):
+    def body():
+        yield b'{"name": '
+        time.sleep(0.5)
+        app_user.api("POST", "logout")
+        time.sleep(5.5)
+        yield f'"{name}"}}'.encode()
+
+    name = unique("late")
+    admin_command("user", "set", app_user.name, "--administrator")
+    reply = app_user.request("POST", "/api/v1/admin/users", body(), {"Authorization": f"Bearer {app_user.token}"})
+    assert reply.status == 401 and name not in admin_command("user", "list")
 
 
 def shared_names(user):
@@ -230,7 +247,7 @@ def test_only_its_creator_and_owners_see_a_links_code(admin, anna, ben):
 def test_an_intruders_manager_cant_hide_their_origin(admin, anna, ben):
     _, root = create_team(admin, anna)
     second, body = Member(), {"resource_id": root, "share_with": [ben.name], "permission": "owner"}
-    assert new_token(anna).refusal("POST", "shares", body) == (403, "session_required")
+    assert new_token(anna).refusal("POST", "shares", body) == (403, "confirmation_required")
     time.sleep(1.1)
     since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     share(anna, root, ben, "owner")
@@ -242,15 +259,37 @@ def test_an_intruders_manager_cant_hide_their_origin(admin, anna, ben):
     eventually(lambda: not reads(ben, root) and not reads(second, root), seconds=15)
 
 
-def test_a_token_changes_no_policy(anna, team):
-    assert new_token(anna).refusal("PATCH", f"teams/{team['name']}/policies", {"trash.time": 1}) == (403, "session_required")
+def test_a_token_changes_no_policy_manager_or_denial(admin, anna, ben, team):
+    token, root, deputy = new_token(anna), team["root_folder_id"], Member()
+    assert token.refusal("PATCH", f"teams/{team['name']}/policies", {"trash.time": 1}) == (403, "session_required")
+    for kept in share(anna, root, deputy, "owner"), share(anna, anna.create_folder("hr", root), ben, "none"):
+        for request in ("DELETE", f"shares/{kept}"), ("PATCH", f"shares/{kept}", {"permission": "read"}):
+            assert token.refusal(*request) == (403, "confirmation_required")
+    before = anna.api("GET", f"shares?resource_id={root}")
+    new_token(deputy).api("POST", "shares", {"resource_id": root, "share_with": [anna.name, deputy.name]})
+    assert anna.api("GET", f"shares?resource_id={root}") == before
+
+
+def test_an_earlier_containment_ends_no_later_membership(admin, anna, ben):
+    admin.api("POST", f"admin/users/{ben.api('GET', 'me')['user_id']}/contain", {})
+    first = json.loads(admin_command("user", "contain", ben.name, "--undo", "--json"))["password"]
+    ben.token = ben.api("POST", "login", {"name": ben.name, "password": first, "new_password": unique("new")})["token"]
+    _, root = create_team(admin, anna, owner=ben)
+    deputy, leaver, folder = Member(), Member(), anna.create_folder("a", root)
+    share(ben, root, deputy, "owner")
+    share(anna, root, leaver)
+    friend = Member()
+    share(leaver, folder, friend)
+    admin_command("user", "disable", leaver.name)
+    eventually(lambda: not reads(friend, folder), seconds=15)
+    assert reads(ben, root) and reads(deputy, root)
 
 
 @pytest.mark.smoke
 def test_only_the_owner_gives_a_folder_a_name_that_stands_for_other_drives(anna, ben):
     folder = anna.create_folder("a")
     share(anna, folder, ben)
-    for name in "Shared with me", "team--design":
+    for name in "Shared with me", "shared WITH me", "team--design":
         assert ben.refusal("PATCH", f"files/{folder}", {"name": name}) == (400, "name_reserved")
         anna.api("PATCH", f"files/{folder}", {"name": name})
 
@@ -277,9 +316,29 @@ def test_restricting_a_share_doesnt_adopt_it(admin, anna, ben):
     assert other.refusal("PATCH", path, {"permission": "write"}) == (403, "role_too_high")
     anna.api("PATCH", grant, {"permission": "comment"})
     anna.api("PATCH", path, {"download_limit": 9})
+    assert ben.refusal("PATCH", grant, {"permission": "write"}) == ben.refusal("PATCH", path, {"download_limit": None}) == (403, "role_too_high")
     remove(anna, root, ben)
     anna.api("PATCH", grant, {"permission": "read"})
     anna.api("PATCH", path, {"permission": "write"})
     assert not reads(friend, folder) and guest_status(anna, visit) == 404
     anna.api("PATCH", path, {"adopt": True})
     assert guest_status(anna, visit) == 200
+
+
+def test_a_link_that_a_manager_reopens_ends_with_their_access(admin, anna, ben):
+    _, root = create_team(admin, anna, owner=ben)
+    folder = anna.create_folder("a", root)
+    link = anna.api("POST", "shares/public", {"resource_id": folder, "is_disabled": True})
+    ben.api("PATCH", f"shares/{link['share_id']}", {"is_disabled": False})
+    remove(anna, root, ben)
+    assert guest_status(anna, f"files/{folder}?link={link['short_code']}") == 404
+
+
+def test_a_share_cant_imitate_the_name_that_another_gets(anna, ben, app_user):
+    real = anna.create_folder("plans")
+    for name in "plans", f"plans ({anna.name.upper()})", f"plans [{real}]":
+        share(ben, ben.create_folder(name), app_user)
+    eventually(lambda: len(shared_names(app_user)) == 3)
+    share(anna, real, app_user)
+    eventually(lambda: f"plans ({anna.name})" in shared_names(app_user), seconds=15)
+    assert f"plans [{real}]" not in shared_names(app_user)

@@ -281,12 +281,14 @@ import Testing
                     guard callers.contains(.owner), callers != Self.anybody,
                         request != "POST logout"
                     else { continue }
-                    // A token has its owner's rights, except that it never manages credentials.
+                    // A token has its owner's rights, except that it never manages credentials or policies.
                     let isRead =
                         request.hasPrefix("GET") || request.contains("check-hash")
                         || request.contains("files/fetch") || request.hasSuffix("/warm")
                     let managesCredentials =
-                        !isRead && (request.contains(" me/") || request == "POST login/refresh")
+                        !isRead && !request.contains("blocked-users")
+                        && (request.contains(" me/") || request == "POST login/refresh"
+                            || request.contains("/policies"))
                     #expect(try fixture.admits(.readOnlyToken, request) == isRead, "\(request)")
                     #expect(try fixture.admits(.token, request) != managesCredentials, "\(request)")
                 }

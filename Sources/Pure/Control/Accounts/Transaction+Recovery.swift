@@ -59,3 +59,10 @@ extension CredentialKind {
             }
     }
 }
+
+extension AccountTokenRow {
+    /// Tokens for `cairn admin` come from an operator, and not from a login.
+    package func lacksSecondFactor(of owner: AccountAnswer) -> Bool {
+        owner.needsSecondFactor == true && isSecondFactorProved != true && kind != .administrator
+    }
+}

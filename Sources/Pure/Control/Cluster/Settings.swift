@@ -97,7 +97,8 @@ package struct Setting: Sendable {
         "The default storage quota of an account.")
     static let secondFactor = Setting(
         "account.require-two-factor", .flag(default: false),
-        "Whether every user must set up two-factor authentication.")
+        "Whether every user must set up two-factor authentication. Sessions and apps that logged in without it are blocked."
+    )
     static let sessionTime = Setting(
         "account.session-lifetime", .duration(60 * second...365 * day, default: 7 * day),
         "How long a session lasts after the login or its last refresh.")

@@ -8,7 +8,7 @@ package import Schema
 // 2. Each has a depth, and only grants of a lower depth support it. So users who have shared with
 //    themselves or with each other don't keep their access that way.
 // 3. A grant to a member of the team ends with the membership.
-// 4. Any grant ends if an intruder may have made it. If an intruder has made somebody a manager, all
+// 4. Any grant ends if an intruder may have made it. If an intruder has added a manager, all
 //    memberships since then end, because managers can add each other again to hide their origin.
 // 5. The command that takes access away also ends what depended on it. In a drive with thousands of
 //    grants, sweeps finish that work. No limit refuses the command because of it.
@@ -69,7 +69,9 @@ extension Transaction {
         let known = try delegator(set.user)?.periods.map(\.since) ?? []
         let appointed = try counter(keys.appointed(by: set.user))
         for period in set.row.periods
-        where !known.contains(period.since) && appointed > 0 && period.since <= appointed {
+        where !known.contains(period.since) && appointed > 0 && period.since <= appointed
+            && appointed <= period.until
+        {
             let periods =
                 try (delegator(0)?.periods ?? []) + [
                     SuspectPeriod(since: period.since, until: time)
@@ -156,7 +158,8 @@ extension Transaction {
             right = try ignoringPolicies(as: creator) { () throws(Failure) in
                 guard try !hasRestriction(below: walk) else { return nil }
                 return try backing(
-                    isFirm: grant.isFirm == true, at: grant.depth ?? 0, on: formerWalk(of: walk))
+                    isFirm: grant.isFirm == true && grant.isRestricted != true,
+                    at: grant.depth ?? 0, on: formerWalk(of: walk))
             }
         }
         var changed = grant

@@ -43,6 +43,13 @@ extension Transaction {
         if before == nil || isOver(before?.expires) || before?.isEnded == true, !isAppointment {
             try checkPolicy(forNew: grant, on: walk)
         }
+        let current = before.flatMap { isOver($0.expires) || $0.isEnded == true ? nil : $0 }
+        try requireConfirmation(from: current?.role, to: grant.role, on: walk)
+        // Repeating a membership must not make it look like the work of a later intruder.
+        let isRepeated =
+            drive.team != nil && walk.number == WellKnownItem.root && current?.role == grant.role
+        let old =
+            old ?? (isRepeated && grant.expires ?? .max <= current?.expires ?? .max ? current : nil)
         var change = before == nil ? 1 : 0
         if before == nil, Int(walk.item.grantCount ?? 0) >= limits.grantCountMax {
             change -= try removeGrants(on: walk.number, onlyExpired: true)
@@ -54,6 +61,7 @@ extension Transaction {
                 try newGrant(grant, isFirm: isFirm, isAppointment: isAppointment, on: walk)
             }
         (granted.role, granted.expires) = (grant.role, grant.expires)
+        if isFirm, granted.isFirm != true { (granted.isFirm, granted.isRestricted) = (true, true) }
         try putGrant(granted, on: walk.number)
         try noteDelegator()
         wantsDelegationCheck = true
@@ -88,6 +96,7 @@ extension Transaction {
             throw refusal(.noGrant, item: walk.number)
         }
         if try !mayGiveUp(grant, on: walk) { try requireMayChange(grant, on: walk) }
+        try requireConfirmation(from: grant.isEnded == true ? nil : grant.role, to: nil, on: walk)
         try removeGrant(grant, on: walk.number)
         wantsDelegationCheck = true
         try updateManagers(on: walk, revoke.principal, nil)
@@ -360,7 +369,7 @@ extension Transaction {
                 downloadCountMax: put.downloadCountMax,
                 downloadCount: before?.downloadCount ?? 0, isDisabled: put.isDisabled,
                 grantedBy: kept?.grantedBy ?? actor.user, granted: before?.granted ?? time,
-                isFirm: kept.map(\.isFirm) ?? (isFirm ? true : nil), isUploadOnly: put.isUploadOnly,
+                isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly,
                 fee: fee,
                 uploadByteCountMax: put.uploadByteCountMax,
                 uploadFileCountMax: put.uploadFileCountMax,

@@ -65,10 +65,16 @@ extension Transaction {
                 old.uploadByteCountMax, old.uploadFileCountMax
             )
         else {
+            let bounds = [
+                (new.expires, old.expires), (new.downloadCountMax, old.downloadCountMax),
+            ]
             let isWider =
-                !old.role.includes(new.role) || new.expires ?? .max > old.expires ?? .max
+                !old.role.includes(new.role) || bounds.contains { $0 ?? .max > $1 ?? .max }
+                || old.isDisabled && !new.isDisabled
                 || old.password != nil && new.password != old.password
-                || (old.isUploadOnly == true) != (new.isUploadOnly == true)
+                || (old.isUploadOnly == true, old.uploadByteCountMax, old.uploadFileCountMax) != (
+                    new.isUploadOnly == true, new.uploadByteCountMax, new.uploadFileCountMax
+                )
             let isEnded = try isEnded(old)
             let adopts = update.adopts == true || isWider && !isEnded
             return try putLink(new, keepsCreator: !adopts && old.grantedBy != actor.user)

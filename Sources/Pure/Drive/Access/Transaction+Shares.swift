@@ -59,7 +59,10 @@ extension Transaction {
         let prefix = keys.grants(on: walk.number)
         try scan(prefix) { (rest, value) throws(Failure) in
             let grant = try decode(GrantRow.self, value, at: prefix + rest)
-            guard grant.role != .denied, !isOver(grant.expires) else { return true }
+            // A team's managers also see what is hidden from whom.
+            guard grant.role != .denied || drive.team != nil, !isOver(grant.expires) else {
+                return true
+            }
             let role = try asked(as: Actor(only: grant.principal)) { () throws(Failure) in
                 try grantedRight(on: walk)?.role
             }

@@ -10,6 +10,7 @@ internal import Schema
 // 3. An administrator can appoint a manager. All managers are notified of each new one.
 // 4. The drive forwards its notifications to the managers' own drives.
 // 5. A closed drive refuses all users and guests. It keeps its files and grants.
+// 6. Changing the managers, or lifting a denial, needs a recent login. Containment couldn't undo that.
 extension Transaction {
     static let managerCountMax = 50
 
@@ -67,6 +68,16 @@ extension Transaction {
         return DriveResult()
     }
 
+    /// Enforces invariant 6 for a change from one role to another.
+    func requireConfirmation(from old: AccessRole?, to new: AccessRole?, on walk: AncestorWalk)
+        throws(Failure)
+    {
+        guard actor.isUnconfirmed == true, drive.team != nil, old != new,
+            old == .denied || walk.number == WellKnownItem.root && (old == .owner || new == .owner)
+        else { return }
+        throw refusal(.confirmationRequired)
+    }
+
     func noteNewManager(_ grant: GrantRow, on walk: AncestorWalk) throws(Failure) {
         guard let team = drive.team, walk.number == WellKnownItem.root, grant.role == .owner else {
             return
@@ -75,7 +86,7 @@ extension Transaction {
         try notify(
             NoticeRow(
                 kind: .security, time: time, user: actor.user, name: team.name,
-                event: .managerAppointed))
+                event: .managerAppointed, otherUser: grant.principal.number))
     }
 
     private func addManager(_ manager: TeamManager) throws(Failure) {

@@ -101,6 +101,7 @@ extension DriveErrorCode {
         case .managerInvalid: "manager_invalid"
         case .tooManyManagers: "too_many_managers"
         case .tooManyBlocked: "too_many_blocked"
+        case .confirmationRequired: "confirmation_required"
         case .outboxFull: "outbox_full"
         case .deliveryGap: "delivery_gap"
         case .slotFrozen: "slot_frozen"
@@ -296,7 +297,10 @@ extension DriveError: CustomStringConvertible {
         case .managerInvalid:
             "a manager must be a single user without an expiry date; choose a user, or another role"
         case .tooManyManagers: "the team drive has \(limit) managers, the most allowed; remove one"
-        case .tooManyBlocked: "you have blocked \(limit) users, the most allowed; unblock some"
+        case .confirmationRequired:
+            "changing a team's managers, or what is hidden from its members, needs a recent login; an API token can't do it"
+        case .tooManyBlocked:
+            "you have blocked \(limit) users, the most allowed; unblock some"
         case .accessKept where self.value == 1:
             "the item's folder was hidden from some users, and is in the trash too; restore that folder, or choose a destination"
         case .accessKept:

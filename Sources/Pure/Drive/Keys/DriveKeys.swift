@@ -40,7 +40,7 @@ internal import Schema
 ///   142  share mark | drive (8) | item           → ShareMark
 ///   143  share name | folded name                → nothing: the name has been used
 ///   144  incoming shares                         → IncomingSharesRow
-///   145  appointed | user (8)                    → when the user last made somebody a manager
+///   145  appointed | user (8)                    → when the user last added a manager
 ///    30  audit    | sequence                     → DriveAuditRow
 ///    31  notice   | sequence                     → NoticeRow
 ///    32  download | sequence                     → DriveAuditRow: a download through a link

@@ -11,6 +11,7 @@ extension Transaction {
         let walk = try lockable(request.item)
         let path = walk.numbersFromTop
         let isDeep = try entry(of: walk).kind == .folder && request.isDeep
+        if isDeep { try requireMayEdit(allBelow: walk, withTrash: false) }
         let overlapping = try locks(covering: path) + (isDeep ? locks(below: path) : [])
         if let other = overlapping.first(where: { !request.isShared || !$0.row.isShared }) {
             throw try locked(by: other)

@@ -192,7 +192,7 @@ extension Transaction {
     /// Whether WebDAV or S3 use this name in a user's root for the drives of others. An item with it takes
     /// over those paths, so only the user may choose it.
     private static func namesOtherDrives(_ name: String) -> Bool {
-        ["Shared with me", "team--"].contains { name.utf8.starts(with: $0.utf8) }
+        ["shared with me", "team--"].contains { Names.folded(name).utf8.starts(with: $0.utf8) }
     }
 
     /// The exponential search for a free name such as "file (2)" stops doubling at this number,

@@ -46,6 +46,10 @@ extension Files {
                 user += " (\(name))"
             }
         }
+        var notice = notice
+        if let other = notice.otherUser {
+            notice.detail = await directory.userName(of: AccountID(rawValue: other))
+        }
         return notice.sentence(by: user)
     }
 }

@@ -170,11 +170,12 @@ extension Files {
 
     private func nameChoices(for share: IncomingShare) async throws -> [String] {
         // A name is reserved if it is a team's, or claims a sender as in "plans (anna)".
-        let claimed = share.name.split(separator: "(").dropFirst().last.map {
-            String($0.prefix { $0 != ")" })
-        }
-        var isReserved = claimed == "team"
-        for name in [TeamMark.prefix + share.name] + (claimed.map { [$0] } ?? [])
+        let claimed = Names.folded(share.name).split(
+            separator: "(", omittingEmptySubsequences: false
+        ).dropFirst().suffix(4)
+            .map { String($0.prefix { $0 != ")" }) }
+        var isReserved = claimed.contains("team")
+        for name in [TeamMark.prefix + share.name] + claimed
         where !share.isTeam && name.utf8.count < 64 {
             if case .account = try await directory.ask(.account(AccountQuery(name: name))) {
                 isReserved = true

@@ -145,6 +145,13 @@ extension Authenticator {
         try await changeLogins(.confirm(confirm), from: caller.address)
     }
 
+    /// Returns a caller that tells the drives whether its login is recent.
+    package func notingLogin(of caller: Caller) async -> Caller {
+        var caller = caller
+        if (try? await requireRecentLogin(of: caller)) == nil { caller.actor.isUnconfirmed = true }
+        return caller
+    }
+
     package func requireRecentLogin(of caller: Caller) async throws {
         guard await isRecent(try caller.session()) else {
             throw ServiceError(
@@ -167,10 +174,5 @@ extension AccountTokenRow {
     /// Whether the token has its account's rights as an administrator or auditor.
     var mayAdminister: Bool {
         kind == .session || kind == .administrator || isAdministrative == true
-    }
-
-    /// Tokens for `cairn admin` come from an operator, and not from a login.
-    func lacksSecondFactor(of owner: AccountAnswer) -> Bool {
-        owner.needsSecondFactor == true && isSecondFactorProved != true && kind != .administrator
     }
 }
