@@ -1,5 +1,6 @@
 """Access that one user has passed on to another, and the shares that reach a user."""
 
+import http.client
 import json
 import os
 import time
@@ -342,3 +343,19 @@ def test_a_share_cant_imitate_the_name_that_another_gets(anna, ben, app_user):
     share(anna, real, app_user)
     eventually(lambda: f"plans ({anna.name})" in shared_names(app_user), seconds=15)
     assert f"plans [{real}]" not in shared_names(app_user)
+
+
+def test_an_archive_of_small_files_ends_with_the_membership(admin, anna, app_user):
+    folder, (group, (membership,)) = anna.create_folder("many"), group_of(admin, app_user)
+    for part in range(3):
+        anna.put_many(folder, {f"{part}-{number}": os.urandom(16_000) for number in range(500)})
+    share(anna, folder, group, "read")
+    with app_user.open("GET", f"/api/v1/files/zip?ids={folder}", headers={"Authorization": f"Bearer {app_user.token}"}) as response:
+        response.read(1)
+        admin.api("DELETE", membership)
+        time.sleep(5.5)
+        try:
+            content = response.read()
+        except http.client.IncompleteRead as error:
+            content = error.partial
+    assert len(content) < 20_000_000

@@ -84,7 +84,7 @@ extension RESTService {
             (tree.name ?? "Files") + ".zip", type: "application/zip")
         // Each file lookup queues for a concurrency slot like a request, so ZIP downloads can't
         // flood the shards.
-        func lookUp(_ index: Int) async throws -> FileContent? {
+        func lookUp(_ index: Int, _ caller: Caller) async throws -> FileContent? {
             try await call.ticket.beginWork()
             defer { call.ticket.endWork() }
             return try await files.content(at: index, of: tree, for: caller)
@@ -95,11 +95,11 @@ extension RESTService {
             func header(_ index: Int) throws -> ZipArchive.Header {
                 try ZipArchive.Header(tree, index, isBlocked: blocked.contains(index))
             }
-            var revocation = RevocationCheck(of: caller, authenticator)
+            var caller = caller
             for (index, entry) in tree.entries.enumerated() {
-                try await revocation?.runIfDue()
+                caller = try await authenticator.rechecked(caller)
                 let content: FileContent?
-                do { content = entry.isFolder ? nil : try await lookUp(index) } catch {
+                do { content = entry.isFolder ? nil : try await lookUp(index, caller) } catch {
                     guard let refusal = ServiceError(error), refusal.isFromScan else { throw error }
                     blocked.insert(index)
                     try await writer.write(archive.add(header(index), text: "\(refusal)\n"))
