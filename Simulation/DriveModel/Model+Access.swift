@@ -134,7 +134,8 @@ extension Model {
         guard let link = links[token], !link.isDisabled, link.expires ?? .max > time,
             link.password == nil || link.password == actor.link?.password
         else { return nil }
-        return isBacked(link, along: way(up: link.item)) ? link : nil
+        return isBacked(link, along: way(up: link.item)) && stands(link.widenedBy, at: link.item)
+            ? link : nil
     }
 
     private func isBacked(_ link: LinkRow, along way: [UInt64]) -> Bool {
@@ -297,7 +298,7 @@ extension Model {
                 isFirm: isFirm ? true : nil, depth: depth))
         if var old {
             (old.role, old.expires) = (grant.role, grant.expires)
-            if isFirm, old.isFirm != true { (old.isFirm, old.isRestricted) = (true, true) }
+
             grants[grants.count - 1] = old
         }
         try tell(before, grants[grants.count - 1])
@@ -457,28 +458,37 @@ extension Model {
         {
             throw Refusal(code: .roleTooHigh)
         }
-        guard update.adopts == true || new != unchanged else { return result(number) }
-        var visitor = self
-        let standing = delegators[old.grantedBy]
-        visitor.actor.link = ActorLink(
-            token: update.token, groups: standing?.groups ?? [], domain: standing?.domain)
-        let isWider =
-            new.role.rawValue > old.role.rawValue || new.expires ?? .max > old.expires ?? .max
-            || old.password != nil && new.password != old.password
-            || new.isUploadOnly != unchanged.isUploadOnly
-            || old.isDisabled && !new.isDisabled
-            || new.downloadCountMax ?? .max > old.downloadCountMax ?? .max
-            || new.uploadByteCountMax != old.uploadByteCountMax
-            || new.uploadFileCountMax != old.uploadFileCountMax
-        let adopts =
-            update.adopts == true || isWider && visitor.isBacked(old, along: way(up: number))
-        let result = try put(new)
-        if !adopts, old.grantedBy != actor.user {
-            links[update.token]?.grantedBy = old.grantedBy
-
-            links[update.token]?.changed = old.changed
+        if update.adopts == true { return try put(new) }
+        if new == unchanged { return result(number) }
+        if !stands(old.grantedBy, at: number) || !stands(old.widenedBy, at: number) {
+            throw Refusal(code: .noGrant)
         }
+        let result = try put(new)
+        guard var link = links[update.token] else { return result }
+        (link.grantedBy, link.isFirm, link.widenedBy, link.widened) = (
+            old.grantedBy, old.isFirm, old.widenedBy, old.widened
+        )
+        if old.grantedBy != actor.user {
+            link.changed = old.changed
+            let limits: [KeyPath<LinkRow, UInt64?>] = [
+                \.expires, \.downloadCountMax, \.uploadByteCountMax, \.uploadFileCountMax,
+            ]
+            if link.role.rawValue > old.role.rawValue || new.isUploadOnly != unchanged.isUploadOnly
+                || old.isDisabled && !link.isDisabled
+                || old.password != nil && link.password != old.password
+                || limits.contains(where: { link[keyPath: $0] ?? .max > old[keyPath: $0] ?? .max })
+            {
+                (link.widenedBy, link.widened) = (actor.user, time)
+            }
+        }
+        links[update.token] = link
         return result
+    }
+
+    /// Whether a user can edit an item, with the groups that they had when they last shared something.
+    private func stands(_ user: UInt64?, at number: UInt64) -> Bool {
+        guard let standing = user.flatMap({ delegators[$0] }) else { return true }
+        return grantedRole(at: number, of: standing)?.rawValue ?? 0 >= AccessRole.editor.rawValue
     }
 
     mutating func remove(_ remove: RemoveLink) throws(Refusal) -> DriveResult {

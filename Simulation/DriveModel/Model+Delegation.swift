@@ -79,7 +79,7 @@ extension Model {
         creator.actor = standing
         if !creator.hasRestriction(below: number),
             let end = creator.backing(
-                isFirm: grant.isFirm == true && grant.isRestricted != true, depth, number)
+                isFirm: grant.isFirm == true, depth, number)
         {
             guard end < grant.expires ?? .max else { return }
             items[number]?.grants[place].expires = end

@@ -121,7 +121,9 @@ struct APITokenCommands {
             try settings[LoginCommand.password]
             ?? Prompt.secret(
                 "Password: ",
-                orElse: "this needs a recent login; log in again, or set CAIRN_PASSWORD")
+                orElse:
+                    "this needs a recent login, and no API token; log in again, or set CAIRN_PASSWORD"
+            )
         do { try client.call(confirm) } catch let error as APIClient.Refused
             where error.code == "code_required"
         {

@@ -142,7 +142,9 @@ struct SharingCommands {
             }
             ids.formUnion(own.map(\.id))
         }
-        for id in ids.sorted() { try client.call(API.RevokeShare { $0.id = id }) }
+        for id in ids.sorted() {
+            try APITokenCommands(settings).call(API.RevokeShare { $0.id = id })
+        }
     }
 
     private func share(_ item: RemoteItem) throws {

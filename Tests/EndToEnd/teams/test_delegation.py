@@ -108,6 +108,9 @@ def test_containment_ends_the_intruders_shares(admin, anna, ben, team):
     admin.api("POST", f"admin/users/{anna.api('GET', 'me')['user_id']}/contain", {"since": since})
     eventually(lambda: not reads(ben, new) and not reads(ben, team["root_folder_id"]), seconds=15)
     admin_command("user", "enable", anna.name)
+    first = json.loads(admin_command("user", "password", anna.name, "--json"))["password"]
+    anna.token = anna.api("POST", "login", {"name": anna.name, "password": first, "new_password": unique("new")})["token"]
+    assert anna.refusal("PATCH", f"shares/{link['share_id']}", {"download_limit": 5})
     assert reads(ben, old) and guest_status(ben, f"files/{old}?link={link['short_code']}") == 404
 
 
@@ -264,8 +267,8 @@ def test_a_token_changes_no_policy_manager_or_denial(admin, anna, ben, team):
     token, root, deputy = new_token(anna), team["root_folder_id"], Member()
     assert token.refusal("PATCH", f"teams/{team['name']}/policies", {"trash.time": 1}) == (403, "session_required")
     for kept in share(anna, root, deputy, "owner"), share(anna, anna.create_folder("hr", root), ben, "none"):
-        for request in ("DELETE", f"shares/{kept}"), ("PATCH", f"shares/{kept}", {"permission": "read"}):
-            assert token.refusal(*request) == (403, "confirmation_required")
+        for method, body in ("DELETE", None), ("PATCH", {"permission": "read"}), ("PATCH", {"expiry": "2099-01-01"}):
+            assert token.refusal(method, f"shares/{kept}", body) == (403, "confirmation_required")
     before = anna.api("GET", f"shares?resource_id={root}")
     new_token(deputy).api("POST", "shares", {"resource_id": root, "share_with": [anna.name, deputy.name]})
     assert anna.api("GET", f"shares?resource_id={root}") == before
@@ -317,10 +320,11 @@ def test_restricting_a_share_doesnt_adopt_it(admin, anna, ben):
     assert other.refusal("PATCH", path, {"permission": "write"}) == (403, "role_too_high")
     anna.api("PATCH", grant, {"permission": "comment"})
     anna.api("PATCH", path, {"download_limit": 9})
-    assert ben.refusal("PATCH", grant, {"permission": "write"}) == ben.refusal("PATCH", path, {"download_limit": None}) == (403, "role_too_high")
+    anna.api("PATCH", path, {"permission": "write", "upload_file_limit": 5, "password": "other"})
+    anna.api("PATCH", path, {"password": None})
     remove(anna, root, ben)
     anna.api("PATCH", grant, {"permission": "read"})
-    anna.api("PATCH", path, {"permission": "write"})
+    assert anna.refusal("PATCH", path, {"download_limit": 8})[1] == "no_grant"
     assert not reads(friend, folder) and guest_status(anna, visit) == 404
     anna.api("PATCH", path, {"adopt": True})
     assert guest_status(anna, visit) == 200
@@ -359,3 +363,13 @@ def test_an_archive_of_small_files_ends_with_the_membership(admin, anna, app_use
         except http.client.IncompleteRead as error:
             content = error.partial
     assert len(content) < 20_000_000
+
+
+def test_restricting_an_editors_share_overrides_no_denial(admin, anna, ben):
+    _, root = create_team(admin, anna, write=ben)
+    friend, hr = Member(), anna.create_folder("hr", root)
+    child = anna.create_folder("child", hr)
+    grant = share(ben, child, friend)
+    share(anna, hr, friend, "none")
+    anna.api("PATCH", f"shares/{grant}", {"permission": "read"})
+    assert not reads(friend, child)

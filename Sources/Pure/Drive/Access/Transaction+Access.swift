@@ -295,7 +295,7 @@ extension Transaction {
     func usableLink(_ token: FixedBytes<32>) throws(Failure) -> LinkRow? {
         guard let link = try row(LinkRow.self, at: keys.link(token)), !link.isDisabled,
             !isOver(link.expires), link.password == nil || link.password == actor.link?.password,
-            rule(blocking: link) == nil, try isBacked(link)
+            rule(blocking: link) == nil, try isBacked(link), try !isWideningEnded(link)
         else { return nil }
         return link
     }
@@ -308,7 +308,7 @@ extension Transaction {
     }
 
     /// Whether the link's creator could still share its item, or an item below it.
-    func isBacked(_ link: LinkRow, on below: AncestorWalk? = nil) throws(Failure) -> Bool {
+    private func isBacked(_ link: LinkRow, on below: AncestorWalk? = nil) throws(Failure) -> Bool {
         guard let maker = backer(of: link) else { return true }
         let walk = if let below { below } else { try self.walk(from: link.item) }
         return try asked(as: maker) { () throws(Failure) in

@@ -81,18 +81,29 @@ extension Transaction {
         try putDelegator(set.row, set.user)
     }
 
-    /// Whether a link's creator has lost the right to it, as far as the drive knows.
+    /// Whether a user whom a link depends on has lost the right to it, as far as the drive knows.
     func isEnded(_ link: LinkRow) throws(Failure) -> Bool {
-        guard let maker = try delegator(link.grantedBy) else { return false }
-        if maker.wasSuspect(at: link.granted) || link.changed.map(maker.wasSuspect) == true {
-            return true
+        try !stands(link.grantedBy, for: link, at: [link.granted, link.changed])
+            ? true : isWideningEnded(link)
+    }
+
+    func isWideningEnded(_ link: LinkRow) throws(Failure) -> Bool {
+        guard let user = link.widenedBy else { return false }
+        return try !stands(user, for: link, at: [link.widened])
+    }
+
+    private func stands(_ user: UInt64, for link: LinkRow, at times: [UInt64?]) throws(Failure)
+        -> Bool
+    {
+        guard let maker = try delegator(user) else { return true }
+        guard !times.contains(where: { $0.map(maker.wasSuspect) == true }) else { return false }
+        guard user != drive.owner else { return true }
+        guard maker.isActive else { return false }
+        let walk = try walk(from: link.item)
+        return try asked(as: Actor(user: user, groups: maker.groups, domain: maker.domain)) {
+            () throws(Failure) in
+            isOwner ? true : try grantedRight(on: walk)?.role.includes(.editor) == true
         }
-        guard link.grantedBy != drive.owner else { return false }
-        var visitor = Actor(user: 0)
-        visitor.link = ActorLink(
-            token: FixedBytes { _ in 0 }, groups: maker.groups, domain: maker.domain)
-        return try maker.isActive
-            ? !asked(as: visitor) { () throws(Failure) in try isBacked(link) } : true
     }
 
     // MARK: Ending
@@ -158,7 +169,7 @@ extension Transaction {
             right = try ignoringPolicies(as: creator) { () throws(Failure) in
                 guard try !hasRestriction(below: walk) else { return nil }
                 return try backing(
-                    isFirm: grant.isFirm == true && grant.isRestricted != true,
+                    isFirm: grant.isFirm == true,
                     at: grant.depth ?? 0, on: formerWalk(of: walk))
             }
         }

@@ -44,7 +44,9 @@ extension Transaction {
             try checkPolicy(forNew: grant, on: walk)
         }
         let current = before.flatMap { isOver($0.expires) || $0.isEnded == true ? nil : $0 }
-        try requireConfirmation(from: current?.role, to: grant.role, on: walk)
+        if current?.role != grant.role || current?.expires != grant.expires {
+            try requireConfirmation(from: current?.role, to: grant.role)
+        }
         // Repeating a membership must not make it look like the work of a later intruder.
         let isRepeated =
             drive.team != nil && walk.number == WellKnownItem.root && current?.role == grant.role
@@ -61,7 +63,7 @@ extension Transaction {
                 try newGrant(grant, isFirm: isFirm, isAppointment: isAppointment, on: walk)
             }
         (granted.role, granted.expires) = (grant.role, grant.expires)
-        if isFirm, granted.isFirm != true { (granted.isFirm, granted.isRestricted) = (true, true) }
+
         try putGrant(granted, on: walk.number)
         try noteDelegator()
         wantsDelegationCheck = true
@@ -96,7 +98,7 @@ extension Transaction {
             throw refusal(.noGrant, item: walk.number)
         }
         if try !mayGiveUp(grant, on: walk) { try requireMayChange(grant, on: walk) }
-        try requireConfirmation(from: grant.isEnded == true ? nil : grant.role, to: nil, on: walk)
+        try requireConfirmation(from: grant.isEnded == true ? nil : grant.role, to: nil)
         try removeGrant(grant, on: walk.number)
         wantsDelegationCheck = true
         try updateManagers(on: walk, revoke.principal, nil)
@@ -344,7 +346,8 @@ extension Transaction {
 
     // MARK: Links
 
-    func putLink(_ put: PutLink, keepsCreator: Bool = false) throws(Failure) -> DriveResult {
+    /// `origin` has the creator and the last changes of a link that is updated, and not adopted.
+    func putLink(_ put: PutLink, origin: LinkRow? = nil) throws(Failure) -> DriveResult {
         let walk = try shareable(put.item)
         guard put.role != .denied, put.role != .owner else {
             throw refusal(.roleTooHigh, item: walk.number)
@@ -361,22 +364,24 @@ extension Transaction {
         }
         let expires = try checkedExpiry(of: put, replacing: before)
         let fee = before == nil ? MetadataFee.row : before?.fee
-        let kept = keepsCreator ? before : nil
+
         replaceFee(before?.fee, with: fee)
         try self.put(
             LinkRow(
                 item: walk.number, role: put.role, expires: expires, password: put.password,
                 downloadCountMax: put.downloadCountMax,
                 downloadCount: before?.downloadCount ?? 0, isDisabled: put.isDisabled,
-                grantedBy: kept?.grantedBy ?? actor.user, granted: before?.granted ?? time,
-                isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly,
+                grantedBy: origin?.grantedBy ?? actor.user, granted: before?.granted ?? time,
+                isFirm: origin.map(\.isFirm) ?? (isFirm ? true : nil),
+                isUploadOnly: put.isUploadOnly,
                 fee: fee,
                 uploadByteCountMax: put.uploadByteCountMax,
                 uploadFileCountMax: put.uploadFileCountMax,
                 uploadedByteCount: before?.uploadedByteCount,
                 uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount,
                 sealedCode: put.sealedCode ?? before?.sealedCode,
-                changed: kept.map(\.changed) ?? (before == nil ? nil : time)),
+                changed: origin.map(\.changed) ?? (before == nil ? nil : time),
+                widenedBy: origin?.widenedBy, widened: origin?.widened),
             at: keys.link(put.token))
         try noteDelegator()
         try self.put(bytes: [], at: keys.linked(walk.number, put.token))

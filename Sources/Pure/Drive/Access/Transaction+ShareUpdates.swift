@@ -4,8 +4,8 @@ internal import Schema
 // Changes single fields of a grant or a link. The drive fills in the other fields, so concurrent
 // updates don't undo each other, and an update can't bring back a revoked share. The result needs the
 // same rights as a new share. An update that repeats the stored values changes nothing, not even who
-// has created the share. One that only restricts, or that concerns an ended share, keeps the creator too.
-// So a share is never adopted by accident.
+// has created the share. A grant keeps its creator unless it is widened or adopted. A link keeps its
+// creator, who knows its code, unless it is adopted. An ended share is never revived by accident.
 extension Transaction {
     func update(_ update: UpdateGrant) throws(Failure) -> DriveResult {
         let walk = try shareable(update.item)
@@ -54,31 +54,29 @@ extension Transaction {
             uploadByteCountMax: update.uploadByteCountMax.map(\.value)
                 ?? old.uploadByteCountMax,
             uploadFileCountMax: update.uploadFileCountMax.map(\.value) ?? old.uploadFileCountMax)
-        guard update.adopts != true,
-            (new.role, new.expires, new.password, new.isDisabled) == (
-                old.role, old.expires, old.password, old.isDisabled
-            ),
-            (new.isUploadOnly == true, new.downloadCountMax) == (
-                old.isUploadOnly == true, old.downloadCountMax
-            ),
-            (new.uploadByteCountMax, new.uploadFileCountMax) == (
-                old.uploadByteCountMax, old.uploadFileCountMax
-            )
-        else {
-            let bounds = [
-                (new.expires, old.expires), (new.downloadCountMax, old.downloadCountMax),
-            ]
-            let isWider =
-                !old.role.includes(new.role) || bounds.contains { $0 ?? .max > $1 ?? .max }
-                || old.isDisabled && !new.isDisabled
-                || old.password != nil && new.password != old.password
-                || (old.isUploadOnly == true, old.uploadByteCountMax, old.uploadFileCountMax) != (
-                    new.isUploadOnly == true, new.uploadByteCountMax, new.uploadFileCountMax
+        if update.adopts == true { return try putLink(new) }
+        let limits = [
+            (new.expires, old.expires), (new.downloadCountMax, old.downloadCountMax),
+            (new.uploadByteCountMax, old.uploadByteCountMax),
+            (new.uploadFileCountMax, old.uploadFileCountMax),
+        ]
+        let isSameKind = (new.isUploadOnly == true) == (old.isUploadOnly == true)
+        guard
+            limits.contains(where: !=) || !isSameKind
+                || (new.role, new.password, new.isDisabled) != (
+                    old.role, old.password, old.isDisabled
                 )
-            let isEnded = try isEnded(old)
-            let adopts = update.adopts == true || isWider && !isEnded
-            return try putLink(new, keepsCreator: !adopts && old.grantedBy != actor.user)
+        else { return result(walk.number, walk.item.name, try entry(of: walk)) }
+        guard try !isEnded(old) else { throw refusal(.noGrant, item: walk.number, value: 1) }
+        var origin = old
+        if actor.user == old.grantedBy {
+            origin.changed = time
+        } else if !isSameKind || !old.role.includes(new.role) || old.isDisabled && !new.isDisabled
+            || old.password != nil && new.password != old.password
+            || limits.contains(where: { $0 ?? .max > $1 ?? .max })
+        {
+            (origin.widenedBy, origin.widened) = (actor.user, time)
         }
-        return result(walk.number, walk.item.name, try entry(of: walk))
+        return try putLink(new, origin: origin)
     }
 }

@@ -10,7 +10,7 @@ internal import Schema
 // 3. An administrator can appoint a manager. All managers are notified of each new one.
 // 4. The drive forwards its notifications to the managers' own drives.
 // 5. A closed drive refuses all users and guests. It keeps its files and grants.
-// 6. Changing the managers, or lifting a denial, needs a recent login. Containment couldn't undo that.
+// 6. Changing who is an owner, or a denial, needs a recent login. Containment couldn't undo that.
 extension Transaction {
     static let managerCountMax = 50
 
@@ -69,11 +69,11 @@ extension Transaction {
     }
 
     /// Enforces invariant 6 for a change from one role to another.
-    func requireConfirmation(from old: AccessRole?, to new: AccessRole?, on walk: AncestorWalk)
+    func requireConfirmation(from old: AccessRole?, to new: AccessRole?)
         throws(Failure)
     {
-        guard actor.isUnconfirmed == true, drive.team != nil, old != new,
-            old == .denied || walk.number == WellKnownItem.root && (old == .owner || new == .owner)
+        guard actor.isUnconfirmed == true, drive.team != nil,
+            old == .denied || old == .owner || new == .owner
         else { return }
         throw refusal(.confirmationRequired)
     }

@@ -298,7 +298,7 @@ extension DriveError: CustomStringConvertible {
             "a manager must be a single user without an expiry date; choose a user, or another role"
         case .tooManyManagers: "the team drive has \(limit) managers, the most allowed; remove one"
         case .confirmationRequired:
-            "changing a team's managers, or what is hidden from its members, needs a recent login; an API token can't do it"
+            "changing a team's managers and owners, or what is hidden from its members, needs a recent login; an API token can't do it"
         case .tooManyBlocked:
             "you have blocked \(limit) users, the most allowed; unblock some"
         case .accessKept where self.value == 1:
