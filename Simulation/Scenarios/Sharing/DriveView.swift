@@ -162,7 +162,9 @@ struct DriveView {
     var incomingShares: [(number: UInt64, grant: GrantRow)] {
         guard !isOwner else { return [] }
         return numbers.compactMap { number in
-            let own = model.actorsGrants(on: number).filter { $0.role != .denied }
+            let own = model.actorsGrants(on: number).filter {
+                $0.role != .denied && $0.isEnded != true
+            }
             guard !own.isEmpty else { return nil }
             return grants(on: number).filter(own.contains)
                 .max { $0.role.rawValue < $1.role.rawValue }.map { (number, $0) }

@@ -32,6 +32,8 @@ final class SharingGateways: @unchecked Sendable {
         var random = simulator.draws(for: "settings of sharing")
         var settings = Files.Settings()
         settings.answerTime = .seconds(2)
+        // A simulated command has at most 1 KiB.
+        settings.tree.namedShareCountPerCommand = 3
         if random.chance(0.3) { settings.listedShareCountMax = 2 }
         if random.chance(0.5) { settings.accountCountPerPage = 2 }
         self.settings = settings

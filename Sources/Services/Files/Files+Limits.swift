@@ -63,6 +63,8 @@ extension Files {
         package var shareCountMax = 5_000
         /// The shares of one drive that ever get a stored name. Further ones have their id in the name.
         package var namedShareCountMax = 1_000
+        /// The number of shares that one command names.
+        package var namedShareCountPerCommand = 100
         /// The number of entries after which a request adds up no further folders for their sizes.
         package var summedEntryCountMax = 4_000
     }

@@ -31,7 +31,7 @@ struct UserCommands {
     private static let disableTwoFactor = Key(
         "disable-two-factor", .boolean, default: false,
         help: "Turn off two-factor authentication, for a user who has lost the authenticator app "
-            + "and the recovery codes.",
+            + "and the recovery codes. Their sessions end.",
         reach: .flag)
     private static let quota = Key(
         optional: "quota", .byteCount(0...1 << 60),

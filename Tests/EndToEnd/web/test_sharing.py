@@ -92,6 +92,28 @@ def test_a_link_is_reused_when_it_is_copied_again(open_page, anna, folder):
     assert len(anna.api("GET", f"shares?resource_id={file}")["items"]) == 1
 
 
+def test_copying_a_restricted_link_creates_no_open_one(open_page, anna, folder):
+    file = anna.put(folder, "plan.txt", b"plan")
+    link = anna.api("POST", "shares/public", {"resource_id": file, "permission": "read", "password": "open sesame", "download_limit": 3})
+    page = open_page(f"/drive/folder/{folder}", permissions=["clipboard-read", "clipboard-write"])
+    row(page, "plan.txt").click()
+    page.keyboard.press("Alt+l")
+    page.get_by_text("Link copied. Anyone with the link and password can view.").wait_for()
+    assert page.evaluate("navigator.clipboard.readText()") == link["share_link"]
+
+
+def test_a_viewer_is_offered_to_remove_a_share_but_not_to_change_it(open_page, anna, bob, folder):
+    name = f"view {folder}.txt"
+    anna.api("POST", "shares", {"resource_id": anna.put(folder, name, b"x"), "share_with": [bob.name], "permission": "read"})
+    page = open_page(user=bob)
+    page.get_by_role("link", name="Shared with me").click()
+    row(page, name).click()
+    expect(page.get_by_role("button", name="Remove", exact=True)).to_be_visible()
+    expect(page.get_by_role("button", name="Move to trash")).to_have_count(0)
+    page.get_by_role("button", name="Remove", exact=True).click()
+    expect(row(page, name)).to_have_count(0)
+
+
 def test_the_owner_sees_the_log_of_a_link_and_the_audit_trail(open_page, anna, folder):
     file = anna.put(folder, "logged.txt", b"text")
     link = anna.api("POST", "shares/public", {"resource_id": file})
@@ -115,7 +137,7 @@ def test_only_a_link_that_accepts_uploads_gets_upload_limits(open_page, anna, fo
     row(page, "Inbox").click()
     page.get_by_role("searchbox").wait_for()
     page.keyboard.press("Alt+a")
-    page.get_by_role("button", name="Link settings").click()
+    page.get_by_role("button", name="New link").click()
     role = page.get_by_label("Anyone with the link")
     expect(role).to_have_value("read")
     expect(page.get_by_text("Upload limits")).to_be_hidden()

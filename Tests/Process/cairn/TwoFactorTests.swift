@@ -63,13 +63,18 @@ import Testing
             #expect(try login(recoveryCodes[3]).code == 1)
             let help = try server.cairn("admin", "user", "set", "anna", "--disable-two-factor")
             #expect(help.code == 0, "\(help.talk)")
+            // The lost phone may have had a session.
+            #expect(try anna.cairn("ls").talk.contains("run `cairn login`"))
             #expect(try login(nil).code == 0)
 
-            #expect(try anna.cairn("ls").code == 0)
+            func cairn(_ word: String) throws -> Run {
+                try Run([word], variables: ["HOME": folder + "/elsewhere"])
+            }
+            #expect(try cairn("ls").code == 0)
             let all = ["admin", "settings", "set", "account.require-two-factor", "true"]
             #expect(try server.cairn(all).code == 0)
-            #expect(try anna.cairn("ls").talk.contains("two-factor authentication is required"))
-            #expect(try client.ask("GET", "me")["name"]?.string == "anna")
+            #expect(try cairn("ls").talk.contains("two-factor authentication is required"))
+            #expect(try cairn("whoami").output.contains("anna"))
             #expect(server.stop() == 0)
         }
     }

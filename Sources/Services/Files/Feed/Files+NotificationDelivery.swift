@@ -68,8 +68,11 @@ extension NoticeRow {
             case .infected: "A virus was found in \(item)" + (detail.map { ": \($0)" } ?? "")
             case .security where event == .managerAppointed: "\(securityText) by \(user)"
             case .security where event == .groupJoined: securityText
+            case .security where event == .sharesEnded && name != nil:
+                "Shares that \(user) created in the team drive \(item) have ended; "
+                    + "check them under Who has access, in the team's menu"
             case .security where event == .sharesEnded:
-                "Shares that \(user) created have ended; check them under Shared by me, or in the team's list of shares"
+                "Shares that \(user) created have ended; check them under Shared by me"
             case .security: securityText + (detail.map { " from \($0)" } ?? "")
             case .damaged where name == nil:
                 "More files are damaged; your administrator has the list"

@@ -153,8 +153,9 @@ extension Files {
             account: caller.account, name: caller.name, drive: caller.drive, quota: caller.quota,
             rewindTime: caller.rewindTime)
         var names: [ItemID: String] = [:]
-        for start in stride(from: 0, to: wanting.count, by: 100) {
-            let batch = Array(wanting[start...].prefix(100))
+        let batchSize = settings.tree.namedShareCountPerCommand
+        for start in stride(from: 0, to: wanting.count, by: batchSize) {
+            let batch = Array(wanting[start...].prefix(batchSize))
             let operations = try await concurrently(batch) { share in
                 let naming = NameShare(
                     drive: share.item.drive.rawValue, item: share.item.number,

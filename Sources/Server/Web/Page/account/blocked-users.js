@@ -8,7 +8,7 @@ export function blockedUsersSection({ api, showError }) {
         h(
             "li",
             {},
-            h("div", {}, h("p", {}, `${display_name} (${name})`)),
+            h("div", {}, h("p", {}, display_name === name ? name : `${display_name} (${name})`)),
             h("button.command", {
                 type: "button",
                 "aria-label": `Unblock ${name}`,

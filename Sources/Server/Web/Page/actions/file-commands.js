@@ -38,7 +38,10 @@ const isInTrash = () => state.place?.kind === "trash";
 const ownTrashCount = () =>
     state.listing.count - state.listing.items.filter((item) => item?.isInOwnersTrash).length;
 const hasItems = (items) => items.length > 0 && !isInTrash();
-const hasEditableItems = (items) => hasItems(items) && canEdit();
+// The rows of "Shared with me" have roles of their own.
+const hasEditableItems = (items) =>
+    hasItems(items) && canEdit() &&
+    items.every(({ permission = "write" }) => ["write", "owner"].includes(permission));
 const hasDownloadableItems = (items) =>
     hasItems(items) && (hasRoute("GET files/zip") || items.every((item) => item.type === "file"));
 const folderName = () => document.querySelector("main").dataset.dropName;

@@ -33,7 +33,16 @@ const viewButtons = {
     tiles: ["tiles", "Grid view"],
     timeline: ["calendar", "Timeline view"],
 };
-const barCommands = ["restore", "share", "download", "move", "star", "trash", "deletePermanently"];
+const barCommands = [
+    "restore",
+    "share",
+    "download",
+    "move",
+    "star",
+    "decline",
+    "trash",
+    "deletePermanently",
+];
 
 let lastResults = null;
 const grid = new Grid(sortBy);

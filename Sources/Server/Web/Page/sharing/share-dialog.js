@@ -84,7 +84,7 @@ async function decline(items) {
 
 function block({ shared_by, shared_by_user, shared_by_id }) {
     confirmAction(
-        `Block ${shared_by} (${shared_by_user})?`,
+        `Block ${shared_by}${shared_by === shared_by_user ? "" : ` (${shared_by_user})`}?`,
         "You won't see what they share with you, or their requests for access. You can unblock them in the settings.",
         "Block",
         async () => {
@@ -120,13 +120,14 @@ async function copyKnownLink(share) {
     if (await copyText(Promise.resolve(share.share_link))) showToast("Link copied.");
 }
 
-// Finds an unrestricted view-only link whose address the user may see.
+// Finds a working view-only link whose address the user may see.
 async function knownLink(item) {
     const { items } = await api("GET", `shares?resource_id=${item.file_id}`);
     return items.find((share) =>
-        share.kind === "link" && share.resource_id === item.file_id && !share.is_disabled &&
-        !share.has_password && !share.expires_at && !share.download_limit && !share.blocked_by &&
-        share.permission === "read" && share.share_link && !share.is_ended
+        share.kind === "link" && share.resource_id === item.file_id && share.share_link &&
+        share.permission === "read" && !share.is_disabled && !share.blocked_by && !share.is_ended &&
+        !(share.expires_at && new Date(share.expires_at) < new Date()) &&
+        !(share.download_limit && share.download_count >= share.download_limit)
     );
 }
 
@@ -135,9 +136,10 @@ function createLink(item, options) {
     return api("POST", "shares/public", body);
 }
 
-function linkCopiedText({ has_password, permission }) {
+function linkCopiedText({ has_password, permission, expires_at }) {
     const audience = has_password ? "Anyone with the link and password" : "Anyone with the link";
-    return `Link copied. ${audience} ${permissionPhrases[permission]}.`;
+    const end = expires_at ? ` It expires ${timeText(expires_at)}.` : "";
+    return `Link copied. ${audience} ${permissionPhrases[permission]}.${end}`;
 }
 
 // Copies an item's public link. If a new link is needed, the user has to confirm, because it makes
@@ -307,7 +309,7 @@ export function openSharing(item) {
             h(
                 "button.command",
                 { type: "button", onclick: () => openLinkSettings(item, show) },
-                "Link settings",
+                "New link",
             ),
         ),
     ], "sharing");
@@ -463,6 +465,7 @@ function shareRow(share, item, isOwnDrive, onchanged) {
     const openPermissions = (event) =>
         openMenu(isInherited ? exceptions : changes, event.currentTarget);
     const name = isLink ? "Anyone with the link" : nameOfShare(share);
+    const role = share.is_ended ? "Ended" : names[share.permission];
     return h(
         "li",
         {},
@@ -470,15 +473,15 @@ function shareRow(share, item, isOwnDrive, onchanged) {
             ? h("span.avatar", {}, icon("link"))
             : h("span.avatar", { "aria-hidden": "true" }, [...share.name][0].toUpperCase()),
         h("div", {}, h("p", {}, name), notes && h("p.hint", {}, notes)),
-        isInherited && isLink ? h("span.hint", {}, names[share.permission]) : h(
+        isInherited && isLink ? h("span.hint", {}, role) : h(
             "button.command",
             {
                 type: "button",
                 "aria-haspopup": "menu",
-                "aria-label": `${name}: ${names[share.permission]}. Change access`,
+                "aria-label": `${name}: ${role}. Change access`,
                 onclick: openPermissions,
             },
-            names[share.permission],
+            role,
             icon("down"),
         ),
     );

@@ -23,6 +23,7 @@ export function openTeamAccess({ name, root_folder_id }, { api, showError }) {
     function row({ item, share }) {
         const who = share.kind === "link" ? "Anyone with the link" : nameOfShare(share);
         const place = item.file_id === root_folder_id ? "the whole drive" : `“${item.name}”`;
+        const phrase = permissionPhrases[share.permission];
         const button = (title, method, body) =>
             h("button.command", {
                 type: "button",
@@ -46,9 +47,7 @@ export function openTeamAccess({ name, root_folder_id }, { api, showError }) {
                 h(
                     "p",
                     {},
-                    share.is_ended
-                        ? `${who}: ${place}`
-                        : `${who} ${permissionPhrases[share.permission]}: ${place}`,
+                    `${who} ${share.is_ended ? phrase.replace("can", "could") : phrase}: ${place}`,
                 ),
                 h("p.hint", {}, notes.filter(Boolean).join(" · ")),
             ),
