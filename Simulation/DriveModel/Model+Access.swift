@@ -289,6 +289,11 @@ extension Model {
         grants.removeAll { Self.isSame($0.principal, grant.principal) }
         items[number]?.grants = grants
         let depth = try old != nil ? nil : depth(of: grant, isFirm: isFirm, at: number)
+        if let before, before.expires ?? .max > time, before.isEnded != true,
+            isEditor(before.role), (before.depth ?? 0) + 1 < depth ?? 0
+        {
+            throw Refusal(code: .roleTooHigh)
+        }
         noteDelegator()
         isDelegationCheckDue = true
         grants.append(

@@ -373,3 +373,13 @@ def test_restricting_an_editors_share_overrides_no_denial(admin, anna, ben):
     share(anna, hr, friend, "none")
     anna.api("PATCH", f"shares/{grant}", {"permission": "read"})
     assert not reads(friend, child)
+
+
+def test_sharing_back_with_the_sender_locks_nobody_out(anna, ben):
+    sender, friend, folder = Member(), Member(), anna.create_folder(unique("plans"))
+    share(anna, folder, ben)
+    share(ben, folder, sender)
+    share(sender, folder, friend)
+    answer = friend.refusal("POST", "shares", {"resource_id": folder, "share_with": [sender.name], "permission": "write"})
+    assert reads(sender, folder) and reads(friend, folder)
+    assert answer == (403, "role_too_high")

@@ -63,7 +63,10 @@ extension Transaction {
                 try newGrant(grant, isFirm: isFirm, isAppointment: isAppointment, on: walk)
             }
         (granted.role, granted.expires) = (grant.role, grant.expires)
-
+        // The actor's own access may rest on the grant that is replaced. Both would then end.
+        if let current, current.role.includes(.editor), current.rank + 1 < granted.depth ?? 0 {
+            throw refusal(.roleTooHigh, item: walk.number)
+        }
         try putGrant(granted, on: walk.number)
         try noteDelegator()
         wantsDelegationCheck = true
