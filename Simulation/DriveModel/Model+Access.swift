@@ -309,6 +309,7 @@ extension Model {
         try tell(before, grants[grants.count - 1])
         if grants.count > limits.grantCountMax { throw Refusal(code: .tooManyGrants) }
         items[number]?.grants = grants
+        try requireStanding(grants[grants.count - 1], at: number)
         return accessChanged(number, grant.principal)
     }
 

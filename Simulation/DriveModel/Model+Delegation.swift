@@ -38,6 +38,15 @@ extension Model {
         throw Refusal(code: .roleTooHigh)
     }
 
+    func requireStanding(_ grant: GrantRow, at number: UInt64) throws(Refusal) {
+        if let depth = grant.depth, grant.role != .denied, grant.isEnded != true,
+            grant.grantedBy == actor.user,
+            backing(isFirm: grant.isFirm == true, depth, number) ?? 0 < grant.expires ?? .max
+        {
+            throw Refusal(code: .roleTooHigh)
+        }
+    }
+
     /// The time until which the actor may make a grant of this depth.
     private func backing(isFirm: Bool, _ depth: UInt32, _ number: UInt64) -> UInt64? {
         let way = way(up: number).contains(1) ? way(up: number) : formerWay(up: number)
@@ -83,6 +92,7 @@ extension Model {
         {
             guard end < grant.expires ?? .max else { return }
             items[number]?.grants[place].expires = end
+            try? tell(grant, grant)
         } else {
             items[number]?.grants[place].isEnded = true
             audit(.revoked, DriveResult(item: number)) {

@@ -20,7 +20,7 @@ extension SharingTeam {
             reachableViews(of: visitor).flatMap { view in
                 view.incomingShares.map { number, grant in
                     let change = view.model.changes.last {
-                        $0.item == number && $0.time == grant.granted
+                        $0.item == number && $0.principal == grant.principal
                     }
                     return joined([
                         view.id(number), change?.name, view.model.items[number]?.kind == .folder,

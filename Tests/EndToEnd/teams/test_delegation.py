@@ -383,3 +383,11 @@ def test_sharing_back_with_the_sender_locks_nobody_out(anna, ben):
     answer = friend.refusal("POST", "shares", {"resource_id": folder, "share_with": [sender.name], "permission": "write"})
     assert reads(sender, folder) and reads(friend, folder)
     assert answer == (403, "role_too_high")
+
+
+def test_a_share_that_would_end_its_creators_right_to_it_is_refused(admin, anna, ben):
+    group, _ = group_of(admin, ben)
+    folder = anna.create_folder(unique("plans"))
+    child = anna.create_folder("child", folder)
+    share(anna, folder, group, "owner")
+    assert ben.refusal("POST", "shares", {"resource_id": child, "share_with": [group], "permission": "read"}) == (403, "role_too_high")

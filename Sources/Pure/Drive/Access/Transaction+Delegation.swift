@@ -28,6 +28,17 @@ extension Transaction {
         throw refusal(.roleTooHigh, item: walk.number)
     }
 
+    /// Refuses a stored grant that restricts its own creator so much that it would end at once.
+    func requireStanding(_ grant: GrantRow, on number: UInt64) throws(Failure) {
+        guard let depth = grant.depth, grant.givesAccess, grant.grantedBy == actor.user else {
+            return
+        }
+        let right = try backing(isFirm: grant.isFirm == true, at: depth, on: walk(from: number))
+        guard let right, right.expires ?? .max >= grant.expires ?? .max else {
+            throw refusal(.roleTooHigh, item: number)
+        }
+    }
+
     /// The actor's right to make a grant of this depth.
     private func backing(isFirm: Bool, at depth: UInt32, on walk: AncestorWalk) throws(Failure)
         -> AccessRight?

@@ -76,7 +76,9 @@ extension Transaction {
         }
         try audit(of: walk, .granted, grant.principal, grant.role)
         try tell(of: walk, before, granted)
-        return try changeAccess(of: walk, grants: change, grant.principal)
+        let result = try changeAccess(of: walk, grants: change, grant.principal)
+        try requireStanding(granted, on: walk.number)
+        return result
     }
 
     private func newGrant(
@@ -119,6 +121,8 @@ extension Transaction {
             }
             try audit(of: walk, .revoked, grant.principal, grant.role)
             try tell(of: walk, grant, nil)
+        } else if drive.deliveryCount ?? 0 < limits.deliveryCountMax {
+            try tell(of: walk, grant, changed)
         }
         _ = try changeAccess(of: walk, grants: 0, grant.principal)
     }

@@ -257,7 +257,8 @@ extension DriveError: CustomStringConvertible {
         case .noGrant: "the item has no such share; it may be inherited from a parent folder"
         case .noLink: "the link doesn't exist or has expired; ask its sender for a new one"
         case .roleTooHigh:
-            "this permission cannot be granted or revoked by an editor or through a link; "
+            "this permission cannot be granted or revoked by an editor or through a link, "
+                + "or your own access depends on it; "
                 + "choose a lower one, or ask an owner"
         case .linkExhausted:
             "the link has reached its limit of \(limit) downloads; ask for a new one"
