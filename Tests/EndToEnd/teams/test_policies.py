@@ -52,7 +52,7 @@ def test_links_end_at_their_maximum_age(anna, setting):
     assert works(link) and anna.api("POST", "shares/public", file)["expires_at"]
     assert anna.refusal("POST", "shares/public", file | {"expiry": "2099-01-01T00:00:00Z"}) == POLICY
     setting("links.max-age", "1s")
-    eventually(lambda: not works(link))
+    eventually(lambda: not works(link), ignoring=ValueError)  # it may end between the two requests
     setting("links.max-age", "0s")
     assert works(link)
 

@@ -152,6 +152,12 @@ def test_the_command_logs_in_through_the_browser_and_the_provider_ends_the_sessi
         log_in_at_provider(page, name)
         expect(page.get_by_text("Connect this app?")).to_be_visible()
         click(page, "Grant access")
+        # This provider doesn't state when its user has logged in, so no login counts as recent by itself.
+        with page.expect_popup() as popup:
+            click(page, "Continue with Glewlwyd")
+        popup.value.locator("#password").fill(PASSWORD)
+        popup.value.keyboard.press("Enter")
+        popup.value.get_by_role("button", name="Continue").click()
         assert f"Logged in as {name}." in command.communicate(timeout=30)[0]
     finally:
         command.kill()
