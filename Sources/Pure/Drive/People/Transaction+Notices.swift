@@ -133,6 +133,8 @@ extension Transaction {
 
     /// The notifications after `known` among the last `searchedNoticeCount`.
     func latestNotices(after known: UInt64, before end: UInt64? = nil) throws(Failure) -> [Notice] {
+        // Shares still reach a deleted drive, whose notifications may have been swept.
+        guard drive.deleted == nil else { return [] }
         let last = (end ?? drive.noticeNext ?? 1) - 1
         let start = max(
             known, last - min(last, Self.searchedNoticeCount), (drive.noticeFirst ?? 1) - 1)

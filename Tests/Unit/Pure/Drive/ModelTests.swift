@@ -55,7 +55,8 @@ import Testing
         $0.precomposedStringWithCanonicalMapping
     }
 
-    @Test(arguments: 1...12 as ClosedRange<UInt64>)
+    // With seed 51, a share reaches a drive while it is being deleted.
+    @Test(arguments: Array(1...12) + [51] as [UInt64])
     func `answers as a naive model does`(_ seed: UInt64) {
         #expect(DriveSimulation(seed: seed).run() == nil)
     }
