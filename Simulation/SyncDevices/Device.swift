@@ -39,6 +39,9 @@ package final class Device: @unchecked Sendable {
     let world: SyncWorld
     var random: SeededGenerator
     var openFiles: [User.OpenFile] = []
+    let shareNumbers = ShareNumbers([]) { _ in }
+    /// The contents that this device's user has written.
+    var written: Set<[UInt8]> = []
     /// The folder in which only this device's user works, and its items as the user left them.
     var owned: (folder: String, items: FolderSnapshot)?
     private let machine: Machine

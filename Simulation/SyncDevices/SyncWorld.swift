@@ -1,3 +1,4 @@
+internal import Reconcile
 package import Sync
 package import VirtualWorld
 internal import World
@@ -12,6 +13,10 @@ package final class SyncWorld: @unchecked Sendable {
     package private(set) var devices: [Device] = []
     /// The server, unless the devices use a simulated cluster.
     package let model: ModelServer?
+    /// A second drive, which the devices have as a share after `addTeam`.
+    package private(set) var team: ModelServer?
+    package static let sharesFolder = "Shared with me"
+    package static let teamPath = sharesFolder + "/team"
     package private(set) var history: [String] = []
     /// The first broken invariant.
     package private(set) var flaw: String?
@@ -22,7 +27,7 @@ package final class SyncWorld: @unchecked Sendable {
     /// The paths that aren't meant to be equal everywhere, such as ignored files.
     package var isExempt: (String) -> Bool = { _ in false }
 
-    let connect: Connect
+    private(set) var connect: Connect
     var ledger = Ledger()
     /// The paths to which users have moved items.
     var moveTargets: Set<String> = []
@@ -37,6 +42,34 @@ package final class SyncWorld: @unchecked Sendable {
         self.connect = connect ?? { device in ModelConnection(to: model!, from: device) }
         devices = names.map { Device(name: $0, in: self) }
         model?.onSave = { [unowned self] in checkIsWhole(uploaded: $0) }
+    }
+
+    /// Makes the devices sync the whole tree, from their next start on.
+    @discardableResult
+    package func addTeam() -> ModelServer {
+        let (model, team) = (model!, ModelServer(simulator))
+        self.team = team
+        team.onSave = model.onSave
+        connect = { device in
+            let own = ModelConnection(to: model, from: device)
+            return CombinedServer(
+                own: own, source: ModelShares(beside: own, model, team, from: device),
+                numbers: device.shareNumbers)
+        }
+        return team
+    }
+
+    var drives: [ModelServer] { [model, team].compactMap(\.self) }
+
+    /// The items of all drives.
+    package var serverSnapshot: FolderSnapshot? {
+        guard var items = model?.snapshot else { return nil }
+        guard let team else { return items }
+        let folder = SnapshotEntry(kind: .folder, bytes: [], mode: 0o755, modified: team.now)
+        items[Self.sharesFolder] = folder
+        if team.role(on: ModelServer.root) != .hidden { items[Self.teamPath] = folder }
+        for (path, entry) in team.snapshot { items["\(Self.teamPath)/\(path)"] = entry }
+        return items
     }
 
     package func note(_ text: String) {
@@ -67,12 +100,13 @@ package final class SyncWorld: @unchecked Sendable {
             device.beforeCall = nil
             device.openFiles = []
         }
-        model?.waiters = []
+        for drive in drives { drive.waiters = [] }
         devices = []
     }
 
     private static let invariants = [
         "lost content", "no convergence", "needless change", "partial file", "changed outcome",
         "deletion without evidence", "unconditional write", "escape", "dependence on clocks",
+        "change without rights",
     ]
 }

@@ -150,8 +150,9 @@ final class SimulatedSyncDevices: @unchecked Sendable {
         hunt.pauseMax = .milliseconds(500)
         hunt.quietTime = nil
         // Each second costs the cluster's events.
-        hunt.faults.removeAll { $0 == .slowNetwork }
+        hunt.faults.removeAll { $0 == .slowNetwork || $0 == .people || $0 == .shares }
         hunt.faults += [.smallChunks, .fullQuota, .lostRights].filter { _ in random.chance(0.4) }
+        if hunt.faults.contains(.lostRights) { hunt.sharing = .together }
         if plan.hasSetbacks { hunt.allowRewinds() }
         if shards.limits.changeCountMax <= 30, random.chance(0.5) {
             hunt.burstCount = Int(shards.limits.changeCountMax) + 1

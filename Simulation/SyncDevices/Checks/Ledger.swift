@@ -29,6 +29,9 @@ struct Ledger {
         if let new { contents.insert(new) }
     }
 
+    /// Makes the beginnings of a content that is being saved count as partial.
+    mutating func announce(_ bytes: [UInt8]) { contents.insert(bytes) }
+
     /// Gives up the lines that a disaster has destroyed.
     mutating func writeOff(allBut surviving: Set<Line>) {
         owed.formIntersection(surviving)

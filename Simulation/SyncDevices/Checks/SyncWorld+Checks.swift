@@ -9,7 +9,7 @@ extension SyncWorld {
         for device in devices where !device.isRunning && device.status?.isUpToDate != true {
             device.fail(2, "the last run ended as \(device.status?.summary ?? "killed")")
         }
-        let reference = synced(model?.snapshot ?? devices[0].snapshot)
+        let reference = synced(serverSnapshot ?? devices[0].snapshot)
         for device in devices {
             device.checkOwnItems()
             device.checkOwedLines()
@@ -30,14 +30,28 @@ extension SyncWorld {
     /// Stops owing the lines that neither a device nor the server has any more.
     package func writeOffDestroyedLines() {
         let places =
-            devices.map { $0.disk.snapshot(includingEngineFolder: true) } + [model?.snapshot ?? [:]]
+            devices.map { $0.disk.snapshot(includingEngineFolder: true) } + [serverSnapshot ?? [:]]
         ledger.writeOff(allBut: Set(places.flatMap(Ledger.lines)))
     }
 
     /// Whether the engine may delete a file with its folder, because the name is always ignored.
     func isDisposable(_ path: String) -> Bool {
         let name = path.parentAndName.name
-        return name == ".DS_Store" || name.hasSuffix(".swp") || name.hasPrefix("~$")
+        return name == ".DS_Store" || name.hasPrefix(".~lock.")
+    }
+
+    /// Checks a device that has settled while its rights are limited. It must have all that its user
+    /// may see, and its status must name whatever else it has.
+    func checkReceivesOnly(_ device: Device) {
+        let visible = model!.acting(as: device) {
+            (team ?? model!).acting(as: device) { serverSnapshot! }
+        }
+        let named = device.status?.problems.map { $0.path + "/" } ?? []
+        let local = device.snapshot.filter { path, _ in
+            visible[path] != nil || !named.contains(where: (path + "/").hasPrefix)
+        }
+        guard let difference = synced(local).difference(from: synced(visible)) else { return }
+        device.fail(10, "it differs from what its user may see: \(difference)")
     }
 
     private func synced(_ items: FolderSnapshot) -> FolderSnapshot {

@@ -29,6 +29,8 @@ package final class VirtualFileSystem {
     package var traits = Traits()
     /// The engine can't create items or write bytes. Users still can.
     package var isFull = false
+    /// What the engine is told about the space for downloads.
+    package var spareByteCount: Int?
     /// Whether the user's changes are durable at once. The ledger assumes that they are.
     package var flushesUsersChanges = true
     /// The probability that a power cut spares a change that wasn't synced.

@@ -142,6 +142,8 @@ final class VirtualFolder: SyncFolder, @unchecked Sendable {
 
     var hasReliableSyncAll: Bool { disk.traits.hasReliableSyncAll }
 
+    func spareByteCount() -> Int? { disk.spareByteCount }
+
     func syncAll() throws(FolderError) {
         try enter("syncAll")
         disk.syncAll()

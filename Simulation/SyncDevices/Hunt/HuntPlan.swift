@@ -15,7 +15,7 @@ package struct HuntPlan: CustomStringConvertible {
 
     package enum Action: CaseIterable, Sendable {
         case create, edit, saveByRename, saveWithBackup, append, delete, move, swap
-        case makeFolder, makeLink, setMode, touch, copyFromOtherDevice, litter
+        case makeFolder, makeLink, setMode, touch, copyFromOtherDevice, litter, slowSave
     }
 
     package enum Fault: CaseIterable, Sendable {
@@ -28,12 +28,17 @@ package struct HuntPlan: CustomStringConvertible {
         case offline, lostMessages, slowNetwork, smallPages, smallBatches, smallChunks
         case fullQuota, lostRights, truncatedFeed, droppedVersions, rewinds
         case trustedFiles
+        /// The devices belong to several people, whose rights change. With `shares`, they also sync
+        /// a team drive.
+        case people, shares
 
         /// After these faults, deleted items may return and conflicted copies may appear.
         static let rejoins: [Fault] = [
             .lostState, .restoredDevices, .rewinds, .rejoinCommands, .exclusions, .ignoreRules,
             .leavingFolders,
         ]
+        /// With these faults, the engine undoes changes that its user may not make.
+        static let refusals: [Fault] = [.lostRights, .people, .shares]
     }
 
     package var sharing: Sharing
@@ -57,11 +62,14 @@ package struct HuntPlan: CustomStringConvertible {
         let rate = [0, 0.1, 0.1, 0.25, 0.5].randomElement(using: &random)!
         faults = Fault.allCases.filter {
             random.chance(
-                [.racingUsers, .kills, .powerCuts, .smallChunks].contains($0) ? 0.4 : rate)
+                [.racingUsers, .kills, .powerCuts, .smallChunks, .people, .shares].contains($0)
+                    ? 0.4 : rate)
         }
         if sharing != .together {
-            faults.removeAll { Fault.rejoins.contains($0) || $0 == .unicodeNames }
+            faults.removeAll { (Fault.rejoins + Fault.refusals + [.unicodeNames]).contains($0) }
         }
+        // A clock that jumps makes an open file look as if it had rested.
+        if faults.contains(.wrongClocks) { actions.removeAll { $0 == .slowSave } }
         // A rejoin could bring the rules back, and a rewind could strand a folder outside.
         if [.lostState, .restoredDevices, .rewinds, .rejoinCommands].contains(
             where: faults.contains)
@@ -84,6 +92,9 @@ package struct HuntPlan: CustomStringConvertible {
     func has(_ fault: Fault) -> Bool { faults.contains(fault) }
 
     var mayRejoin: Bool { Fault.rejoins.contains(where: has) }
+
+    /// Whether items may stay on a device until its user confirms them.
+    var mayHold: Bool { mayRejoin || Fault.refusals.contains(where: has) }
 
     var names: [String] {
         ["a", "b", "c.txt"] + (has(.git) ? [".git", "objects"] : [])
@@ -108,7 +119,17 @@ package struct HuntPlan: CustomStringConvertible {
         if draw(.trustedFiles) { device.settings.trustedByteCountMin = 30 }
         if draw(.slowNetwork) { device.network.latency = .milliseconds(1) ... .milliseconds(700) }
         if has(.silentWrites) { device.settings.fullScanInterval = .seconds(50) }
-        if has(.massDeletions) { device.settings.massDeletionCountMin = 2 }
+        if has(.massDeletions) {
+            device.settings.massDeletionCountMin = Int.random(in: 2...6, using: &device.random)
+        }
         if has(.smallChunks) { device.useSmallChunks() }
+        func draw(_ milliseconds: Int...) -> Duration {
+            .milliseconds(milliseconds.randomElement(using: &device.random)!)
+        }
+        device.settings.uploadDelay = draw(1, 100, 100, 700)
+        device.settings.deletionDelay = draw(0, 1000, 1000, 4000)
+        device.settings.openFileDelay =
+            actions.contains(.slowSave) ? .seconds(3600) : draw(0, 500, 60_000)
+        device.settings.promptUploadCount = Int.random(in: 0...8, using: &device.random)
     }
 }

@@ -85,10 +85,38 @@ extension SyncHunt {
         case .massDeletions: command(.confirm, on: device)
         case .rejoinCommands: if device.disk.isMounted { command(.rejoin, on: device) }
         case .restoredDevices: backUpOrRestore(device)
+        case .people: changeRights(of: device)
         case .fullQuota where world.model == nil, .lostRights where world.model == nil:
             hold("the server has the fault \(fault)") { [unowned self] in setServerFault(fault, $0)
             }
         default: if let server = world.model { injectFault(fault, on: server) }
+        }
+    }
+
+    /// Changes rights or the quota just before a request of the device.
+    func injectServerFault(at device: Device) {
+        if plan.has(.people), random.chance(0.7) { return changeRights(of: device) }
+        if plan.has(.fullQuota), let server = world.model { injectFault(.fullQuota, on: server) }
+    }
+
+    /// The first device is the owner's. The others lose rights on a drive or a folder, or regain them.
+    private func changeRights(of device: Device) {
+        if !restrictions.isEmpty, random.chance(0.3) { return restrictions.removeLast()() }
+        guard device !== world.devices[0], let drive = world.drives.randomElement(using: &random)
+        else { return }
+        let folders = drive.ids(below: ModelServer.root).filter {
+            drive.item($0).item.kind == .folder
+        }
+        let id = (folders + [ModelServer.root]).randomElement(using: &random)!
+        let mayHide = id != ModelServer.root || drive === world.team
+        let role: ModelServer.Role = mayHide && random.chance(0.5) ? .hidden : .viewer
+        let text =
+            "\(device.name) has the role \(role) on \(drive === world.team ? "team" : "")/\(drive.path(of: id))"
+        world.note(text)
+        drive.setRole(role, of: device, on: id)
+        restrictions.append { [world] in
+            world.note("no longer: \(text)")
+            drive.setRole(nil, of: device, on: id)
         }
     }
 
@@ -104,7 +132,9 @@ extension SyncHunt {
     private func backUpOrRestore(_ device: Device) {
         guard let backup = backups[device.name] else {
             // Without a marker in the backup, the engine would rightly stop.
-            guard device.engineFiles.count == 1, device.status?.isUpToDate == true else { return }
+            guard device.engineFiles.count == 1, device.status?.isUpToDate == true,
+                device.openFiles.allSatisfy({ $0.inode == nil })
+            else { return }
             // A snapshot can't hold two names that are equal in NFC.
             guard device.snapshot.count == device.disk.top.descendants.count(where: \.isVisible)
             else { return }
@@ -118,11 +148,16 @@ extension SyncHunt {
 
     private func injectFault(_ fault: HuntPlan.Fault, on server: ModelServer) {
         switch fault {
-        case .fullQuota: hold("the quota is full") { server.quota = $0 ? 100 : .max }
+        case .fullQuota:
+            let (drive, quota) = (
+                world.drives.randomElement(using: &random)!,
+                [0, 100, 400].randomElement(using: &random)!
+            )
+            hold("the quota is full") { drive.quota = $0 ? quota : .max }
         case .lostRights: hold("the folder is read-only") { server.isWritable = !$0 }
         case .truncatedFeed:
             world.note("the feed is truncated")
-            server.truncateFeed()
+            for drive in world.drives { drive.truncateFeed() }
         case .droppedVersions:
             world.note("old versions are dropped")
             server.dropOldVersions()

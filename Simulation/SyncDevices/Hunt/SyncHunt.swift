@@ -10,7 +10,7 @@ internal import World
 package final class SyncHunt: @unchecked Sendable {
     package enum Landmark: Int, CaseIterable, Sendable {
         case converged, conflictedCopy, mergedText, userActedDuringRun, killedDuringRun
-        case powerCutWithStagedFiles, watcherCaughtUp
+        case powerCutWithStagedFiles, watcherCaughtUp, settledWithLimitedRights, heldItem
     }
 
     package let world: SyncWorld
@@ -25,6 +25,8 @@ package final class SyncHunt: @unchecked Sendable {
     var random: SeededGenerator
     /// Each closure ends a fault that is in effect.
     var repairs: [() -> Void] = []
+    /// Each closure gives a user the full rights back. They may outlast the other faults.
+    var restrictions: [() -> Void] = []
     var backups: [String: Device.Backup] = [:]
     var serverBackup: ModelServer.State?
     private let users: [RandomUser]
@@ -40,7 +42,11 @@ package final class SyncHunt: @unchecked Sendable {
         lane = Machine(name: "users", simulator: world.simulator).boot { _ in }
             .makeLane("users", mayBlock: false)
         for device in world.devices { plan.configure(device) }
-        if plan.has(.smallPages) { world.model?.pageSize = 2 }
+        if plan.has(.shares), world.model != nil { world.addTeam() }
+        for drive in world.drives {
+            if plan.has(.smallPages) { drive.pageSize = 2 }
+            drive.onRepublish = { [unowned self] in checkRepublished($2, named: $1, by: $0) }
+        }
     }
 
     /// Runs a seed against the model server.
@@ -122,6 +128,12 @@ package final class SyncHunt: @unchecked Sendable {
                 device.note("is about to call \(call)")
                 user.act()
             }
+            if ["commit", "beginUpload", "tree", "outcomes"].contains(where: call.hasPrefix),
+                random.chance(0.05)
+            {
+                budget -= 1
+                injectServerFault(at: device)
+            }
             guard plan.has(.kills) || plan.has(.powerCuts), random.chance(rate) else { return }
             budget -= 1
             device.note("is about to call \(call)")
@@ -156,7 +168,8 @@ package final class SyncHunt: @unchecked Sendable {
         // An excluded folder may move before it is included, so that takes several attempts.
         for _ in 0..<3 where needsUndoing { await undoCommands() }
         await round()
-        if plan.has(.ignoreRules) { await releaseHeldItems() }
+        if !restrictions.isEmpty { await liftRestrictions() }
+        if plan.mayHold { await releaseHeldItems() }
         await round()
         guard world.flaw == nil else { return }
         world.checkConverged()
@@ -179,18 +192,64 @@ package final class SyncHunt: @unchecked Sendable {
 
     private var needsUndoing: Bool { plan.has(.pauses) || plan.has(.exclusions) }
 
-    /// Uploads the items that were ignored until the rules were deleted on another device.
+    /// Checks that the devices have settled with limited rights, and that new rights send nothing.
+    private func liftRestrictions() async {
+        await round()
+        await runEach()
+        // A name that a hidden item has is refused like any taken name, until the item is visible.
+        let isSettled =
+            !plan.has(.ignoreRules)
+            && world.devices.allSatisfy {
+                $0.status?.problems.contains { $0.reason == "the name is taken" } == false
+            }
+        if isSettled {
+            coverage.note(.settledWithLimitedRights)
+            world.devices.forEach(world.checkReceivesOnly)
+        }
+        let counts = world.drives.map(\.commitCount)
+        while let lift = restrictions.popLast() { lift() }
+        await round()
+        if isSettled, counts != world.drives.map(\.commitCount) {
+            world.fail(10, "a refused change was sent when rights arrived")
+        }
+    }
+
+    /// A hidden file's content may reach another place only if a user has put it there.
+    private func checkRepublished(_ bytes: [UInt8], named name: String, by id: String) {
+        guard !plan.mayRejoin,
+            let device = world.devices.first(where: { $0.settings.device.id == id }),
+            !device.written.contains(bytes), !plan.has(.massDeletions), !plan.has(.shares),
+            !name.contains("("),
+            !world.moveTargets.contains(where: { $0.parentAndName.name == name })
+        else { return }
+        device.fail(10, "the hidden \(summary(of: bytes)) is published as \(name)")
+    }
+
+    /// Follows the advice for held items. Those that no drive can take are moved to the top.
     private func releaseHeldItems() async {
         await round()
+        await runEach(after: [.confirm])
+        await round()
+        for device in world.devices {
+            for item in device.disk.inode(at: SyncWorld.sharesFolder)?.sortedChildren ?? []
+            where item.path != SyncWorld.teamPath && !world.isDisposable(item.path) {
+                device.user.move(item.path, to: "rescued \(random.next())")
+            }
+        }
+        if world.team != nil { await round() }
+    }
+
+    /// Gets a status from each device, also from those that watch.
+    private func runEach(after commands: [SyncCommand] = []) async {
         for device in world.devices where world.flaw == nil {
+            if device.status?.problems.isEmpty == false { coverage.note(.heldItem) }
             if device.isRunning {
-                device.settle(after: [.confirm])
+                device.settle(after: commands)
             } else {
-                device.start(.once, after: [.confirm])
+                device.start(.once, after: commands)
             }
             await wait(for: device) { device.status != nil || !device.isRunning }
         }
-        await round()
     }
 
     /// Resumes each device, and includes all that it has excluded.
@@ -280,6 +339,9 @@ package final class SyncHunt: @unchecked Sendable {
                 items[original]?.bytes == copy.bytes,
                 // A later edit may have given the original the same content.
                 world.model?.wasSaved(original, after: path) != true,
+                world.team?.wasSaved(
+                    String(original.trimmingPrefix(SyncWorld.teamPath + "/")),
+                    after: String(path.trimmingPrefix(SyncWorld.teamPath + "/"))) != true,
                 // What a user has moved to that name is no copy that an engine made.
                 !world.moveTargets.contains(path)
             else { continue }

@@ -12,8 +12,7 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
 
     private let server: ModelServer
     private let device: Device
-    private var interruptionCount = 0
-    private var simulator: Simulator { server.simulator }
+    private(set) var interruptionCount = 0
 
     init(to server: ModelServer, from device: Device) {
         self.server = server
@@ -31,15 +30,23 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
             return page
         }
         if try server.position(of: cursor) == server.state.log.count {
-            // A checked continuation would complain when a run ends before the wait does.
-            unsafe await withUnsafeContinuation { (continuation: UnsafeContinuation<Void, Never>) in
-                var waiting = unsafe Optional(continuation)
-                let wake: () -> Void = { unsafe waiting.take()?.resume() }
-                server.waiters.append(wake)
-                simulator.schedule(after: wait, wake)
-            }
+            await Self.wait(for: [server], atMost: wait)
         }
         return try await send { try $0.changes(since: cursor) }
+    }
+
+    static func wait(for servers: [ModelServer], atMost time: Duration) async {
+        // A checked continuation would complain when a run ends before the wait does.
+        unsafe await withUnsafeContinuation { (continuation: UnsafeContinuation<Void, Never>) in
+            var waiting = unsafe Optional(continuation)
+            let wake: () -> Void = { unsafe waiting.take()?.resume() }
+            for server in servers { server.waiters.append(wake) }
+            servers[0].simulator.schedule(after: time, wake)
+        }
+    }
+
+    func deletedFiles(inDriveOf item: SyncID) async throws -> [DeletedFile] {
+        try await send { $0.deletedFiles() }
     }
 
     func commit(_ changes: [ServerChange], key: String, cursor: String) async throws
@@ -98,12 +105,61 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     private func send<Answer: Sendable>(_ request: @escaping (ModelServer) throws -> Answer)
         async throws -> Answer
     {
-        try await device.send { [server] answer in
+        try await device.send { [server, device] answer in
             answer(
                 Result {
                     if let kind = server.refusal { throw ServerError(kind, "refused: \(kind)") }
-                    return try request(server)
+                    return try server.acting(as: device) {
+                        guard server.role(on: ModelServer.root) != .hidden else {
+                            throw ServerError(.folderGone, "it is no longer shared")
+                        }
+                        return try request(server)
+                    }
                 })
         }
+    }
+}
+
+/// Gives one process the team drive, which is the only share.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+final class ModelShares: ShareSource, @unchecked Sendable {
+    private let own: ModelConnection
+    private let drives: [String: ModelServer]
+    private let device: Device
+
+    init(
+        beside own: ModelConnection, _ model: ModelServer, _ team: ModelServer, from device: Device
+    ) {
+        (self.own, drives, self.device) = (own, ["": model, "team": team], device)
+    }
+
+    func server(ofShare id: String) -> any SyncServer {
+        ModelConnection(to: drives[id]!, from: device)
+    }
+
+    func watch(_ cursors: [(id: String, cursor: String)], known: String?, wait: Duration)
+        async throws -> ShareList
+    {
+        let interruptionCount = own.interruptionCount
+        let first: ShareList = try await device.send { [self] in $0(.success(list(cursors))) }
+        guard wait > .zero, first.changed.isEmpty, first.fingerprint == known else { return first }
+        if case let now = list(cursors), now.changed.isEmpty, now.fingerprint == known,
+            own.interruptionCount == interruptionCount
+        {
+            await ModelConnection.wait(for: [drives[""]!, drives["team"]!], atMost: wait)
+        }
+        return try await device.send { [self] in $0(.success(list(cursors))) }
+    }
+
+    private func list(_ cursors: [(id: String, cursor: String)]) -> ShareList {
+        let team = drives["team"]!
+        let isListed = team.acting(as: device) { team.role(on: ModelServer.root) != .hidden }
+        let changed = cursors.filter { id, cursor in
+            drives[id]!.acting(as: device) { drives[id]!.hasNews(since: cursor) }
+        }
+        return ShareList(
+            name: SyncWorld.sharesFolder, shares: isListed ? [("team", "team")] : [],
+            fingerprint: "\(isListed)", changed: Set(changed.map(\.id)))
     }
 }

@@ -60,7 +60,7 @@ extension ModelServer {
     }
 
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) throws -> PendingUpload {
-        guard isWritable else { throw ServerError(.forbidden, "the folder is read-only") }
+        try requireEditor(on: [id ?? Self.root])
         try checkQuota(adding: chunks.reduce(0) { $0 + $1.byteCount }, replacing: id)
         var known: [ChunkInfo: [UInt8]] = [:]
         if let id, isInside(id), let version = state.items[id]!.versions.last {
@@ -115,17 +115,26 @@ extension ModelServer {
     private func apply(_ action: ServerChange.Action, _ request: Request) throws(ServerError)
         -> ServerItem?
     {
-        guard isWritable else { throw ServerError(.forbidden, "the folder is read-only") }
         switch action {
         case .create(let target, let source, let restoring):
             guard (source == nil) == (target.kind == .folder) else {
                 throw ServerError(.invalid, "only folders have no content")
             }
-            if let restoring, isInside(restoring) {
+            if let restoring, isInside(restoring), target.kind != .folder {
                 throw ServerError(.conflict, "the file isn't in the trash")
+            }
+            if let restoring, state.items[restoring] != nil, role(on: restoring) == .hidden {
+                throw ServerError(.forbidden, "you have lost access to it")
             }
             try check(target.place, for: nil)
             let content = try content(from: source, replacing: nil)
+            if let bytes = content?.bytes, !bytes.isEmpty,
+                state.items.contains(where: {
+                    $1.versions.last?.bytes == bytes && role(on: $0) == .hidden
+                })
+            {
+                onRepublish(request.device.id, target.place.name, bytes)
+            }
             let restored = restoring.flatMap { isRestorable($0, as: target.kind) ? $0 : nil }
             let id = restored ?? SyncID(state.nextID)
             state.nextID += 1
@@ -136,10 +145,13 @@ extension ModelServer {
             guard state.items[id]!.state.kind == target.kind,
                 target.kind != .folder || source == nil
             else { throw ServerError(.invalid, "an item keeps its kind") }
-            try check(target.place, for: id)
+            let place = state.items[id]!.state.place
+            try requireEditor(on: [id] + (place == target.place ? [] : ids(below: id)))
+            if place != target.place { try check(target.place, for: id) }
             try checkUnlocked(id)
             let content = try content(from: source, replacing: id)
             store(target, content, as: id, by: request.device, key: request.key)
+            if hasRoles, target.kind == .folder, place.parent != target.place.parent { relist(id) }
             return item(id)
         case .trash(let id, let revision):
             try check(id, isAt: revision, request)
@@ -147,11 +159,17 @@ extension ModelServer {
             guard !unseen.contains(where: { $0.folders.contains(id) }) else {
                 throw ServerError(.conflict, "something in the folder has changed")
             }
+            try requireEditor(on: [id] + ids(below: id))
             try checkUnlocked(id)
             state.items[id]!.isTrashed = true
             record(id, key: request.key)
             return nil
         }
+    }
+
+    private func requireEditor(on ids: [SyncID]) throws(ServerError) {
+        guard ids.contains(where: { role(on: $0) != .editor }) else { return }
+        throw ServerError(.forbidden, "you may not change it")
     }
 
     private func checkUnlocked(_ id: SyncID) throws(ServerError) {
@@ -177,6 +195,7 @@ extension ModelServer {
         guard place.parent == Self.root || isInside(place.parent),
             state.items[place.parent]!.state.kind == .folder
         else { throw ServerError(.conflict, "the folder is gone") }
+        try requireEditor(on: [place.parent])
         let lineage = [place.parent] + folders(above: place.parent)
         guard lineage.count < 50 else { throw ServerError(.invalid, "the path is too deep") }
         guard !lineage.contains(where: { $0 == id }) else {

@@ -33,6 +33,8 @@ package final class ModelServer {
         var isRelisted = false
     }
 
+    package enum Role: Sendable { case hidden, viewer, editor }
+
     /// Everything that a backup of the cluster holds.
     package struct State {
         var items: [SyncID: Item] = [:]
@@ -53,6 +55,12 @@ package final class ModelServer {
     package var isWritable = true {
         didSet { relist(Self.root) }
     }
+    /// For each device's id, the items on which its user has another role than on their folders.
+    private var roles: [String: [SyncID: Role]] = [:]
+    /// The device whose request is being served.
+    private var actor = ""
+    /// Is told when a device creates a file with the content of one that is hidden from it.
+    var onRepublish: (_ device: String, _ path: String, _ bytes: [UInt8]) -> Void = { _, _, _ in }
     /// While it is set, every request fails with this error.
     package var refusal: ServerError.Kind? { didSet { wakeWaiters() } }
     /// The probability that the server gives up before a change of a commit, and refuses the rest.
@@ -83,6 +91,29 @@ package final class ModelServer {
             nanosecondsSince1970: 1_767_225_600_000_000_000 + Int64(simulator.time.nanoseconds))
     }
 
+    // MARK: Rights
+
+    /// Nil ends a role. Hiding the root ends the share.
+    package func setRole(_ role: Role?, of device: Device, on id: SyncID = root) {
+        roles[device.settings.device.id, default: [:]][id] = role
+        relist(Self.root)
+    }
+
+    func acting<Result>(as device: Device, _ body: () throws -> Result) rethrows -> Result {
+        actor = device.settings.device.id
+        defer { actor = "" }
+        return try body()
+    }
+
+    /// An item in the trash keeps the role that it had.
+    func role(on id: SyncID) -> Role {
+        guard let own = roles[actor], !own.isEmpty else { return isWritable ? .editor : .viewer }
+        let found = sequence(first: id) { [state] in state.items[$0]?.state.place.parent }.prefix(
+            100
+        ).compactMap { own[$0] }
+        return found.contains(.hidden) ? .hidden : found.first ?? (isWritable ? .editor : .viewer)
+    }
+
     // MARK: Reading
 
     func wasSaved(_ path: String, after other: String) -> Bool {
@@ -105,9 +136,13 @@ package final class ModelServer {
             let next = "\(parts[0]) \(parts[1]) \(idlePageCounts.tree)"
             return TreePage(items: [], nextPage: next, cursor: parts[0])
         }
-        let rest = ids(below: folder).filter { $0.rawValue > UInt64(parts[1])! }
+        let rest = ids(below: folder).filter {
+            $0.rawValue > UInt64(parts[1])! && role(on: $0) != .hidden
+        }
         let next = rest.count > pageSize ? "\(parts[0]) \(rest[pageSize - 1].rawValue)" : nil
-        return TreePage(items: rest.prefix(pageSize).map(item), nextPage: next, cursor: parts[0])
+        return TreePage(
+            items: rest.prefix(pageSize).map(item), nextPage: next, cursor: parts[0], root: rootItem
+        )
     }
 
     func changes(since cursor: String) throws -> ChangePage {
@@ -126,7 +161,7 @@ package final class ModelServer {
         return ChangePage(
             items: ids.filter(isInside).map(item), gone: ids.filter { !isInside($0) },
             relist: relisted.filter { $0 == Self.root || isInside($0) }, cursor: self.cursor(end),
-            hasMore: end < state.log.count)
+            hasMore: end < state.log.count, root: rootItem)
     }
 
     func fetch(_ ranges: [VersionRange]) throws -> [Result<[UInt8], ServerError>] {
@@ -161,8 +196,25 @@ package final class ModelServer {
         let item = state.items[id]!
         return ServerItem(
             id: id, item: item.state, revision: item.revision,
-            version: item.versions.last?.info.number ?? 0, isWritable: isWritable,
+            version: item.versions.last?.info.number ?? 0, isWritable: role(on: id) == .editor,
             saved: item.versions.last?.info.saved ?? WallTime(nanosecondsSince1970: 0))
+    }
+
+    private var rootItem: ServerItem {
+        var root = item(Self.root)
+        root.item.place.parent = Self.root
+        return root
+    }
+
+    func deletedFiles() -> [DeletedFile] {
+        state.items.sorted { $0.key < $1.key }
+            .filter { $1.state.kind != .folder && isInTrash($0) && role(on: $0) != .hidden }
+            .map { DeletedFile($1.state) }
+    }
+
+    /// Whether the feed would answer anything but an empty page.
+    func hasNews(since cursor: String) -> Bool {
+        role(on: Self.root) == .hidden || (try? position(of: cursor)) != state.log.count
     }
 
     func position(of cursor: String) throws -> Int {
@@ -184,7 +236,7 @@ package final class ModelServer {
 
     func isInside(_ id: SyncID) -> Bool {
         let folders = folders(above: id)
-        return folders.contains(Self.root) || folders.count == 100
+        return (folders.contains(Self.root) || folders.count == 100) && role(on: id) != .hidden
     }
 
     func isInTrash(_ id: SyncID) -> Bool {
@@ -200,7 +252,7 @@ package final class ModelServer {
         wakeWaiters()
     }
 
-    private func relist(_ folder: SyncID) {
+    func relist(_ folder: SyncID) {
         state.log.append(LogEntry(id: folder, folders: [], key: nil, isRelisted: true))
         wakeWaiters()
     }
@@ -223,7 +275,7 @@ package final class ModelServer {
 
     package var snapshot: FolderSnapshot {
         var items = FolderSnapshot()
-        for id in ids(below: Self.root) {
+        for id in ids(below: Self.root) where role(on: id) != .hidden {
             let item = state.items[id]!
             items[path(of: id)] = SnapshotEntry(
                 kind: item.state.kind, bytes: item.versions.last?.bytes ?? [],
@@ -238,6 +290,9 @@ package final class ModelServer {
             .map { String(decoding: $0.bytes, as: UTF8.self) } ?? []
     }
 
+    var commitCount: Int { state.log.count { $0.key != nil } }
+    var hasRoles: Bool { roles.values.contains { !$0.isEmpty } }
+
     /// The names of the items that were moved to the trash themselves.
     package var trash: [String] {
         state.items.values.filter(\.isTrashed).map(\.state.place.name).sorted()
@@ -247,6 +302,7 @@ package final class ModelServer {
     /// With `keepsCursors`, no device may have read the feed since the backup.
     package func rewind(to backup: State, keepsCursors: Bool = false) {
         state = backup
+        roles = roles.mapValues { $0.filter { backup.items[$0.key] != nil } }
         uploads = [:]
         logStart = 0
         if !keepsCursors { epoch += 1 }

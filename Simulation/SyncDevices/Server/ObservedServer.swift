@@ -52,6 +52,11 @@ final class ObservedServer: SyncServer {
         return try await server.versions(of: id)
     }
 
+    func deletedFiles(inDriveOf item: SyncID) async throws -> [DeletedFile] {
+        try enter("deletedFiles")
+        return try await server.deletedFiles(inDriveOf: item)
+    }
+
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload {
         try enter("beginUpload", isChange: true)
         return try await server.beginUpload(of: chunks, replacing: id)

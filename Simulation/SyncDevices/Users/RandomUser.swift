@@ -31,6 +31,7 @@ final class RandomUser {
         case .saveByRename: save(keepingBackup: false)
         case .saveWithBackup: save(keepingBackup: true)
         case .append: append()
+        case .slowSave: saveSlowly()
         case .delete: if let item = pick() { user.delete(item.path) }
         case .move: if let item = pick() { user.move(item.path, to: newPath()) }
         case .swap: if let one = pick(), let other = pick() { user.swap(one.path, other.path) }
@@ -87,6 +88,15 @@ final class RandomUser {
         if random.chance(0.5) { while !steps.isEmpty { steps.removeFirst()() } }
     }
 
+    /// The new content has only new lines, since the old ones are gone as soon as the save begins.
+    private func saveSlowly() {
+        guard let inode = pick(.file), inode.writerCount == 0, let file = user.open(inode.path)
+        else { return }
+        file.beginSave(newContent())
+        steps =
+            Array(repeating: {}, count: Int.random(in: 0...2, using: &random)) + [{ file.close() }]
+    }
+
     private func append() {
         if files.isEmpty || random.chance(0.2) {
             if let file = pick(.file).flatMap({ user.open($0.path) }) { files.append(file) }
@@ -107,7 +117,7 @@ final class RandomUser {
     private func copyFromOtherDevice() {
         let other = device.world.devices.randomElement(using: &random)!
         let files = other.disk.top.descendants.filter {
-            $0.kind == .file && $0.isVisible && $0.path.hasPrefix(home!)
+            $0.kind == .file && $0.isVisible && $0.path.hasPrefix(home!) && $0.writerCount == 0
                 && $0.path != ".cairnignore"
         }
         guard let file = files.randomElement(using: &random) else { return }
@@ -126,6 +136,7 @@ final class RandomUser {
 
     private func newPath() -> String {
         var folder = home!
+        if plan.has(.shares), random.chance(0.5) { folder = SyncWorld.teamPath + "/" }
         if random.chance(0.5), let parent = pick(.folder) { folder = parent.path + "/" }
         if random.chance(0.15) { folder += plan.names.randomElement(using: &random)! + "/" }
         return folder + plan.names.randomElement(using: &random)!

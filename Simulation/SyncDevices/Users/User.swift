@@ -15,6 +15,8 @@ package struct User {
     package final class OpenFile {
         private let user: User
         private(set) var inode: Inode?
+        /// The content that a save is writing, while the file has only its beginning.
+        private var rest: [UInt8]?
 
         fileprivate init(_ inode: Inode, by user: User) {
             self.user = user
@@ -31,7 +33,28 @@ package struct User {
             }
         }
 
+        /// Replaces the content with the first half of `bytes`, which no other device may ever see.
+        package func beginSave(_ bytes: [UInt8]) {
+            guard let inode else { return }
+            user.act("begins to save \(summary(of: bytes)) in \(inode.path)") {
+                user.device.world.ledger.record(nil, replacing: inode.bytes)
+                user.device.world.ledger.announce(bytes)
+                user.disk.modify(inode, isDurable: true) {
+                    (inode.bytes, inode.modified) = (
+                        Array(bytes.prefix(bytes.count / 2)), user.disk.now
+                    )
+                }
+            }
+            rest = bytes
+        }
+
+        /// Closes the file, and first completes a save.
         package func close() {
+            if let inode, let bytes = rest.take(), !inode.wasDeletedByUser {
+                user.act("completes the save of \(inode.path)") {
+                    user.replaceBytes(of: inode, with: bytes)
+                }
+            }
             guard let inode = inode.take() else { return }
             inode.openCount -= 1
             inode.writerCount -= 1
@@ -159,6 +182,7 @@ package struct User {
 
     private func replaceBytes(of inode: Inode, with bytes: [UInt8], _ stealth: Stealth = .none) {
         device.world.ledger.record(bytes, replacing: inode.bytes)
+        device.written.insert(bytes)
         disk.modify(inode, isDurable: isDurable, isSilent: stealth == .sendsNoEvent) {
             inode.bytes = bytes
             if stealth != .keepsModificationTime { inode.modified = disk.now }

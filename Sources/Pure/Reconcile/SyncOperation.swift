@@ -58,8 +58,8 @@ package struct SyncOperation: Hashable, Sendable {
             && target.content != (action.side == .local ? local?.item : remote?.item)?.content
     }
 
-    /// For `createRemote`: the id that the file had before it was deleted on the server.
-    package var restoring: SyncID? { id.isProvisional || target.kind == .folder ? nil : id }
+    /// For `createRemote`: the id that the item had before it was deleted on the server.
+    package var restoring: SyncID? { id.isProvisional ? nil : id }
 
     /// Resolves a conflict by saving the local content on the server. If the server then has other
     /// content, such as a merged text, the next plan downloads that.

@@ -35,13 +35,19 @@ extension SyncEngine {
             if schedule.state == .paused { schedule.state = .syncing }
             retryEverything()
         case .rejoin:
-            try rejoin()
+            try await restoreDeletedItems()
             schedule.state = .scanning
         case .confirm:
             // A user who confirms deletions may not know about the held items.
             let confirmed = Set(saved.confirmedDeletions)
             try await confirmDeletions()
-            if saved.confirmedDeletions.allSatisfy(confirmed.contains) { releaseHolds() }
+            if saved.confirmedDeletions.allSatisfy(confirmed.contains) {
+                releaseHolds { _ in true }
+            }
+        case .upload(let path):
+            let path = normalized(path)
+            releaseHolds { Self.isPath($0.path, within: path) }
+        case .revert(let path): try await revert(normalized(path))
         case .exclude(let path): try exclude(normalized(path))
         case .include(let path): try include(normalized(path))
         case .resolveConflict(let copy, let keepsCopy):
@@ -68,9 +74,54 @@ extension SyncEngine {
         // The user has seen the deletions that the state knows. Later ones need a confirmation too.
         if scanner.missing.entries.isEmpty { try await scanForCommand() }
         saved.confirmedDeletions = scanner.missing.entries.keys.sorted()
+        endMassDeletion()
+    }
+
+    private func endMassDeletion() {
         saved.recentDeletions = []
-        work.deletedFileCount = 0
+        work.deletedFileCounts = [:]
         if case .stopped(.massDeletion) = schedule.state { schedule.state = .syncing }
+    }
+
+    /// Cancels the local deletions. The merge base stays if it is valid, since without it the
+    /// device couldn't tell what others have deleted or moved meanwhile.
+    private func restoreDeletedItems() async throws {
+        try restoreMarkerIfDeleted()
+        guard try checkPairing() else { return try rejoin() }
+        try await scanForCommand()
+        for id in scanner.missing.entries.keys.sorted() where trees[id].local == nil {
+            cancelDeletion(of: id)
+        }
+        endMassDeletion()
+        retryEverything()
+    }
+
+    /// Gives up all local changes at and below a path. Ignored items stay as they are.
+    private func revert(_ path: String) async throws {
+        scanner.needsFullScan = true
+        try await scanForCommand()
+        guard work.commits.isEmpty else {
+            throw SyncCommandError("an upload hasn't been answered yet: sync, and try again")
+        }
+        releaseHolds { $0.cause != .ignored && Self.isPath($0.path, within: path) }
+        try await scan()
+        let ids = trees.allIDs.filter { id in
+            let paths = Side.allCases.compactMap { pathText(of: id, on: $0) }
+            return paths.contains { Self.isPath($0, within: path) } && !isIgnoredWithParents(id)
+                && !saved.holds.all.contains { hold in
+                    paths.contains { Self.isPath($0, within: hold.path) }
+                }
+        }
+        for id in ids { try await hashNow(id) }
+        for id in ids {
+            trees.revert(id)
+            work.failures[id] = nil
+        }
+        forgetSettledItems()
+    }
+
+    private static func isPath(_ path: String, within folder: String) -> Bool {
+        folder.isEmpty || (path + "/").hasPrefix(folder + "/")
     }
 
     private func exclude(_ path: String) throws {

@@ -22,6 +22,12 @@ extension SyncEngine {
             ? trees.root : trees.ids(with: identity).first { trees[$0].local?.item.kind == .folder }
     }
 
+    /// The drive that holds an item, or that a new item goes to.
+    func drive(of id: SyncID) -> UInt64 {
+        let lineage = sequence(first: id) { self.trees[$0].local?.item.place.parent }.prefix(2048)
+        return lineage.first { trees[$0].remote != nil }?.drive ?? 0
+    }
+
     /// The path of a folder, after checking that the folder is still there.
     func verifiedPath(ofFolder id: SyncID) throws -> FolderPath {
         let path = try requirePath(of: id)

@@ -1,3 +1,4 @@
+internal import IgnoreRules
 internal import Names
 internal import Reconcile
 internal import World
@@ -30,13 +31,34 @@ extension SyncEngine {
         }
         status.conflicts = trees.conflictedCopies.compactMap(conflict).sorted { $0.copy < $1.copy }
         status.problems = problems().sorted { ($0.path, $0.reason) < ($1.path, $1.reason) }
-        status.warnings = repositories.warnings
+        addSkippedItems(to: &status)
+        status.warnings += repositories.warnings + undone.filter { $0.until > now }.map(\.text)
         if scanner.isPolling {
             status.warnings.append(
                 "Not every folder can be watched, so changes are found by scanning. "
                     + "Raise the limit with `sysctl fs.inotify.max_user_watches`.")
         }
         return status
+    }
+
+    private func addSkippedItems(to status: inout SyncStatus) {
+        status.skippedCount = scanner.newlyIgnored.count
+        for (identity, names) in scanner.skipped where !names.isEmpty {
+            guard let id = folderID(with: identity) else { continue }
+            status.skippedCount += names.count
+            for (name, isIgnored) in names where !isIgnored {
+                if let path = path(of: id) {
+                    status.specialItems.append(path.appending(name).description)
+                }
+            }
+        }
+        status.specialItems = Array(status.specialItems.sorted().prefix(SyncStatus.listCountMax))
+        status.warnings += scanner.newlyIgnored.prefix(20).map {
+            "\($0) no longer syncs, because \(IgnoreRules.fileName) ignores it."
+        }
+        if case let rest = scanner.newlyIgnored.count - 20, rest > 0 {
+            status.warnings.append("\(rest) more items no longer sync for that reason.")
+        }
     }
 
     private func pendingChange(of id: SyncID) -> SyncChange? {
@@ -95,7 +117,7 @@ extension SyncEngine {
         let failed = isReadOnly ? saved.problems.filter { trees[$0.id].differs } : failedItems
         var problems = failed.map(\.problem) + work.leftoverProblems + scanProblems()
         problems += rescueProblems + exclusionProblems()
-        problems += ignoreProblems
+        problems += ignoreProblems + heldProblems
         for (id, reason) in work.blocked where trees[id].differs {
             let path = displayPath(of: id)
             if reason == .inconsistent {

@@ -38,6 +38,8 @@ package import World
 ///     starts again as after a crash.
 /// 11. No change from the server causes the upload of an item that was ignored, or keeps the engine
 ///     from applying the change that undoes it.
+/// 12. A change that the user may not make never waits for rights. It is undone, or its content is
+///     held on this device until the user decides.
 package actor SyncEngine {
     enum Mode { case once, watching, dryRun, inspecting }
 
@@ -54,6 +56,8 @@ package actor SyncEngine {
     var jobs = Jobs()
     var totals = SyncTotals()
     var repositories = RepositoryChanges()
+    /// What the user is told about the latest changes that the engine has undone.
+    var undone: [(text: String, until: Instant)] = []
     var trees: SyncTrees
     var saved = SavedState()
     var storage = StorageState()
@@ -127,6 +131,7 @@ package actor SyncEngine {
     package func perform(_ command: SyncCommand) async throws {
         await takeTurn()
         defer {
+            schedule.notBefore = now
             wake(at: now)
             endTurn()
         }

@@ -29,6 +29,10 @@ package struct SyncStatus: Hashable, Sendable {
     package var excluded: [String] = []
     /// The excluded paths at which neither side has a folder.
     package var absentExclusions: [String] = []
+    /// The number of local items that never sync. An ignored folder counts as one.
+    package var skippedCount = 0
+    /// The skipped items that no rule ignores: mounts, FIFOs, sockets and devices.
+    package var specialItems: [String] = []
     package var totals = SyncTotals()
     package var lastSynced: WallTime?
 
@@ -99,10 +103,14 @@ package struct SyncTotals: Hashable, Sendable {
 package enum SyncCommand: Hashable, Sendable {
     case pause, resume
     /// Ends a stop by deleting the files on the server too. If no deletion is waiting, it uploads
-    /// the items that were ignored until a change came from the server.
+    /// the items that are held on this device.
     case confirm
-    /// Ends a stop by pairing both sides again, which deletes nothing.
+    /// Ends a stop by downloading the missing files again.
     case rejoin
+    /// Uploads the held items at and below a path.
+    case upload(path: String)
+    /// Discards the local changes at and below a path.
+    case revert(path: String)
     case exclude(path: String)
     case include(path: String)
     case resolveConflict(copy: String, keepsCopy: Bool)
@@ -115,6 +123,10 @@ package struct SyncSettings: Sendable {
     /// the latest.
     package var uploadDelay = Duration.milliseconds(100)
     package var uploadDelayMax = Duration.seconds(5)
+    /// After this many uploads of one file in a row, both delays grow.
+    package var promptUploadCount = 8
+    /// A file that stays open for writing is uploaded after it has rested for this time.
+    package var openFileDelay = Duration.seconds(60)
     /// How long a deletion waits for a replacement, as when an editor saves.
     package var deletionDelay = Duration.seconds(1)
     package var fullScanInterval = Duration.seconds(3600)

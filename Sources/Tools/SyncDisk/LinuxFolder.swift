@@ -251,6 +251,18 @@ package final class LinuxFolder: SyncFolder {
         (try? root.openFolder(.top).folder.use { has_reliable_sync($0) }) == 1
     }
 
+    package func spareByteCount() -> Int? {
+        var disk = statvfs()
+        guard (try? root.openFolder(.top).folder.use { unsafe fstatvfs($0, &disk) }) == 0,
+            disk.f_blocks > 0
+        else { return nil }
+        func byteCount(_ blockCount: UInt) -> Int {
+            Int(clamping: UInt128(blockCount) * UInt128(disk.f_frsize))
+        }
+        return byteCount(disk.f_bavail)
+            - SyncLimits.floorByteCount(ofDisk: byteCount(disk.f_blocks))
+    }
+
     package func syncAll() throws(FolderError) {
         try root.openFolder(.top, isReadable: true).folder.call { sync_file_system($0) }
     }

@@ -124,7 +124,9 @@ extension Planner {
             }
             remoteYields = isNew && localItem.modified > remoteItem.modified
         }
-        if remoteYields, theirs.remote?.isWritable == true {
+        if remoteYields, theirs.remote?.isWritable == true,
+            trees[place.parent].remote?.isWritable != false
+        {
             move(remote, to: copyPlace(for: place), on: .remote, isSynced: false)
         } else {
             move(local, to: copyPlace(for: place), on: .local, isSynced: false)

@@ -118,6 +118,39 @@ package struct SyncTrees: Sendable {
         if removed.contains(where: { $0 == (old, .local) }) { removed.append((new, .local)) }
     }
 
+    /// Gives up the local changes of an item, so that the planner brings the server's state back.
+    /// A deleted item is downloaded again, and a new one is deleted.
+    package mutating func revert(_ id: SyncID, _ attributes: SyncItem.Attributes = .all) {
+        modify(id) { record in
+            guard attributes != .all, let local = record.local else {
+                return record.synced = record.local?.item
+            }
+            record.synced = record.synced?.taking(attributes, from: local.item)
+        }
+    }
+
+    /// Forgets that this device has a subtree, which deletes nothing on either side.
+    package mutating func forgetLocal(_ top: SyncID) {
+        for id in [top] + descendants(of: top, on: .local) {
+            modify(id) { $0 = SyncRecord(remote: $0.remote) }
+        }
+    }
+
+    /// Turns the move of a subtree into new items and a deletion. Returns the deleted items.
+    package mutating func detach(_ top: SyncID) -> [SyncID] {
+        let ids = [top] + descendants(of: top, on: .local)
+        var newIDs: [SyncID: SyncID] = [:]
+        for id in ids {
+            guard var local = self[id].local else { continue }
+            let new = newProvisionalID()
+            newIDs[id] = new
+            local.item.place.parent = newIDs[local.item.place.parent] ?? local.item.place.parent
+            modify(id) { $0.local = nil }
+            modify(new) { $0.local = local }
+        }
+        return ids.filter { self[$0].synced != nil }
+    }
+
     /// Leaves a folder that was deleted on one side in place on the other, because it holds items
     /// that don't sync. It isn't copied back. This lasts until `reconsiderScope`.
     package mutating func keepFolder(_ id: SyncID) {

@@ -45,6 +45,8 @@ package protocol SyncFolder: AnyObject, Sendable {
     func syncAll() throws(FolderError)
     /// Whether `syncAll` fails after a failed write, so that it can replace many calls of `sync`.
     var hasReliableSyncAll: Bool { get }
+    /// The bytes that downloads may take, which leave a floor free. Nil if that is unknown.
+    func spareByteCount() -> Int?
 
     /// Reports changes among a folder's entries from now on, even after the folder has moved.
     /// Watching a folder twice has no effect. Past the system's limit it fails with
@@ -66,6 +68,12 @@ package protocol OnDemandFolder: SyncFolder {
     /// Reports that the server has the content that the file had at `changeTime`. If the file is
     /// unchanged since, the folder may evict its bytes.
     func markSynced(_ identity: FileIdentity, changeTime: WallTime, as source: ServerItem)
+    /// The version that a placeholder stands for. Nil if the file was written, or if the folder has
+    /// all its bytes.
+    func source(of identity: FileIdentity) -> (id: SyncID, version: UInt64)?
+    /// Tells whether the server accepts changes to an item, so that the folder can refuse those of
+    /// users. An item is writable until this call or `createPlaceholder` says otherwise.
+    func setWritable(_ isWritable: Bool, for identity: FileIdentity)
 
     /// Starts to fetch the files whose content comes from one of these remote items, wherever the
     /// files are now. Nil stands for all items.
@@ -93,6 +101,9 @@ package struct Rescue: Sendable {
 extension OnDemandFolder {
     /// The folder serves every open file itself.
     package func canDetectWriters(of path: FolderPath) -> Bool { true }
+
+    /// Placeholders take no space.
+    package func spareByteCount() -> Int? { nil }
 }
 
 /// An open file. It is closed when it is released.

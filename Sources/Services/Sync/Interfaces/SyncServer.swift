@@ -1,4 +1,5 @@
 package import Chunking
+package import Crypto
 package import Reconcile
 package import World
 
@@ -30,6 +31,9 @@ package protocol SyncServer: AnyObject, Sendable {
     /// The versions of a file that the server still has, newest first.
     func versions(of id: SyncID) async throws -> [ServerVersion]
 
+    /// The files that were deleted from the synced folder and are still in the trash. `item` says
+    /// which drive is meant.
+    func deletedFiles(inDriveOf item: SyncID) async throws -> [DeletedFile]
     /// Reserves space for content that a later commit saves. The file `replacing` is the likely
     /// target, which lets the server skip the chunks that it has.
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload
@@ -76,15 +80,24 @@ package enum SyncLimits {
     /// The largest content that travels in a commit. It is never more than one chunk.
     package static let smallByteCountMax = 256 << 10
     package static let keyLifetime = Duration.seconds(24 * 3600)
+
+    /// The space that downloads leave free on a disk, so that the state can always be written.
+    package static func floorByteCount(ofDisk byteCount: Int) -> Int {
+        min(64 << 20, byteCount / 20)
+    }
 }
 
 package struct TreePage: Sendable {
     package var items: [ServerItem]
     package var nextPage: String?
-    /// The position of the feed before the first page was read.
+    /// The position of the feed before the first page was read. Only that of the last page counts.
     package var cursor: String
 
-    package init(items: [ServerItem], nextPage: String?, cursor: String) {
+    /// The synced folder itself, with its own id as its parent.
+    package var root: ServerItem?
+
+    package init(items: [ServerItem], nextPage: String?, cursor: String, root: ServerItem? = nil) {
+        self.root = root
         self.items = items
         self.nextPage = nextPage
         self.cursor = cursor
@@ -101,10 +114,14 @@ package struct ChangePage: Sendable {
     package var relist: [SyncID]
     package var cursor: String
     package var hasMore: Bool
+    /// The synced folder itself, with its own id as its parent.
+    package var root: ServerItem?
 
     package init(
-        items: [ServerItem], gone: [SyncID], relist: [SyncID] = [], cursor: String, hasMore: Bool
+        items: [ServerItem], gone: [SyncID], relist: [SyncID] = [], cursor: String, hasMore: Bool,
+        root: ServerItem? = nil
     ) {
+        self.root = root
         self.relist = relist
         self.items = items
         self.gone = gone
@@ -118,7 +135,8 @@ package struct ChangePage: Sendable {
 package struct ServerChange: Hashable, Sendable {
     package enum Action: Hashable, Sendable {
         /// Creates an item. Folders have no `source`. If `restoring` is a file in the trash, also
-        /// inside a trashed folder, that file returns with its id, versions and shares.
+        /// inside a trashed folder, that file returns with its id, versions and shares. If it is an
+        /// item to which the user has lost access, the change is forbidden.
         case create(SyncItem, source: ContentSource?, restoring: SyncID?)
         /// Sets place, mode and modification time. With a `source`, it also saves a new version.
         case update(SyncID, revision: UInt64, to: SyncItem, source: ContentSource?)
@@ -176,6 +194,29 @@ package struct ServerVersion: Hashable, Sendable {
         self.content = content
         self.saved = saved
         self.device = device
+    }
+}
+
+/// A file in the trash. Only a device that has the file can tell which one it is.
+package struct DeletedFile: Sendable {
+    package var byteCount: Int
+    /// One fingerprint is of the modification time, and one of the content, unless that is empty.
+    package var fingerprints: [Digest]
+
+    package init(byteCount: Int, fingerprints: [Digest]) {
+        self.byteCount = byteCount
+        self.fingerprints = fingerprints
+    }
+
+    package init(_ item: SyncItem) {
+        byteCount = item.content.byteCount
+        let marks =
+            ["\(item.modified.nanosecondsSince1970)"]
+            + (byteCount > 0 ? [item.content.digest.hex] : [])
+        fingerprints = marks.map {
+            SyncItem.Content(of: Array("\(item.place.name)/\(item.content.byteCount)/\($0)".utf8))
+                .digest
+        }
     }
 }
 

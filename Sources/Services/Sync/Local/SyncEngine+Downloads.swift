@@ -10,6 +10,7 @@ extension SyncEngine {
         var intents: [LocalIntent] = []
         var small: [SyncOperation] = []
         var byteCount = 0
+        var spare = spareByteCount()
         for operation in operations {
             do {
                 try checkTarget(of: operation)
@@ -18,6 +19,7 @@ extension SyncEngine {
                     continue
                 }
                 let target = operation.target
+                try reserveSpace(for: operation, from: &spare)
                 if target.kind == .symlink
                     || (target.kind == .file && onDemandFolder == nil && !isLarge(target))
                 {
@@ -33,6 +35,27 @@ extension SyncEngine {
             }
         }
         return try await intents + fetchAndStage(small)
+    }
+
+    /// The spare space that the running and queued downloads don't need.
+    private func spareByteCount() -> Int {
+        work.transferring.reduce(folder.spareByteCount() ?? .max) { spare, id in
+            guard trees.expectedAction(for: id)?.side == .local else { return spare }
+            let byteCount = trees[id].remote?.item.content.byteCount ?? 0
+            return spare - max(0, byteCount - (work.progress[id]?.doneByteCount ?? 0))
+        }
+    }
+
+    private func reserveSpace(for operation: SyncOperation, from spare: inout Int) throws {
+        let content = operation.target.content
+        var needed = content.byteCount
+        if needed > spare, isLarge(operation.target) {
+            needed -= try folder.status(of: .part(of: operation.id, content))?.byteCount ?? 0
+        }
+        guard needed <= max(0, spare) else {
+            throw FolderError(.noSpace, "there isn't enough free space on this disk")
+        }
+        spare -= needed
     }
 
     /// Fails early, before anything is downloaded for an operation that can't succeed.

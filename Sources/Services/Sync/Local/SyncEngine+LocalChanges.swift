@@ -196,8 +196,8 @@ extension SyncEngine {
         completeDeletion(operation)
     }
 
-    /// Whether all entries have built-in ignored names, and none is a folder or in use. An editor's
-    /// open swap file holds unsaved work.
+    /// Whether all entries are lock files or `.DS_Store`, and none is in use. Other ignored files,
+    /// such as an editor's swap file, may hold work that the server never had.
     ///
     /// It fails if an entry could sync, since that entry brings the folder back once it is scanned.
     private func hasOnlyLitter(_ listing: FolderListing, _ id: SyncID, at path: FolderPath) throws
@@ -206,7 +206,8 @@ extension SyncEngine {
         let prefix = Array(((pathText(of: id, on: .local) ?? "") + "/").utf8)
         var isAllLitter = true
         for (name, result) in listing.entries {
-            let kind = try result.get().kind
+            let status = try result.get()
+            let kind = status.kind
             let text = String(validating: name, as: UTF8.self).flatMap { try? Names.validated($0) }
             let reason = scanner.ignoreRules.reason(
                 for: prefix + (text.map { Array($0.utf8) } ?? name), isFolder: kind == .folder)
@@ -216,7 +217,7 @@ extension SyncEngine {
                 throw ItemFailure.changedLocally
             }
             isAllLitter =
-                try isAllLitter && reason == .builtIn && kind != .folder
+                try isAllLitter && reason == .builtIn && status.isLitter(named: text ?? "")
                 && !(kind == .file && folder.hasWriter(path.appending(name)))
         }
         return isAllLitter
@@ -282,5 +283,18 @@ extension SyncOperation {
     var targetName: [UInt8] {
         (local?.item.place.name == target.place.name ? local?.rawName : nil)
             ?? Array(target.place.name.utf8)
+    }
+}
+
+extension LocalStatus {
+    /// Whether an item with a built-in ignored name holds nothing that a user wrote.
+    fileprivate func isLitter(named name: String) -> Bool {
+        // Emacs locks with a symbolic link. Microsoft Office writes a small file beside the document.
+        if name.hasPrefix(".#") { return kind == .symlink }
+        if name.hasPrefix("~$") {
+            return byteCount <= 512
+                && [".doc", ".xls", ".ppt"].contains(where: name.suffix(5).contains)
+        }
+        return name == ".DS_Store" || name.hasPrefix(".~lock.") || name.hasSuffix(".lock")
     }
 }

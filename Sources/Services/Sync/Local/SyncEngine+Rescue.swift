@@ -43,6 +43,19 @@ extension SyncEngine {
         }
     }
 
+    /// The version that a file stands for, if this device doesn't have its bytes.
+    func placeholderSource(of id: SyncID) -> (id: SyncID, version: UInt64)? {
+        trees[id].local.flatMap { onDemandFolder?.source(of: $0.identity) }
+    }
+
+    /// Whether an upload has failed because neither side has the content. Such a file holds nothing.
+    func isLostPlaceholder(_ operation: SyncOperation, _ error: ServerError) -> Bool {
+        guard error.kind == .notFound, operation.changesContent, operation.action != .deleteRemote,
+            trees[operation.id].local == operation.local
+        else { return false }
+        return placeholderSource(of: operation.id)?.id.drive == drive(of: operation.id)
+    }
+
     /// Call it when the engine has settled. Only placeholders that don't sync can be outdated then.
     func rescueOutdatedPlaceholders() {
         guard let onDemandFolder else { return }

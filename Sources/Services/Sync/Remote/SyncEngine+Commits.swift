@@ -74,11 +74,21 @@ extension SyncEngine {
     func commit(_ requests: [CommitRequest]) async throws {
         guard !requests.isEmpty, let cursor = saved.cursor else { return }
         try flushSources(of: requests.map(\.operation))
-        let commits = batches(of: requests) { ($0.changes.count, $0.byteCount) }.map { batch in
-            let key = random.next().paddedHex + random.next().paddedHex
-            let entries = batch.map(CommitIntent.Entry.init)
-            return (intent: CommitIntent(key: key, cursor: cursor, entries: entries), batch: batch)
+        // A commit is for one drive, which its key names.
+        let groups = Dictionary(grouping: requests) { drive(of: $0.operation.id) }.sorted {
+            $0.key < $1.key
         }
+        let commits = groups.flatMap { batches(of: $0.value) { ($0.changes.count, $0.byteCount) } }
+            .map { batch in
+                let drive = drive(of: batch[0].operation.id)
+                let key =
+                    random.next().paddedHex + random.next().paddedHex
+                    + (drive == 0 ? "" : "-\(drive)")
+                let entries = batch.map(CommitIntent.Entry.init)
+                return (
+                    intent: CommitIntent(key: key, cursor: cursor, entries: entries), batch: batch
+                )
+            }
         for (intent, _) in commits {
             work.commits.append(intent)
             setIntent(intent.encoded, for: intent.rowKey)
@@ -155,6 +165,10 @@ extension SyncEngine {
                     work.uploaded[operation.id] = nil
                     work.largeFiles[operation.target.content.digest] = nil
                 }
+                if isLostPlaceholder(operation, error) {
+                    trees.revert(operation.id)
+                    continue
+                }
                 fail(operation.id, error)
             }
         }
@@ -165,6 +179,9 @@ extension SyncEngine {
     private func complete(_ entry: CommitIntent.Entry, _ item: ServerItem) {
         noteCompletion(of: entry.operation, as: entry.resolution)
         work.uploaded[entry.operation.id] = nil
+        if isWatching, entry.operation.action == .updateRemote {
+            scanner.streaks[item.id] = ((scanner.streaks[item.id]?.count ?? 0) + 1, now)
+        }
         trees.complete(entry.operation, remote: item)
         noteLargeFile(item)
     }

@@ -16,23 +16,28 @@ extension SyncEngine {
             trees.setLocal(operation.id, equal)
             return .planAgain
         }
-        let versions = try await server.versions(of: remote.id)
+        let refusal = refusal(of: operation)
+        var versions: [ServerVersion] = []
+        do {
+            versions = try await server.versions(of: remote.id)
+        } catch let error as ServerError where error.kind == .forbidden && refusal != nil {}
         let current = versions.first { $0.number == remote.version }
         let base = trees[operation.id].synced?.content ?? .unknown
         if base == .unknown {
-            let isLost = current.map { isLostByRewind(operation.id, $0) } ?? false
+            let isLost = refusal == nil && current.map { isLostByRewind(operation.id, $0) } == true
+            let isEdited = saved.rewind?.editedPaths.contains(displayPath(of: operation.id)) == true
             let earlier = versions.filter { $0.number < remote.version }
             // If both hold, either file may be the newer one, as after two restores in a row.
             if try await localFile(operation.id, isAmong: earlier) != isLost {
-                return isLost
-                    ? try saveLocalContent(operation, after: nil)
-                    : .local(operation.overwritingLocal)
+                if isLost { return try saveLocalContent(operation, after: nil) }
+                if !isEdited { return .local(operation.overwritingLocal) }
             }
-        } else if let version = versions.first(where: { $0.content == base }),
+        } else if refusal == nil, let version = versions.first(where: { $0.content == base }),
             let request = try await merge(operation, local, remote, base: version)
         {
             return .commit(request)
         }
+        if let refusal { return try setAside(operation, because: refusal) }
         return try keepBoth(operation, local.item, remote, savedBy: current?.device)
     }
 
@@ -82,10 +87,10 @@ extension SyncEngine {
         _ operation: SyncOperation, _ local: SyncItem, _ remote: ServerItem, savedBy: SyncDevice?
     ) throws -> NextStep {
         var options = planOptions
-        guard (local.modified, settings.device.id) > (remote.item.modified, savedBy?.id ?? "")
+        guard (local.modified, settings.device.id) > (remote.item.modified, savedBy?.id ?? ""),
+            isWritable(remote.item.place.parent)
         else {
-            let name = trees.freeCopyName(for: local.place, options)
-            return .local(operation.settingAside(as: name))
+            return .local(operation.settingAside(as: try freeCopyName(for: local.place)))
         }
         options.deviceName = savedBy.flatMap { $0.name.isEmpty ? nil : $0.name } ?? "server"
         var copy = remote.item
@@ -164,10 +169,20 @@ extension SyncEngine {
 
     /// Gives a local item the name of a conflicted copy of `place`, in the folder at `parent`.
     func renameAsCopy(_ path: FolderPath, of place: SyncItem.Place, in parent: FolderPath) throws {
-        let name = trees.freeCopyName(for: place, planOptions)
-        for number in UInt64(1)...100 {
-            let copy = parent.appending(number == 1 ? name : Names.numbered(name, number))
-            if try succeeds(unless: .exists, { try folder.rename(path, to: copy) }) { return }
+        try folder.rename(path, to: parent.appending(freeCopyName(for: place)))
+    }
+
+    /// A name for a conflicted copy that no item has, not even one that doesn't sync.
+    func freeCopyName(for place: SyncItem.Place) throws -> String {
+        let parent = try requirePath(of: place.parent)
+        let first = trees.freeCopyName(for: place, planOptions)
+        for number in UInt64(1)...1000 {
+            let name = number == 1 ? first : Names.numbered(first, number)
+            if trees.child(named: name, in: place.parent, on: .remote) == nil,
+                try folder.status(of: parent.appending(name)) == nil
+            {
+                return name
+            }
         }
         throw ItemFailure.nameTaken
     }

@@ -12,6 +12,8 @@ struct FeedState {
     var isReportDue = true
     var reportNotBefore = Instant(nanoseconds: 0)
     var hasInvalidItems = false
+    /// Whether the current read has brought a right to write.
+    var hasNewRights = false
 
     mutating func forget() {
         needsRead = true
@@ -53,6 +55,7 @@ extension SyncEngine {
         }
         guard feed.needsRead || first != nil else { return }
         feed.needsRead = false
+        feed.hasNewRights = false
         feed.generation += 1
         do {
             do {
@@ -145,7 +148,7 @@ extension SyncEngine {
     }
 
     private func list(_ folder: SyncID, _ body: ([ServerItem]) -> Void) async throws -> String {
-        var (token, cursor): (String?, String?)
+        var token: String?
         var failureCount = 0
         var budget = PageBudget()
         while true {
@@ -153,8 +156,7 @@ extension SyncEngine {
             do {
                 let page = try await server.tree(below: folder, page: token)
                 body(page.items)
-                cursor = cursor ?? page.cursor
-                guard let next = page.nextPage else { return cursor ?? page.cursor }
+                guard let next = page.nextPage else { return page.cursor }
                 guard next != token, budget.admits(page.items.map(\.id)) else {
                     throw ServerError.endlessPages
                 }
@@ -172,6 +174,7 @@ extension SyncEngine {
     private func apply(_ step: FeedStep, _ lastSaved: inout WallTime) {
         switch step {
         case .page(let page):
+            if let root = page.root { setRootWritable(root.isWritable) }
             for id in page.gone where !id.isProvisional { trees.removeRemote(id) }
             for item in page.items { accept(item, &lastSaved) }
         case .listing(let folder, let items):
@@ -196,9 +199,22 @@ extension SyncEngine {
             known.item != item.item || known.isWritable != item.isWritable
         {
             work.failures[item.id]?.retryAt = now
+            if item.isWritable, !known.isWritable { prepareForNewRights() }
         }
         trees.setRemote(item)
         noteLargeFile(item)
+    }
+
+    private func setRootWritable(_ isWritable: Bool) {
+        if isWritable, !saved.isRootWritable { prepareForNewRights() }
+        saved.isRootWritable = isWritable
+        if let top = scanner.top, !isReadOnly { onDemandFolder?.setWritable(isWritable, for: top) }
+    }
+
+    private func prepareForNewRights() {
+        guard !feed.hasNewRights else { return }
+        feed.hasNewRights = true
+        undoReadOnlyChanges()
     }
 
     /// Returns nil for an item that can't be in the trees. Names are checked where they are used,

@@ -14,6 +14,7 @@ enum NextStep {
 extension SyncEngine {
     func prepare(_ operation: SyncOperation) async throws -> NextStep {
         guard operation.action != .resolve else { return try await resolve(operation) }
+        if let reason = refusal(of: operation) { return try setAside(operation, because: reason) }
         if operation.action == .deleteRemote || operation.action == .moveRemote {
             try checkStillVacated(operation.id)
         }
@@ -57,14 +58,19 @@ extension SyncEngine {
 
     private func contentSource(for operation: SyncOperation) throws -> ContentSource? {
         let (id, content) = (operation.id, operation.target.content)
+        if let source = placeholderSource(of: id), source.id.drive == drive(of: id) {
+            return .version(of: source.id, source.version)
+        }
         guard isLarge(operation.target) else {
             return .bytes(try readSmall(id, expecting: content))
         }
-        if let uploaded = work.uploaded[id], uploaded.content == content {
+        if let uploaded = work.uploaded[id], uploaded.content == content,
+            uploaded.drive == drive(of: id)
+        {
             return .upload(uploaded.upload)
         }
         if let twin = work.largeFiles[content.digest].flatMap({ trees[$0].remote }),
-            twin.item.content == content, work.failures[id] == nil
+            twin.item.content == content, twin.id.drive == drive(of: id), work.failures[id] == nil
         {
             return .version(of: twin.id, twin.version)
         }
@@ -128,7 +134,7 @@ extension SyncEngine {
         _ id: SyncID, _ content: SyncItem.Content, _ chunks: [ChunkInfo], _ epoch: Int
     ) async throws {
         guard let local = trees[id].local, local.item.content == content else { return }
-        let file = try folder.open(requirePath(of: id))
+        let (file, drive) = (try folder.open(requirePath(of: id)), drive(of: id))
         let upload = try await beginUpload(of: chunks, for: id, isNewVersion: true)
         do {
             try await send(chunks, to: upload, for: id, epoch) { run, range in
@@ -153,7 +159,7 @@ extension SyncEngine {
             throw failure
         }
         try checkEpoch(epoch)
-        work.uploaded[id] = (content, upload.id)
+        work.uploaded[id] = (content, upload.id, drive)
     }
 
     /// The source of a new version whose bytes are in memory.
@@ -172,7 +178,9 @@ extension SyncEngine {
         let record = trees[id]
         let replaced = isNewVersion ? record.remote?.id : nil
         do {
-            return try await server.beginUpload(of: chunks, replacing: replaced)
+            let drive = drive(of: id)
+            return try await server.beginUpload(
+                of: chunks, replacing: replaced ?? (drive == 0 ? nil : SyncID(0, in: drive)))
         } catch let error as ServerError where error.kind == .forbidden && replaced == nil {
             // The user may be an editor of the file's folder, but not of the synced folder.
             guard let parent = record.local?.item.place.parent, !parent.isProvisional else {

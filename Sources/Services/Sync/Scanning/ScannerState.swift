@@ -23,7 +23,13 @@ struct ScannerState {
     /// False if the file with the rules is too large or couldn't be read.
     var hasCurrentRules = true
     /// The held items that exist.
-    var heldPaths: [String] = []
+    var held: [Holds.Hold] = []
+    /// The entries that never sync, by folder and name. The value tells whether a rule ignores one.
+    var skipped: [FileIdentity: [[UInt8]: Bool]] = [:]
+    /// The synced items that a rule ignores now, without the items below them.
+    var newlyIgnored: [String] = []
+    /// For each file that keeps changing, how often it was uploaded in a row, and when.
+    var streaks: [SyncID: (count: Int, uploaded: Instant)] = [:]
     /// The folders whose entries are unknown. Everything below them stays as it is.
     var unreadable: Set<FileIdentity> = []
     /// The entries that can't sync, by folder and name. The empty name is the folder itself.
@@ -67,6 +73,7 @@ struct DirtyFolder {
 
 struct PendingHash {
     var firstEvent: Instant?
+    var lastEvent: Instant?
     var notBefore: Instant
     var backoff: Backoff?
 }
@@ -88,7 +95,7 @@ struct UnhashedFiles {
                 ? PendingHash(notBefore: Instant(nanoseconds: 0)) : delayed[identity]
         }
         set {
-            let isDue = newValue.map { $0.firstEvent == nil && $0.backoff == nil } ?? false
+            let isDue = newValue.map { $0.lastEvent == nil && $0.backoff == nil } ?? false
             if isDue { due.insert(identity) } else { due.remove(identity) }
             delayed[identity] = isDue ? nil : newValue
         }

@@ -22,7 +22,10 @@ extension SyncEngine {
     ) {
         scan.entryCount += listing.entries.count + 1
         if !isComplete {
-            for name in part.names.keys { scanner.problems[listing.identity]?[name] = nil }
+            for name in part.names.keys {
+                scanner.problems[listing.identity]?[name] = nil
+                scanner.skipped[listing.identity]?[name] = nil
+            }
         }
         let (changed, unchanged) = separateUnchangedFiles(of: listing, in: parent)
         var (entries, present) = syncableEntries(of: changed, in: parent)
@@ -46,10 +49,13 @@ extension SyncEngine {
         }
         let prefix = parent == trees.root ? "" : (pathText(of: parent, on: .local) ?? "") + "/"
         for index in entries.indices {
-            // An earlier entry may have taken the occupant to another name.
-            let known = occupants[index].flatMap { id in trees[id].local.map { (id: id, local: $0) }
+            // An earlier entry may have taken the occupant's id to another name.
+            let place = entries[index].place
+            let occupant = occupants[index].flatMap {
+                trees[$0].local?.item.place == place
+                    ? $0 : trees.child(named: place.name, in: parent, on: .local)
             }
-            .flatMap { $0.local.item.place == entries[index].place ? $0 : nil }
+            let known = occupant.flatMap { id in trees[id].local.map { (id: id, local: $0) } }
             if let known, entries[index].kind != .folder,
                 entries[index].status.vouches(for: known.local, on: saved.attributes),
                 entries[index].rawName == known.local.rawName
@@ -112,6 +118,8 @@ extension SyncEngine {
                         trees.child(named: place.name, in: parent, on: .local) != nil
                     {
                         throw ItemFailure.hiddenByMount
+                    } else {
+                        scanner.skipped[listing.identity, default: [:]][rawName] = false
                     }
                     continue
                 }
@@ -198,6 +206,12 @@ extension SyncEngine {
                 !scanner.ignoreRules.skips(path, isFolder: known.local.item.kind == .folder)
             {
                 depart(known.id, &scan)
+            }
+            if known == nil, path != FolderPath.privateName,
+                let parent = identity(of: entry.place.parent)
+            {
+                scanner.skipped[parent, default: [:]][
+                    entry.rawName ?? Array(entry.place.name.utf8)] = true
             }
             return
         }
@@ -294,7 +308,7 @@ extension SyncEngine {
             LocalItem(
                 item: item, identity: status.identity,
                 changeTime: isVouched ? status.changeTime : .zero, rawName: entry.rawName))
-        if !isVouched { requestHash(of: status.identity, lastEvent: entry.lastEvent) }
+        if !isVouched { requestHash(of: id, status.identity, lastEvent: entry.lastEvent) }
         if entry.lastEvent != nil, previous?.item != item { work.failures[id]?.retryAt = now }
     }
 }

@@ -7,19 +7,32 @@ extension SyncEngine {
     /// The coarsest timestamps of any supported file system.
     static let timestampGranularityMax = Duration.seconds(2)
 
-    /// Schedules a file for hashing once its events have ended.
-    func requestHash(of identity: FileIdentity, lastEvent: Instant? = nil) {
-        var pending = scanner.unhashed[identity] ?? PendingHash(notBefore: now)
-        if let lastEvent {
-            let first = pending.firstEvent ?? lastEvent
-            pending.firstEvent = first
-            pending.notBefore = min(
-                lastEvent + settings.uploadDelay, first + settings.uploadDelayMax)
-            pending.backoff?.retryAt = now
-        }
-        scanner.unhashed[identity] = pending
+    /// Schedules a file for hashing.
+    func requestHash(of identity: FileIdentity) {
+        scanner.unhashed[identity] = scanner.unhashed[identity] ?? PendingHash(notBefore: now)
         scanner.racy.remove(identity)
     }
+
+    /// Schedules a file for hashing once its events have ended. A file that keeps changing waits
+    /// longer with each upload.
+    func requestHash(of id: SyncID, _ identity: FileIdentity, lastEvent: Instant?) {
+        requestHash(of: identity)
+        guard let lastEvent, var pending = scanner.unhashed[identity] else { return }
+        let first = pending.firstEvent ?? lastEvent
+        if let streak = scanner.streaks[id], first > streak.uploaded + Self.streakGapMax {
+            scanner.streaks[id] = nil
+        }
+        let doublings = max(0, (scanner.streaks[id]?.count ?? 0) - settings.promptUploadCount)
+        let rest = min(settings.uploadDelay * (1 << min(doublings, 6)), settings.uploadDelayMax)
+        let wait = settings.uploadDelayMax * (1 << min(max(0, doublings - 4), 6))
+        (pending.firstEvent, pending.lastEvent) = (first, lastEvent)
+        pending.notBefore = min(lastEvent + rest, first + wait)
+        pending.backoff?.retryAt = now
+        scanner.unhashed[identity] = pending
+    }
+
+    /// A file that changes again this soon after its upload continues a streak.
+    static let streakGapMax = Duration.seconds(6)
 
     /// Distrusts the recorded content of a file, although its status may be unchanged.
     func distrustContent(of id: SyncID) {
@@ -79,6 +92,16 @@ extension SyncEngine {
         }
     }
 
+    /// Hashes a file without a job, if its content isn't known.
+    func hashNow(_ id: SyncID) async throws {
+        guard let local = trees[id].local, scanner.unhashed[local.identity] != nil else { return }
+        if isLarge(local.item), onDemandFolder?.knownContent(of: local.identity) == nil {
+            try await hashLargeFile(local.identity, jobs.epoch)
+        } else {
+            try hashSmallFile(id, local.identity)
+        }
+    }
+
     private func hashSmallFile(_ id: SyncID, _ identity: FileIdentity) throws {
         let path = try requirePath(of: id)
         if trees[id].local?.item.kind == .symlink {
@@ -123,8 +146,19 @@ extension SyncEngine {
         let status = try file.status()
         guard status.identity == identity else { throw ItemFailure.changedLocally }
         let hasWriter = try folder.hasWriter(path)
-        if hasWriter, onDemandFolder != nil { throw ItemFailure.openForWriting }
+        if hasWriter, !isQuiet(status) { throw ItemFailure.openForWriting }
         return (file, status, hasWriter)
+    }
+
+    /// Whether an open file has rested for so long that its writer isn't in the middle of a save.
+    /// Both clocks must agree, since the wall clock also runs while the computer sleeps.
+    private func isQuiet(_ status: LocalStatus) -> Bool {
+        let (time, rest) = (lane.clock.wallTime(), settings.openFileDelay)
+        if let event = scanner.unhashed[status.identity]?.lastEvent, event + rest > now {
+            return false
+        }
+        return time.isLater(than: status.changeTime, by: rest)
+            || status.changeTime.isLater(than: time, by: rest)
     }
 
     func startHashing(_ identity: FileIdentity, byteCount: Int) {
@@ -213,7 +247,8 @@ extension SyncEngine {
         }
         let failure = ItemFailure(error)
         let backoff = backoff(after: scanner.unhashed[identity]?.backoff, for: failure)
-        scanner.unhashed[identity] = PendingHash(notBefore: now, backoff: backoff)
+        scanner.unhashed[identity] = PendingHash(
+            lastEvent: scanner.unhashed[identity]?.lastEvent, notBefore: now, backoff: backoff)
         if failure.kind == .localRace, let local = trees[id].local {
             markDirty(local.item.place.parent)
         }

@@ -44,20 +44,25 @@ extension SyncEngine {
     }
 
     var ignoreProblems: [SyncProblem] {
-        var problems = scanner.heldPaths.prefix(SyncStatus.listCountMax).map {
+        guard scanner.ignoreText.count > Self.ignoreByteCountMax else { return [] }
+        return [
             SyncProblem(
-                path: $0, reason: "it was ignored until a change came from the server",
-                remedy: "Add it to .cairnignore again, or upload it with `cairn sync confirm`.")
+                path: IgnoreRules.fileName,
+                reason:
+                    "it is larger than \(Self.ignoreByteCountMax >> 10) KiB, so no other item syncs",
+                remedy: "Shorten it, or restore an earlier version.")
+        ]
+    }
+
+    /// The paths of the synced items below a folder that the user's rules ignore.
+    func newlyIgnoredPaths(below parent: SyncID, prefix: String = "") -> [String] {
+        guard !scanner.ignoreText.isEmpty, scanner.hasCurrentRules else { return [] }
+        return trees.children(of: parent, on: .local).flatMap { id -> [String] in
+            guard let item = trees[id].local?.item, trees[id].synced != nil else { return [] }
+            let (path, isFolder) = (prefix + item.place.name, item.kind == .folder)
+            if scanner.ignoreRules.skips(path, isFolder: isFolder) { return [path] }
+            return isFolder ? newlyIgnoredPaths(below: id, prefix: path + "/") : []
         }
-        if scanner.ignoreText.count > Self.ignoreByteCountMax {
-            problems.append(
-                SyncProblem(
-                    path: IgnoreRules.fileName,
-                    reason: "it is larger than \(Self.ignoreByteCountMax >> 10) KiB, "
-                        + "so no other item syncs",
-                    remedy: "Shorten it, or restore an earlier version."))
-        }
-        return problems
     }
 
     func isHeld(_ place: SyncItem.Place, at path: String) -> Bool {
@@ -138,7 +143,7 @@ extension SyncEngine {
             return
         }
         var kept: [Holds.Hold] = []
-        var present: [String] = []
+        var present: [Holds.Hold] = []
         for old in saved.holds.all {
             var hold = old
             let names = old.names
@@ -154,10 +159,10 @@ extension SyncEngine {
                 let reason = scanner.ignoreRules.reasonIncludingParents(
                     for: hold.rulePath, isFolder: status.kind == .folder)
                 guard reason == nil, status.kind != nil else { continue }
-                present.append(hold.path)
+                present.append(hold)
             case .success(nil):
                 guard !isFull, find(hold.path, on: .remote) == nil else { continue }
-            case .failure: present.append(hold.path)
+            case .failure: present.append(hold)
             }
             if folderID(with: old.folder) == nil, let status = try? folder.status(of: parent) {
                 hold.folder = status.identity
@@ -166,23 +171,23 @@ extension SyncEngine {
             if hold.path != old.path { scanner.needsFullScan = true }
             kept.append(hold)
         }
-        scanner.heldPaths = present
+        scanner.held = present
         guard kept != saved.holds.all else { return }
         saved.holds = Holds(kept)
         trees.reconsiderScope()
     }
 
-    func releaseHolds() {
-        guard !saved.holds.isEmpty else { return }
-        saved.holds = Holds()
-        scanner.heldPaths = []
+    func releaseHolds(where isReleased: (Holds.Hold) -> Bool) {
+        guard saved.holds.all.contains(where: isReleased) else { return }
+        saved.holds = Holds(saved.holds.all.filter { !isReleased($0) })
+        scanner.held.removeAll(where: isReleased)
         scanner.needsFullScan = true
     }
 }
 
 extension Holds.Hold {
     /// The path as the rules see it.
-    fileprivate var rulePath: [UInt8] {
+    var rulePath: [UInt8] {
         Array((path.utf8.allSatisfy { $0 < 0x80 } ? path : Names.normalized(path)).utf8)
     }
 }

@@ -130,7 +130,9 @@ extension SyncEngine {
         defer { scanner.mayMatchByContent = false }
         guard scanner.mayMatchByContent, !scanner.missing.entries.isEmpty else { return }
         var candidates: [SyncItem.Content: [SyncID]] = [:]
-        for id in scanner.missing.entries.keys.sorted(by: >) {
+        for id in Set(scanner.missing.entries.keys).subtracting(saved.confirmedDeletions).sorted(
+            by: >)
+        {
             let record = trees[id]
             guard record.local == nil, record.remote != nil, let synced = record.synced,
                 synced.kind == .file, synced.content.byteCount > 0,
@@ -179,6 +181,7 @@ extension SyncEngine {
         let isUnderWay =
             missing.count >= settings.massDeletionCountMin
             && missing.values.contains { $0.notBefore > now }
+        let replaced = deletions(replacedBy: trees.differing)
         var held: Set<SyncID> = []
         for (id, entry) in missing {
             guard let synced = trees[id].synced else { continue }
@@ -187,7 +190,7 @@ extension SyncEngine {
             guard
                 isUnderWay || entry.notBefore > now || entry.needsSecondLook
                     || scanner.lostScanCount > 0
-                    || sizes.contains(synced.content.byteCount)
+                    || sizes.contains(synced.content.byteCount) || replaced.contains(id)
             else { continue }
             var next = id
             while trees[next].local == nil, let item = trees[next].synced,
@@ -197,5 +200,56 @@ extension SyncEngine {
             }
         }
         return held
+    }
+
+    /// The missing files whose content has gone into one of these items, and hasn't reached the
+    /// server there. That is an item with the same content, a new file of the same stem (as `gzip`
+    /// makes), or the same file in another drive.
+    func deletions(replacedBy ids: [SyncID]) -> Set<SyncID> {
+        func stem(_ place: SyncItem.Place) -> SyncItem.Place {
+            SyncItem.Place(
+                parent: place.parent,
+                name: String(place.name.prefix(1))
+                    + String(place.name.dropFirst().prefix { $0 != "." }))
+        }
+        var (contents, stems, names) = (
+            Set<SyncItem.Content>(), Set<SyncItem.Place>(), Set<String>()
+        )
+        for id in ids {
+            let record = trees[id]
+            guard let item = record.local?.item, item.kind != .folder,
+                item.content != record.synced?.content, item.content != record.remote?.item.content
+            else { continue }
+            if item.content.byteCount > 0 { contents.insert(item.content) }
+            guard record.synced == nil else { continue }
+            stems.insert(stem(item.place))
+            names.insert(item.place.name)
+        }
+        guard !contents.isEmpty || !names.isEmpty else { return [] }
+        let moved = Set(saved.confirmedDeletions)
+        return Set(scanner.missing.entries.keys).filter { id in
+            guard trees[id].local == nil, let item = trees[id].synced, item.kind != .folder else {
+                return false
+            }
+            return
+                (contents.contains(item.content) || stems.contains(stem(item.place))
+                || moved.contains(id) && names.contains(item.place.name)) && !isInTheWay(id)
+        }
+    }
+
+    /// Whether another item needs the name of a deleted item, or of a deleted folder above it. The
+    /// upload that the deletion would wait for may be waiting for that name.
+    private func isInTheWay(_ id: SyncID) -> Bool {
+        deletedLineage(of: id).contains { id in
+            trees[id].remote.flatMap {
+                trees.child(named: $0.item.place.name, in: $0.item.place.parent, on: .local)
+            } != nil
+        }
+    }
+
+    /// A locally deleted item, and the remote folders above it that were deleted with it.
+    func deletedLineage(of id: SyncID) -> [SyncID] {
+        let lineage = sequence(first: id) { self.trees[$0].remote?.item.place.parent }.prefix(2048)
+        return Array(lineage.prefix { trees[$0].local == nil && trees[$0].remote != nil })
     }
 }

@@ -43,6 +43,7 @@ extension SyncEngine {
         finishDepartures(&scan)
         confirmDoubtfulChanges()
         reviewHolds(afterFullScan: isFull)
+        if isFull { scanner.newlyIgnored = newlyIgnoredPaths(below: trees.root).sorted() }
         work.attemptCount += 1
         try verifyMarker()
     }
@@ -89,6 +90,7 @@ extension SyncEngine {
     private func beginFullScan() {
         scanner.needsFullScan = false
         scanner.problems = [:]
+        scanner.skipped = [:]
         scanner.unreadable = []
         scanner.watched = []
         scanner.isPolling = false
@@ -136,6 +138,7 @@ extension SyncEngine {
             let listing = try folder.list(path)
             guard listing.identity == visit.identity else { throw ItemFailure.changedLocally }
             scanner.problems[visit.identity] = nil
+            scanner.skipped[visit.identity] = nil
             var part = visit.part
             if scanner.unreadable.remove(visit.identity) != nil {
                 part.isDeep = true

@@ -80,7 +80,7 @@ struct ItemFailure: Error, Equatable {
         switch error.kind {
         case .forbidden:
             reason = String(reason.prefix { $0 != ";" })
-            remedy = "Ask the folder's owner for access, or undo the change."
+            remedy = "Ask the folder's owner for access."
         case .locked:
             reason = String(reason.prefix { $0 != ";" })
             remedy = "Wait until the other program has closed it, or run `cairn unlock`."

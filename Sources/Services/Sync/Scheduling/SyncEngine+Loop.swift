@@ -18,6 +18,8 @@ struct Schedule {
     /// Whether the last pass left work that needs only time.
     var expectsWork = false
     var wakeAt: Instant?
+    /// After an error of the state or of `.cairn/`, no pass starts before this time.
+    var notBefore = Instant(nanoseconds: 0)
     var timer: (any LaneTimer)?
     var sleeper: CheckedContinuation<Void, Never>?
     var isTurnTaken = false
@@ -49,6 +51,7 @@ extension SyncEngine {
         schedule.hasRun = true
         schedule.state = .scanning
         schedule.outage = nil
+        schedule.notBefore = now
         schedule.failedPassCount = 0
         schedule.stalledPassCount = 0
         feed.isReportDue = true
@@ -157,6 +160,7 @@ extension SyncEngine {
         removePartialFiles()
         rescueOutdatedPlaceholders()
         repositories.arriving = []
+        scanner.streaks = scanner.streaks.filter { $0.value.uploaded + Self.streakGapMax > now }
         if work.isCleanupDue {
             work.isCleanupDue = false
             try removeUnusedChunkLists()
@@ -187,6 +191,7 @@ extension SyncEngine {
             }
         } catch {
             unload()
+            (schedule.notBefore, schedule.wakeAt) = (retryAt, retryAt)
             schedule.state = .stopped(.cannotWrite(reason: "\(error)"))
             if case Interruption.stop(let stop) = error { schedule.state = .stopped(stop) }
             return true
@@ -218,6 +223,7 @@ extension SyncEngine {
         if scanner.isPolling || !scanner.problems.isEmpty { scanner.needsFullScan = true }
         feed.needsRead = true
         schedule.outage?.retryAt = now
+        schedule.notBefore = now
         schedule.failedPassCount = 0
         retryFailedItems()
         wake(at: now)
@@ -230,7 +236,8 @@ extension SyncEngine {
     // MARK: Waiting
 
     /// Schedules a pass.
-    func wake(at time: Instant) {
+    func wake(at wanted: Instant) {
+        let time = schedule.isStopping ? wanted : max(wanted, schedule.notBefore)
         guard schedule.wakeAt.map({ time < $0 }) ?? true else { return }
         schedule.wakeAt = time
         guard schedule.sleeper != nil else { return }

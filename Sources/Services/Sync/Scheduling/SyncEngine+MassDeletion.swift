@@ -2,25 +2,37 @@ internal import Reconcile
 internal import World
 
 extension SyncEngine {
-    /// The stop that the local deletions call for, if any.
+    /// The stop that the local deletions call for, if any. Each drive counts by itself.
     func massDeletion() -> SyncStop? {
-        guard !scanner.missing.entries.isEmpty else { return nil }
-        let recentCount = recentlyDeletedCount
-        guard scanner.missing.entries.count + recentCount >= settings.massDeletionCountMin else {
-            return nil
-        }
+        let missingCount = scanner.missing.entries.count
+        let recent = recentlyDeletedCounts
+        guard missingCount > 0,
+            missingCount + (recent.values.max() ?? 0) >= settings.massDeletionCountMin
+        else { return nil }
         let confirmed = Set(saved.confirmedDeletions)
-        let pendingCount = pendingDeletions().count { !confirmed.contains($0) }
-        let deletedCount = pendingCount + recentCount
-        guard pendingCount > 0, deletedCount >= settings.massDeletionCountMin else { return nil }
-        let totalCount =
-            recentCount
-            + countSyncedFiles(below: trees.root, limit: 2 * deletedCount, except: confirmed)
-        return 2 * deletedCount > totalCount
-            ? .massDeletion(deletedCount: deletedCount, totalCount: totalCount) : nil
+        let pending = Dictionary(
+            grouping: pendingDeletions().filter { !confirmed.contains($0) }, by: \.drive)
+        for (drive, ids) in pending.sorted(by: { $0.key < $1.key }) {
+            let recentCount = recent[drive] ?? 0
+            let deletedCount = ids.count + recentCount
+            guard deletedCount >= settings.massDeletionCountMin else { continue }
+            let totalCount =
+                recentCount
+                + countSyncedFiles(
+                    below: top(ofDriveOf: ids[0]), limit: 2 * deletedCount, except: confirmed)
+            if 2 * deletedCount > totalCount {
+                return .massDeletion(deletedCount: deletedCount, totalCount: totalCount)
+            }
+        }
+        return nil
     }
 
-    /// The files outside `.git` that were deleted here and are still on the server.
+    private func top(ofDriveOf id: SyncID) -> SyncID {
+        let lineage = sequence(first: id) { self.trees[$0].remote?.item.place.parent }.prefix(2048)
+        return Array(lineage).last { $0.drive == id.drive } ?? id
+    }
+
+    /// The files outside `.git` that were deleted here, and that the user may delete on the server.
     func pendingDeletions() -> [SyncID] {
         let outOfScope = Set(trees.outOfScope)
         let sizes = sizesOfUnhashedFiles()
@@ -31,7 +43,7 @@ extension SyncEngine {
             }
             return synced.kind != .folder && !sizes.contains(synced.content.byteCount)
                 && scanner.missing.entries[id]?.needsSecondLook == false && !outOfScope.contains(id)
-                && gitLocation(of: id) == nil
+                && gitLocation(of: id) == nil && mayRemove(deletedLineage(of: id).last ?? id)
         }
     }
 
@@ -40,19 +52,24 @@ extension SyncEngine {
         guard gitLocation(of: id) == nil else { return }
         let count = countSyncedFiles(below: id, limit: .max, except: confirmed)
         guard count > 0 else { return }
-        work.deletedFileCount += count
+        work.deletedFileCounts[id.drive, default: 0] += count
         let time = lane.clock.wallTime()
         saved.recentDeletions.removeAll { !isRecent($0) }
-        if let last = saved.recentDeletions.last, !time.isLater(than: last.time, by: .seconds(10)) {
+        if let last = saved.recentDeletions.last, last.drive == id.drive,
+            !time.isLater(than: last.time, by: .seconds(10))
+        {
             saved.recentDeletions[saved.recentDeletions.count - 1].fileCount += count
         } else {
-            saved.recentDeletions.append(SavedState.Deletions(time: time, fileCount: count))
+            saved.recentDeletions.append(
+                SavedState.Deletions(time: time, drive: id.drive, fileCount: count))
         }
     }
 
-    private var recentlyDeletedCount: Int {
-        let count = saved.recentDeletions.filter(isRecent).reduce(0) { $0 + $1.fileCount }
-        return isWatching ? count : max(count, work.deletedFileCount)
+    private var recentlyDeletedCounts: [UInt64: Int] {
+        let counts = Dictionary(
+            saved.recentDeletions.filter(isRecent).map { ($0.drive, $0.fileCount) },
+            uniquingKeysWith: +)
+        return isWatching ? counts : counts.merging(work.deletedFileCounts, uniquingKeysWith: max)
     }
 
     private func isRecent(_ deletions: SavedState.Deletions) -> Bool {
@@ -75,7 +92,9 @@ extension SyncEngine {
             }
             if id == trees.root || record.remote?.item.kind == .folder {
                 guard record.remote?.item.place.name != ".git" else { continue }
-                stack += trees.children(of: id, on: .remote).filter { $0 != top }
+                stack += trees.children(of: id, on: .remote).filter {
+                    $0 != top && $0.drive == top.drive
+                }
             } else if record.synced != nil, !except.contains(id) {
                 count += 1
             }

@@ -12,10 +12,14 @@ struct WorkState {
     var doubtfulChanges: [SyncOperation] = []
     var failures: [SyncID: Backoff] = [:]
     var blocked: [(id: SyncID, reason: Plan.Obstacle)] = []
+    /// The items whose local change the server has refused for lack of rights, with its reason.
+    var forbidden: [SyncID: String] = [:]
+    /// What a rejoin has learned about the trash of each drive.
+    var deletedFiles: [UInt64: [DeletedFile]] = [:]
     /// The items that have a transfer running or queued.
     var transferring: Set<SyncID> = []
     var progress: [SyncID: TransferProgress] = [:]
-    var uploaded: [SyncID: (content: SyncItem.Content, upload: String)] = [:]
+    var uploaded: [SyncID: (content: SyncItem.Content, upload: String, drive: UInt64)] = [:]
     var downloaded: [SyncID: SyncItem.Content] = [:]
     /// For large contents, a remote file that had it. A copy of such a file needs no transfer.
     var largeFiles: [Digest: SyncID] = [:]
@@ -34,7 +38,7 @@ struct WorkState {
     var isCleanupDue = false
     /// The items that have changed since placeholders were last checked. Nil stands for all.
     var changedSources: Set<SyncID>?
-    var deletedFileCount = 0
+    var deletedFileCounts: [UInt64: Int] = [:]
     var completedCount = 0
     /// Counts the scans and operations that might continue forever if users don't pause.
     var attemptCount = 0
@@ -52,8 +56,14 @@ extension SyncEngine {
 
     /// Plans one batch and carries it out. Returns false if there is a stop.
     func planAndExecute() async throws -> Bool {
+        guard try await holdRemovedFiles() else { return true }
+        try makeWayForRemoteItems()
         matchByContent()
-        let plan = makePlan()
+        var plan = makePlan()
+        if !isReadOnly, screen(&plan.operations) {
+            expectWork(at: now)
+            return true
+        }
         if let stop = massDeletion() {
             schedule.state = .stopped(stop)
             return false
@@ -224,6 +234,13 @@ extension SyncEngine {
     func fail(_ id: SyncID, _ error: any Error) {
         if case Interruption.cancelled = error { return }
         let failure = ItemFailure(error)
+        if (error as? ServerError)?.kind == .forbidden,
+            trees.expectedAction(for: id)?.side == .remote
+        {
+            work.forbidden[id] = failure.reason
+            work.attemptCount += 1
+            return expectWork(at: now)
+        }
         work.failures[id] = backoff(after: work.failures[id], for: failure)
         work.hasPartialFiles = true
         if failure.kind != .lasting { work.attemptCount += 1 }
@@ -243,6 +260,7 @@ extension SyncEngine {
         work.completedCount += 1
         work.attemptCount += 1
         work.failures[operation.id] = nil
+        work.forbidden[operation.id] = nil
         feed.isReportDue = true
         storage.advancesPass = true
         noteIfRepositoryChanges(operation)
@@ -262,6 +280,7 @@ extension SyncEngine {
         for id in Array(work.failures.keys) { work.failures[id]?.retryAt = now }
         for identity in Array(scanner.unhashed.delayed.keys) {
             scanner.unhashed[identity]?.backoff?.retryAt = now
+            scanner.unhashed[identity]?.notBefore = now
         }
     }
 }

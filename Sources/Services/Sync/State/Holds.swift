@@ -1,14 +1,25 @@
 internal import Reconcile
 
-/// The local items that stay ignored on this device, whatever the rules say.
+/// The local items that stay on this device until the user decides about them.
 ///
 /// A hold names a place and not a file, so it outlasts an editor that replaces the file.
 struct Holds: Equatable {
+    enum Cause: UInt8 {
+        /// The item was ignored until a change came from the server.
+        case ignored
+        /// The user may not upload the item.
+        case refused
+        /// A rejoin has found that the server has deleted or moved the item.
+        case removed
+    }
+
     struct Hold: Equatable {
         /// Lets the hold follow the moves of the folders above the item.
         var folder: FileIdentity
         /// The names as they are on disk. The path finds the item if the folder's identity changes.
         var path: String
+        var cause = Cause.ignored
+        var reason = "it was ignored until a change came from the server"
 
         var names: [String] {
             path.utf8.split(separator: UInt8(ascii: "/")).map {
@@ -39,7 +50,9 @@ struct Holds: Equatable {
 
 extension Holds.Hold: StateValue {
     init(from reader: inout StateReader) throws {
-        try self.init(folder: reader.take(), path: reader.take())
+        try self.init(
+            folder: reader.take(), path: reader.take(), cause: reader.takeCase(),
+            reason: reader.take())
         guard !names.isEmpty, names.allSatisfy({ FolderPath.isValid(name: $0.utf8) }) else {
             throw StateError.malformed
         }
@@ -48,5 +61,7 @@ extension Holds.Hold: StateValue {
     func write(to writer: inout StateWriter) {
         writer.put(folder)
         writer.put(path)
+        writer.put(number: UInt64(cause.rawValue))
+        writer.put(reason)
     }
 }

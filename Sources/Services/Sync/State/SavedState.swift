@@ -4,7 +4,7 @@ internal import World
 /// Everything that outlasts a run, apart from the trees, the intents and the chunk lists.
 struct SavedState: Equatable {
     /// A state of another format counts as damaged, which leads to a rejoin.
-    static let format: UInt64 = 1
+    static let format: UInt64 = 2
     static let key = Array("engine".utf8)
 
     struct Exclusion: Equatable {
@@ -19,10 +19,13 @@ struct SavedState: Equatable {
         var lastSaved: WallTime
         /// The local files that weren't based on the newest remote version.
         var outdatedPaths: [String]
+        /// The local files with unsynced changes, which mustn't be taken for old versions.
+        var editedPaths: [String]
     }
 
     struct Deletions: Equatable {
         var time: WallTime
+        var drive: UInt64
         var fileCount: Int
     }
 
@@ -49,7 +52,7 @@ struct SavedState: Equatable {
     var exclusions: [Exclusion] = []
     var rewind: Rewind?
     var recentDeletions: [Deletions] = []
-    /// The files whose deletion the user has confirmed.
+    /// The files whose deletion the user has confirmed, or that were moved to another drive.
     var confirmedDeletions: [SyncID] = []
     var unlockedFolders: [UnlockedFolder] = []
     /// The failures of the last run, which `inspect` can't find out by itself.
@@ -61,6 +64,9 @@ struct SavedState: Equatable {
     var attributes = AttributeSupport()
     var holds = Holds()
     var receipts: [CommitReceipt] = []
+    var isRootWritable = true
+    /// Whether the local files of a rejoin are still to be compared with what the server has removed.
+    var isJoining = false
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone]
 }
@@ -75,15 +81,14 @@ extension SavedState: StateValue {
             isPaused: reader.takeNumber() != 0, exclusions: reader.take(), rewind: reader.take(),
             recentDeletions: reader.take(), confirmedDeletions: reader.take(),
             unlockedFolders: reader.take(), problems: reader.take())
-        guard reader.remainingCount > 0 else { return }
         refusal = Self.refusals.dropFirst(try reader.takeNumber()).first
-        // The first clients didn't save the remaining fields.
-        guard reader.remainingCount > 0 else { return }
         folderBirthTime = try reader.take()
         attributes.hasModes = try reader.takeNumber() != 0
         attributes.hasExactTimes = try reader.takeNumber() != 0
-        if reader.remainingCount > 0 { holds = Holds(try reader.take()) }
-        if reader.remainingCount > 0 { receipts = try reader.take() }
+        holds = Holds(try reader.take())
+        receipts = try reader.take()
+        isRootWritable = try reader.takeNumber() != 0
+        isJoining = try reader.takeNumber() != 0
     }
 
     func write(to writer: inout StateWriter) {
@@ -107,6 +112,8 @@ extension SavedState: StateValue {
         writer.put(number: attributes.hasExactTimes ? 1 : 0)
         writer.put(holds.all)
         writer.put(receipts)
+        writer.put(number: isRootWritable ? 1 : 0)
+        writer.put(number: isJoining ? 1 : 0)
     }
 }
 
@@ -123,22 +130,27 @@ extension SavedState.Exclusion: StateValue {
 
 extension SavedState.Rewind: StateValue {
     init(from reader: inout StateReader) throws {
-        try self.init(lastSaved: reader.take(), outdatedPaths: reader.take())
+        try self.init(
+            lastSaved: reader.take(), outdatedPaths: reader.take(), editedPaths: reader.take())
     }
 
     func write(to writer: inout StateWriter) {
         writer.put(lastSaved)
         writer.put(outdatedPaths)
+        writer.put(editedPaths)
     }
 }
 
 extension SavedState.Deletions: StateValue {
     init(from reader: inout StateReader) throws {
-        try self.init(time: reader.take(), fileCount: Int(reader.takeNumber() as UInt32))
+        try self.init(
+            time: reader.take(), drive: reader.takeNumber(),
+            fileCount: Int(reader.takeNumber() as UInt32))
     }
 
     func write(to writer: inout StateWriter) {
         writer.put(time)
+        writer.put(number: drive)
         writer.put(number: UInt64(fileCount))
     }
 }

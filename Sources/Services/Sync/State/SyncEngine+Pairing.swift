@@ -80,6 +80,7 @@ extension SyncEngine {
             exclusions: old.exclusions.map { SavedState.Exclusion(path: $0.path) },
             rewind: old.marker.pairing == 0 ? old.rewind : nil,
             unlockedFolders: old.unlockedFolders, attributes: old.attributes, holds: old.holds)
+        saved.isJoining = saved.rewind == nil
         guard !isReadOnly else {
             saved.marker.pairing = 1
             storage.isMarkerUnwritten = true
@@ -90,10 +91,13 @@ extension SyncEngine {
         }
         try save(isDurable: true)
 
+        try createMarker(Marker(pairing: random.next() | 1, pass: 0))
+    }
+
+    private func createMarker(_ marker: Marker) throws {
         if try folder.status(of: .privateFolder) == nil {
             try folder.createFolder(.privateFolder, mode: 0o700)
         }
-        let marker = Marker(pairing: random.next() | 1, pass: 0)
         try folder.openForWriting(.marker).write(marker.line + marker.line, at: 0)
         try flushMarker()
         try folder.sync(.privateFolder)
@@ -101,6 +105,28 @@ extension SyncEngine {
         saved.folderBirthTime = try folder.status(of: .privateFolder)?.identity.birthTime ?? .zero
         saved.marker = marker
         try save(isDurable: true)
+    }
+
+    /// Writes a missing marker again, if the folder still has items that no copy of it could have.
+    func restoreMarkerIfDeleted() throws {
+        guard saved.marker.pairing != 0, work.localIntents.isEmpty, try readMarker() == nil else {
+            return
+        }
+        let isSameFolder = trees.children(of: trees.root, on: .local).contains { id in
+            guard let identity = identity(of: id), let path = path(of: id) else { return false }
+            return identity.birthTime != .zero
+                && (try? folder.status(of: path))?.identity == identity
+        }
+        if isSameFolder { try createMarker(saved.marker) }
+    }
+
+    /// Whether a store holds the state of a folder, wherever that folder was.
+    package static func isState(_ store: any SyncStateStore, of folder: any SyncFolder) -> Bool {
+        guard let row = try? store.value(for: SavedState.key, in: .settings),
+            let bytes = try? folder.open(.marker).read(at: 0, count: 2 * Marker.lineByteCount),
+            let marker = Marker.parse(bytes)
+        else { return false }
+        return (try? SavedState(decoding: row))?.marker.pairing == marker.pairing
     }
 
     /// Rejoins with a server that was restored from a backup, and notes which files are newer here.
@@ -113,9 +139,15 @@ extension SyncEngine {
         let unpaired = (trees.differing + trees.outOfScope).compactMap { id -> String? in
             trees[id].synced == nil ? pathText(of: id, on: .remote) : nil
         }
+        let edited = trees.allIDs.filter { id in
+            guard let local = trees[id].local, local.item.kind != .folder else { return false }
+            return local.item.content != trees[id].synced?.content
+                || scanner.unhashed[local.identity] != nil
+        }
         saved.rewind = SavedState.Rewind(
             lastSaved: saved.lastSaved,
-            outdatedPaths: outdated.compactMap { pathText(of: $0, on: .local) } + unpaired)
+            outdatedPaths: outdated.compactMap { pathText(of: $0, on: .local) } + unpaired,
+            editedPaths: edited.compactMap { pathText(of: $0, on: .local) })
         saved.marker.pairing = 0
         try rejoin()
     }

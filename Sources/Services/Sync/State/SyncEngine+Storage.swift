@@ -148,9 +148,12 @@ extension SyncEngine {
         }
     }
 
-    /// Tells an on-demand folder that it may evict a file's bytes.
+    /// Tells an on-demand folder whether an item may be changed, and if it may evict a file's bytes.
     private func releaseIfSynced(_ id: SyncID) {
         let record = trees[id]
+        if let local = record.local {
+            onDemandFolder?.setWritable(isWritable(id), for: local.identity)
+        }
         guard let local = record.local, let remote = record.remote, local.item.kind == .file,
             local.item.content == remote.item.content, local.changeTime != .zero
         else { return }

@@ -84,6 +84,11 @@ struct FolderCommands {
         if excluded.contains(where: { (path + "/").hasPrefix($0 + "/") }) {
             return "\(path) is excluded"
         }
+        if let item = report.list("special").compactMap(\.string).first(where: {
+            (path + "/").hasPrefix($0 + "/")
+        }) {
+            return "\(item) is a mount or a special file"
+        }
         var status = stat()
         guard unsafe lstat("\(folder)/\(path)", &status) == 0 else {
             return "\(path) doesn't exist"
@@ -149,13 +154,31 @@ struct FolderCommands {
         done("\(isExcluded ? "Excluded" : "Included") \(target.path) on this device.")
     }
 
-    func endStop(_ command: SyncCommand) async throws {
+    func confirm() async throws {
+        let target = try StateFolder.find(settings[Keys.item])
+        try await settle(target.path.isEmpty ? .confirm : .upload(path: target.path), on: target)
+    }
+
+    func revert() async throws {
+        let target = try StateFolder.find(settings[Keys.item])
+        try await settle(.revert(path: target.path), on: target)
+    }
+
+    func rejoin() async throws {
         let target = try wholeFolder()
-        if command == .rejoin, target.pairing.kind == .sync {
+        if target.pairing.kind == .sync {
             try target.pairing.folder.create(mode: 0o777)
             ControlFolder(in: target.pairing.folder).remember(remoteID: target.pairing.remoteID)
         }
-        guard let report = try await perform(command, on: target, syncs: true) else { return }
+        try await settle(.rejoin, on: target)
+    }
+
+    /// Carries out a command, and fails unless the target is up to date afterwards.
+    private func settle(_ command: SyncCommand, on target: Target) async throws {
+        guard
+            let report = try await perform(command, on: target, syncs: true)?.limited(
+                to: target.path)
+        else { return }
         for line in report.notices { Terminal.say(Terminal.escaped(line) + "\n") }
         guard report.isUpToDate else { throw SyncClientError(report.headline) }
         done("Up to date.")

@@ -10,6 +10,7 @@ package enum SyncCommands {
 
     static let folder = Key(required: "folder", .path, help: "The local folder.")
     static let subfolder = Key(required: "path", .path, help: "A subfolder of a synced folder.")
+    static let item = Key(required: "path", .path, help: "A synced folder or an item in it.")
     static let path = Key(
         optional: "path", .path,
         help: "A synced folder or an item in it. The default is all folders.")
@@ -35,6 +36,7 @@ package enum SyncCommands {
             + "command, write ./status.",
         examples: [
             Example("cairn sync ~/Cairn", "Sync your whole drive, and keep watching."),
+            Example("cairn sync ~/Cairn --shared", "Also sync team drives and shares."),
             Example("cairn sync ~/Photos --remote /photos --once", "Sync one folder once."),
             Example("cairn sync service install ~/Cairn", "Keep syncing in the background."),
         ],
@@ -67,14 +69,14 @@ package enum SyncCommands {
             ], arguments: [copy],
             sections: [HelpSection("Options", [keep]), FileCommands.connection],
             action: CommandAction { try await FolderCommands($0).conflicts() }),
-        control("confirm", "Confirm a mass deletion, or the upload of held items.", folder) {
-            try await $0.endStop(.confirm)
+        control("confirm", "Confirm a mass deletion, or the upload of held items.", item) {
+            try await $0.confirm()
         },
-        control(
-            "rejoin", "Compare both sides afresh and copy what is missing, deleting nothing.",
-            folder
-        ) {
-            try await $0.endStop(.rejoin)
+        control("rejoin", "Download the files that are missing here, deleting nothing.", folder) {
+            try await $0.rejoin()
+        },
+        control("revert", "Discard local changes, and take the server's state.", item) {
+            try await $0.revert()
         },
         control("forget", "Unpair a folder, and keep its files.", folder) {
             try await $0.forget()
@@ -123,6 +125,7 @@ package enum SyncCommands {
     private static func dryRun(_ settings: Settings) async throws {
         let folder = try RealPath(settings[folder])
         var state = try StateFolder(of: folder)
+        try state.adopt(for: folder)
         let saved = try state.pairing()
         if saved == nil { try Pairing.checkPlace(of: folder) }
         let locks = saved == nil ? nil : try SyncSession.Locks(folder, state)

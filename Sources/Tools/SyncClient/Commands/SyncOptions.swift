@@ -10,6 +10,11 @@ package enum SyncOptions {
         help: "The remote folder: a path in your drive, or a shared folder as USER:NAME or by its "
             + "ID. The first run creates and remembers it. The default is the whole drive.",
         reach: .flag)
+    static let shared = Key(
+        flag: "shared",
+        help:
+            "Also sync team drives and shares, in the folder \"Shared with me\". Later runs remember it."
+    )
     static let device = Key(
         optional: "device", .string,
         help: "This computer's name in conflicted copies. The default is its host name.",
@@ -73,7 +78,8 @@ package enum SyncOptions {
 
     /// The sections of a command that opens a `SyncSession`.
     package static let pairing = [
-        HelpSection("Syncing", [remote, device, merge, upLimit, downLimit, FileCommands.quiet]),
+        HelpSection(
+            "Syncing", [remote, shared, device, merge, upLimit, downLimit, FileCommands.quiet]),
         HelpSection("Timing", timers.map(\.key)), FileCommands.connection,
     ]
 

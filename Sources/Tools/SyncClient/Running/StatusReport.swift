@@ -47,6 +47,8 @@ struct StatusReport {
             ("transfers", array(transfers)), ("conflicts", array(conflicts)),
             ("excluded", array(status.excluded.map { JSONValue(.string($0)) })),
             ("excluded_absent", array(status.absentExclusions.map { JSONValue(.string($0)) })),
+            ("skipped_count", number(status.skippedCount)),
+            ("special", array(status.specialItems.map { JSONValue(.string($0)) })),
             ("warnings", array(status.warnings.map { JSONValue(.string($0)) })),
             ("totals", totals.content),
         ])
@@ -66,7 +68,8 @@ struct StatusReport {
         case .stopped(.folderMissing):
             (
                 "stopped", "folder_missing", "the folder or its marker in .cairn is missing",
-                "mount its disk, or run \(command("rejoin")) to download the files again"
+                "mount its disk, sync it at its new place if you have moved it, or run \(command("rejoin")) "
+                    + "to download the files again"
             )
         case .stopped(.remoteFolderGone):
             (
@@ -106,7 +109,7 @@ struct StatusReport {
                 }
         }
         var changed: [String: JSONValue.Content] = [:]
-        for name in ["pending", "problems", "transfers", "conflicts", "excluded"] {
+        for name in ["pending", "problems", "transfers", "conflicts", "excluded", "special"] {
             changed[name] = array(list(name).filter(isRelated))
         }
         // The list of pending items may be cut short, and the others may be anywhere.
@@ -114,6 +117,7 @@ struct StatusReport {
             pendingCount - list("pending").count { !isRelated($0) }
             - (pendingCount < 1000 ? unlistedProblems.count { !isRelated($0) } : 0)
         let isSettled = count <= 0 && !list("problems").contains(where: isRelated)
+        changed["skipped_count"] = .null
         changed["pending_count"] = number(max(0, count))
         changed["up_to_date"] = .boolean(isSettled && string("state") == "idle")
         return StatusReport(
@@ -204,6 +208,10 @@ struct StatusReport {
                 + "\(shortByteCount(done)) of \(shortByteCount(size))"
         }
         lines += notices + pendingLines
+        if let count = json["skipped_count"]?.integer, count > 0 {
+            lines.append("Skipped: \(counted(count, "item")) (ignored, mounts or special files)")
+        }
+        lines += list("special").prefix(20).map { "skipped: \($0.string ?? "")" }
         lines += list("excluded").compactMap(\.string).map {
             "excluded: \($0)" + (isAbsent(excluded: $0) ? " (no such folder)" : "")
         }

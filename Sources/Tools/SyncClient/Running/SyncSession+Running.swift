@@ -152,6 +152,8 @@ extension SyncCommand {
             case .resume: ("resume", "")
             case .confirm: ("confirm", "")
             case .rejoin: ("rejoin", "")
+            case .upload(let path): ("upload", path)
+            case .revert(let path): ("revert", path)
             case .exclude(let path): ("exclude", path)
             case .include(let path): ("include", path)
             case .resolveConflict(let copy, let keepsCopy):
@@ -169,6 +171,8 @@ extension SyncCommand {
         case "resume": self = .resume
         case "confirm": self = .confirm
         case "rejoin": self = .rejoin
+        case "upload": self = .upload(path: path)
+        case "revert": self = .revert(path: path)
         case "exclude": self = .exclude(path: path)
         case "include": self = .include(path: path)
         case "keep_copy": self = .resolveConflict(copy: path, keepsCopy: true)

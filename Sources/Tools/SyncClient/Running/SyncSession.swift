@@ -32,11 +32,14 @@ package final class SyncSession: Sendable {
     package convenience init(folder: String, kind: Pairing.Kind, _ settings: Settings) throws {
         let folder = try RealPath(folder)
         let state = try StateFolder(of: folder)
+        if kind == .sync { try state.adopt(for: folder) }
         // A folder that is refused must not get the state folder inside it.
         if try state.pairing() == nil { try Pairing.checkPlace(of: folder) }
         let locks = try Locks(folder, state)
         let saved = try state.pairing()
         var pairing = try saved ?? Pairing(folder, kind: kind, settings, isDryRun: false)
+        // A crash may have come between the two steps of `adopt`.
+        pairing.path = folder.description
         try pairing.update(kind: kind, settings, isDryRun: false)
         // A database without a pairing may be of another remote folder.
         if saved == nil, kind == .sync { try SQLiteStateStore(path: state.databasePath).reset() }

@@ -12,6 +12,11 @@ extension Pairing {
     init(_ folder: RealPath, kind: Kind, _ settings: Settings, isDryRun: Bool) throws {
         self.init(kind: kind, path: folder.description)
         remote = try settings[SyncOptions.remote] ?? Self.defaultRemote(of: folder)
+        if settings[SyncOptions.shared],
+            settings[SyncOptions.remote].map(RemotePath.init) ?? RemotePath("/") != RemotePath("/")
+        {
+            throw UsageError(description: "--shared needs your whole drive, so leave out --remote")
+        }
         let isRemembered = settings[SyncOptions.remote] == nil && remote.hasPrefix("id:")
         let login = try FileCommands.login(settings)
         // Creating the folder would send its name to the server in plain.
@@ -74,7 +79,7 @@ extension Pairing {
     }
 
     /// Refuses a folder whose items would be synced twice, or that holds the client's own files.
-    static func checkPlace(of folder: RealPath) throws {
+    static func checkPlace(of folder: RealPath, movedFrom old: RealPath? = nil) throws {
         var status = stat()
         if unsafe stat(folder.description, &status) == 0, status.st_mode & S_IFMT != S_IFDIR {
             throw SyncClientError("\(folder) is not a folder; only folders can be synced")
@@ -91,7 +96,7 @@ extension Pairing {
                 "\(folder) contains \(config), so your login would be uploaded; sync another "
                     + "folder, or set XDG_CONFIG_HOME to a folder outside it")
         }
-        for other in try StateFolder.all().map(\.pairing.folder) {
+        for other in try StateFolder.all().map(\.pairing.folder) where other != old {
             let isInside = folder.relative(to: other) != nil
             guard isInside || other.relative(to: folder) != nil else { continue }
             throw SyncClientError(
@@ -132,6 +137,17 @@ extension Pairing {
             deviceID = try RESTSyncServer.registerDevice(
                 named: name, of: folder.names.last, FileCommands.login(settings))
             deviceName = name
+        }
+        if settings[SyncOptions.shared], !hasShares {
+            guard
+                try RESTSyncServer.resolveFolder("/", creating: false, FileCommands.login(settings))
+                    == remoteID
+            else {
+                throw SyncClientError(
+                    "--shared needs your whole drive, but \(path) syncs with \(currentRemote); use another folder"
+                )
+            }
+            hasShares = true
         }
         mergesText = settings[SyncOptions.merge]
         (upLimit, downLimit) = (settings[SyncOptions.upLimit], settings[SyncOptions.downLimit])

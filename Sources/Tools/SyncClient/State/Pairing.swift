@@ -18,6 +18,8 @@ package struct Pairing: Equatable, Sendable {
     var remoteID = ""
     /// The fingerprint of the key, once the folder has been mounted as a vault.
     var vault: String?
+    /// Whether the folder also holds what is shared with the user.
+    var hasShares = false
     var deviceID = ""
     var deviceName = ""
     /// The options of the last run. Commands that sync briefly, such as `confirm`, use them too.
@@ -41,6 +43,7 @@ package struct Pairing: Equatable, Sendable {
         object(
             Self.texts.map { ($0, .string(self[keyPath: $1])) } + [
                 ("kind", .string(kind.rawValue)), ("merge", .boolean(mergesText)),
+                ("shared", .boolean(hasShares)),
                 ("moved_remote", movedRemote.map { .string($0) } ?? .null),
                 ("vault", vault.map { .string($0) } ?? .null),
                 ("up_limit", upLimit.map(number) ?? .null),
@@ -63,6 +66,7 @@ extension Pairing {
         }
         movedRemote = json["moved_remote"]?.string
         vault = json["vault"]?.string
+        hasShares = json["shared"]?.boolean ?? false
         mergesText = json["merge"]?.boolean ?? true
         (upLimit, downLimit) = (json["up_limit"]?.integer, json["down_limit"]?.integer)
     }

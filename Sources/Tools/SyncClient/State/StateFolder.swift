@@ -2,6 +2,8 @@ internal import Client
 internal import Crypto
 internal import JSON
 internal import Platform
+internal import Sync
+internal import SyncDisk
 internal import World
 
 /// The private folder with the state of one synced folder: `XDG_STATE_HOME/cairn/sync/KEY`, where
@@ -56,6 +58,35 @@ package struct StateFolder: Sendable {
         .sorted { $0.pairing.path < $1.pairing.path }
     }
 
+    /// Takes over the state of a synced folder that was moved to `folder`, which its marker reveals.
+    /// A copy gets no state, because its original still needs it.
+    @discardableResult func adopt(for folder: RealPath) throws -> Bool {
+        guard ControlFolder(in: folder).hasMarker, try pairing() == nil else { return false }
+        for (old, var pairing) in try Self.all() where pairing.kind == .sync {
+            func isState(of path: String) -> Bool {
+                SyncEngine.isState(
+                    SQLiteStateStore(path: old.databasePath), of: LinuxFolder(path: path))
+            }
+            guard isState(of: folder.description), !isState(of: pairing.path) else { continue }
+            guard let lock = try old.lock(), !(try SyncService(pairing.folder).isInstalled) else {
+                throw SyncClientError(
+                    "\(folder) was moved from \(pairing.path), where it is still in use; end that "
+                        + "`cairn sync`, or run `cairn sync service remove \(pairing.folder.quoted)`"
+                )
+            }
+            defer { withExtendedLifetime(lock) {} }
+            try Pairing.checkPlace(of: folder, movedFrom: pairing.folder)
+            if RealPath(resolved: path).exists { try RealPath(resolved: path).removeAll() }
+            guard unsafe rename(old.path, path) == 0 else {
+                throw SyncClientError(cannot: "move \(old.path)")
+            }
+            pairing.path = folder.description
+            try save(pairing)
+            return true
+        }
+        return false
+    }
+
     /// The synced folder that is or contains `path`, and the path relative to it.
     static func find(_ path: String) throws -> (state: StateFolder, pairing: Pairing, path: String)
     {
@@ -64,6 +95,11 @@ package struct StateFolder: Sendable {
             for (state, pairing) in folders {
                 if let below = item.relative(to: pairing.folder) { return (state, pairing, below) }
             }
+        }
+        let item = try RealPath(ofItem: path)
+        for count in item.names.indices.reversed() {
+            let folder = RealPath(resolved: item.names[...count].joined(separator: "/"))
+            if try StateFolder(of: folder).adopt(for: folder) { return try find(path) }
         }
         throw SyncClientError(
             "\(path) is not in a synced folder; `cairn sync status` lists the synced folders")

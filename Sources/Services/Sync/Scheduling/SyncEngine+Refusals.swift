@@ -1,0 +1,241 @@
+import Names
+import Reconcile
+import World
+
+// A local change that the user may not make is settled at once, so that it can't reach other people
+// when rights arrive later. Deletions, moves and changes of attributes are undone. New content is
+// held on this device, and an edited file becomes a copy, so that the original keeps syncing.
+extension SyncEngine {
+    func isWritable(_ id: SyncID) -> Bool {
+        id == trees.root ? saved.isRootWritable : trees[id].remote?.isWritable ?? true
+    }
+
+    /// Whether the user may delete a remote item, or move it away.
+    func mayRemove(_ id: SyncID) -> Bool {
+        isWritable(id) && trees[id].remote.map { isWritable($0.item.place.parent) } != false
+    }
+
+    /// The reason why a remote operation mustn't be sent, if there is one.
+    func refusal(of operation: SyncOperation) -> String? {
+        let (id, place) = (operation.id, operation.target.place)
+        if let reason = work.forbidden[id] { return reason }
+        let isPlaced = operation.action == .createRemote || operation.action == .moveRemote
+        if isPlaced, !isWritable(place.parent) { return "the folder is read-only for you" }
+        if isPlaced, operation.remote?.item.place.parent != place.parent, isPlaintextInVault(place)
+        {
+            return
+                "the folder is a vault, and sync doesn't encrypt; use `cairn put` or `cairn mount`"
+        }
+        let isRemoved = operation.action == .deleteRemote || operation.action == .moveRemote
+        // A move to another drive is a copy, followed by a deletion that may be refused by itself.
+        let isAllowed = isRemoved ? mayRemove(id) || leavesDrive(operation) : isWritable(id)
+        return isAllowed ? nil : "it is read-only for you"
+    }
+
+    private func leavesDrive(_ operation: SyncOperation) -> Bool {
+        operation.action == .moveRemote && operation.target.place.parent.drive != operation.id.drive
+    }
+
+    private func isPlaintextInVault(_ place: SyncItem.Place) -> Bool {
+        var (names, next) = ([place.name], place.parent)
+        while !VaultContents.marks.allSatisfy({ name in
+            Side.allCases.contains { trees.child(named: name, in: next, on: $0) != nil }
+        }) {
+            guard let above = trees[next].local?.item.place, names.count < 2048 else {
+                return false
+            }
+            names.append(above.name)
+            next = above.parent
+        }
+        return !VaultContents.isCiphertext(names.reversed())
+    }
+
+    /// Takes the operations out of a plan that can't be sent as they are. Returns true if that has
+    /// changed the trees, so that the plan is out of date.
+    func screen(_ operations: inout [SyncOperation]) -> Bool {
+        work.forbidden = work.forbidden.filter {
+            trees.expectedAction(for: $0.key)?.side == .remote
+        }
+        // The unchanged items of a folder that is lost leave the disk before the rest is held.
+        let isDeleting = operations.contains { $0.action == .deleteLocal }
+        var refused: [(id: SyncID, reason: String)] = []
+        var hasChanged = false
+        operations.removeAll { operation in
+            let id = operation.id
+            guard operation.action.side == .remote, operation.action != .resolve else {
+                return false
+            }
+            guard let reason = refusal(of: operation) else {
+                guard leavesDrive(operation) else { return false }
+                splitMove(of: id)
+                hasChanged = true
+                return true
+            }
+            if operation.action == .createRemote {
+                if id.isProvisional || !isDeleting { refused.append((id, reason)) }
+            } else if operation.action == .updateRemote, operation.changesContent {
+                return false
+            } else if undo(operation, because: reason) {
+                hasChanged = true
+            }
+            return true
+        }
+        hold(refused, .refused)
+        guard hasChanged || !refused.isEmpty else { return false }
+        work.attemptCount += 1
+        storage.advancesPass = true
+        return true
+    }
+
+    /// No drive can take an item from another. So the item is uploaded anew, and then deleted.
+    private func splitMove(of top: SyncID) {
+        for id in trees.detach(top) {
+            scanner.missing.entries[id] = .init(notBefore: now, needsSecondLook: false)
+            saved.confirmedDeletions.append(id)
+        }
+    }
+
+    // MARK: Undoing
+
+    /// Returns false if the operation came from no local change, like the rename in a conflict.
+    private func undo(_ operation: SyncOperation, because reason: String) -> Bool {
+        let (id, before) = (operation.id, trees[operation.id])
+        work.forbidden[id] = nil
+        switch operation.action {
+        case .deleteRemote: undoDeletion(of: id, because: reason)
+        case .moveRemote: undoMove(of: id, because: reason)
+        default: trees.revert(id, [.mode, .modified])
+        }
+        guard trees[id] == before else { return true }
+        work.failures[id] = backoff(
+            after: work.failures[id], for: ItemFailure(ServerError(.forbidden, reason)))
+        return false
+    }
+
+    /// Undoes the deletions and moves that the present rights forbid. Call it before rights are
+    /// raised, because the user may have made these changes long before.
+    func undoReadOnlyChanges() {
+        for id in trees.differing where trees[id].remote != nil && !mayRemove(id) {
+            guard let synced = trees[id].synced else { continue }
+            if trees[id].local == nil {
+                undoDeletion(
+                    of: deletedLineage(of: id).last ?? id, because: "it was read-only for you")
+            } else if trees[id].local?.item.place != synced.place {
+                undoMove(of: id, because: "it was read-only for you")
+            }
+        }
+    }
+
+    private func undoDeletion(of top: SyncID, because reason: String) {
+        let advice =
+            trees[top].remote?.item.kind == .folder
+            ? " To free its space, use `cairn sync exclude`." : ""
+        announce("\(displayPath(of: top)) was not deleted: \(reason).\(advice)")
+        for id in [top] + trees.descendants(of: top, on: .remote) where trees[id].local == nil {
+            cancelDeletion(of: id)
+        }
+    }
+
+    private func undoMove(of id: SyncID, because reason: String) {
+        guard trees[id].local != nil, let path = pathText(of: id, on: .remote) else { return }
+        announce("\(path) was not moved to \(displayPath(of: id)): \(reason).")
+        trees.revert(id, .place)
+    }
+
+    /// Makes a missing item return from the server.
+    func cancelDeletion(of id: SyncID) {
+        trees.revert(id)
+        scanner.missing.remove(id)
+    }
+
+    private func announce(_ text: String) {
+        undone = undone.filter { $0.text != text }.suffix(19) + [(text, now + .seconds(3600))]
+    }
+
+    // MARK: Holding
+
+    /// Keeps new items on this device. The deletions of the files that they replace are cancelled.
+    func hold(_ items: [(id: SyncID, reason: String)], _ cause: Holds.Cause) {
+        guard !items.isEmpty else { return }
+        let all = items.flatMap { [$0.id] + trees.descendants(of: $0.id, on: .local) }
+        for id in deletions(replacedBy: all).sorted() { cancelDeletion(of: id) }
+        var holds: [Holds.Hold] = []
+        for (id, reason) in items {
+            work.forbidden[id] = nil
+            guard let parent = (trees[id].local?.item.place.parent).flatMap(identity),
+                let path = path(of: id)
+            else { continue }
+            holds.append(
+                Holds.Hold(folder: parent, path: path.description, cause: cause, reason: reason))
+            trees.forgetLocal(id)
+        }
+        add(holds)
+    }
+
+    private func add(_ holds: [Holds.Hold]) {
+        let paths = Set(holds.map(\.path))
+        saved.holds = Holds(saved.holds.all.filter { !paths.contains($0.path) } + holds)
+        scanner.held = scanner.held.filter { !paths.contains($0.path) } + holds
+    }
+
+    /// Turns a refused edit into a held copy.
+    func setAside(_ operation: SyncOperation, because reason: String) throws -> NextStep {
+        guard let place = operation.local?.item.place else { return .planAgain }
+        let name = try holdCopyName(
+            of: place, reason: "your change was kept as this copy, since \(reason)")
+        return .local(operation.settingAside(as: name))
+    }
+
+    private func holdCopyName(of place: SyncItem.Place, reason: String) throws -> String {
+        guard let parent = identity(of: place.parent) else { throw ItemFailure.changedLocally }
+        let name = try freeCopyName(for: place)
+        let path = try requirePath(of: place.parent).appending(name).description
+        add([Holds.Hold(folder: parent, path: path, cause: .refused, reason: reason)])
+        return name
+    }
+
+    /// Frees the names of held items for the items that the server has there now.
+    func makeWayForRemoteItems() throws {
+        for hold in saved.holds.all where hold.cause != .ignored && !isReadOnly {
+            guard let parent = folderID(with: hold.folder), let name = hold.names.last,
+                let id = trees.child(named: name, in: parent, on: .remote), trees[id].local == nil
+            else { continue }
+            do {
+                if hold.cause == .refused { try moveAside(hold, in: parent) }
+                releaseHolds { $0 == hold }
+                expectWork(at: now)
+            } catch let error where error is FolderError || error is ItemFailure {
+                fail(id, error)
+            }
+        }
+    }
+
+    private func moveAside(_ hold: Holds.Hold, in parent: SyncID) throws {
+        let folderPath = try verifiedPath(ofFolder: parent)
+        let name = hold.names.last ?? ""
+        guard try folder.status(of: folderPath.appending(name)) != nil else { return }
+        let copy = try holdCopyName(
+            of: SyncItem.Place(parent: parent, name: Names.normalized(name)), reason: hold.reason)
+        try save(isDurable: true)
+        try whileWritable(parent) {
+            try folder.rename(folderPath.appending(name), to: folderPath.appending(copy))
+        }
+        if let old = trees.child(named: name, in: parent, on: .local) { trees.forgetLocal(old) }
+        try flush([parent])
+    }
+
+    var heldProblems: [SyncProblem] {
+        scanner.held.prefix(SyncStatus.listCountMax).map { hold in
+            let remedy =
+                switch hold.cause {
+                case .ignored:
+                    "Add it to .cairnignore again, or upload it with `cairn sync confirm`."
+                case .refused:
+                    "Move it elsewhere, discard it with `cairn sync revert PATH`, or try again with `cairn sync confirm PATH`."
+                case .removed:
+                    "Discard it with `cairn sync revert PATH`, or upload it with `cairn sync confirm PATH`."
+                }
+            return SyncProblem(path: hold.path, reason: hold.reason, remedy: remedy)
+        }
+    }
+}

@@ -1,0 +1,36 @@
+import Reconcile
+import Synchronization
+
+/// Gives each share a drive number. The ids in the state and in a mount's cache contain it, so it
+/// is durable before it is used, and never passes to another share.
+package final class ShareNumbers: Sendable {
+    /// The share with the number 1 comes first.
+    private let ids: Mutex<[String]>
+    private let save: @Sendable ([String]) throws -> Void
+
+    package init(_ ids: [String], save: @escaping @Sendable ([String]) throws -> Void) {
+        self.ids = Mutex(ids)
+        self.save = save
+    }
+
+    package func id(of drive: UInt64) -> String? {
+        ids.withLock { drive > 0 && drive <= $0.count ? $0[Int(drive) - 1] : nil }
+    }
+
+    func numbers(of wanted: [String]) throws -> [UInt64] {
+        try ids.withLock { ids in
+            var numbers = Dictionary(zip(ids, 1...UInt64.max)) { first, _ in first }
+            var all = ids
+            for id in wanted where numbers[id] == nil {
+                all.append(id)
+                numbers[id] = UInt64(all.count)
+            }
+            guard all.count < SyncID.driveMax else {
+                throw ServerError(.invalid, "there are too many shares")
+            }
+            if all.count > ids.count { try save(all) }
+            ids = all
+            return wanted.compactMap { numbers[$0] }
+        }
+    }
+}

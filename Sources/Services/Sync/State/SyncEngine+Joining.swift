@@ -1,0 +1,91 @@
+import Crypto
+import Reconcile
+import World
+
+// Without a merge base, a file that only this device has may be new, or others may have deleted or
+// moved it. The trash and the files that only the server has tell which. A file that the server
+// has removed is held, because uploading it would bring it back for everybody.
+extension SyncEngine {
+    private struct Unpaired {
+        /// The topmost items that only this device has, each with its folder on the server.
+        var local: [(id: SyncID, parent: SyncID)] = []
+        var remote: [SyncItem] = []
+    }
+
+    /// Returns false while the decision waits for files to be hashed. Nothing is planned until then.
+    func holdRemovedFiles() async throws -> Bool {
+        guard saved.isJoining, mode != .inspecting else { return true }
+        var unpaired = Unpaired()
+        findUnpaired(trees.root, trees.root, &unpaired)
+        for (_, parent) in unpaired.local where work.deletedFiles[parent.drive] == nil {
+            work.deletedFiles[parent.drive] = try await server.deletedFiles(inDriveOf: parent)
+        }
+        guard !unpaired.local.isEmpty else {
+            saved.isJoining = false
+            return true
+        }
+        let removed = work.deletedFiles.values.joined() + unpaired.remote.map(DeletedFile.init)
+        let (sizes, fingerprints) = (
+            Set(removed.map(\.byteCount)), Set(removed.flatMap(\.fingerprints))
+        )
+        // A renamed file keeps its content and its modification time.
+        let renamed = Set(unpaired.remote.filter { $0.content.byteCount > 0 }.map(\.anonymous))
+        var isDecided = true
+        let found = unpaired.local.flatMap { top in
+            removedItems(at: top.id) { local in
+                guard sizes.contains(local.item.content.byteCount) else { return false }
+                if DeletedFile(local.item).fingerprints.contains(where: fingerprints.contains) {
+                    return true
+                }
+                if scanner.hashing.contains(local.identity) { isDecided = false }
+                return renamed.contains(local.item.anonymous)
+            } ?? []
+        }
+        guard isDecided else { return false }
+        hold(found.map { ($0, "it was deleted or moved on the server") }, .removed)
+        (saved.isJoining, work.deletedFiles) = (false, [:])
+        return true
+    }
+
+    private func findUnpaired(_ local: SyncID, _ remote: SyncID, _ unpaired: inout Unpaired) {
+        var paired: Set<SyncID> = []
+        for id in trees.children(of: local, on: .local) {
+            guard let item = trees[id].local?.item else { continue }
+            guard let twin = trees.child(named: item.place.name, in: remote, on: .remote),
+                trees[twin].remote?.item.kind == item.kind
+            else {
+                unpaired.local.append((id, remote))
+                continue
+            }
+            paired.insert(twin)
+            if item.kind == .folder { findUnpaired(id, twin, &unpaired) }
+        }
+        for top in trees.children(of: remote, on: .remote) where !paired.contains(top) {
+            unpaired.remote += ([top] + trees.descendants(of: top, on: .remote)).compactMap {
+                trees[$0].remote?.item
+            }.filter { $0.kind != .folder }
+        }
+    }
+
+    /// The topmost items of a subtree whose files were all removed. Nil if it has no files.
+    private func removedItems(at id: SyncID, where isRemoved: (LocalItem) -> Bool) -> [SyncID]? {
+        guard let local = trees[id].local else { return nil }
+        guard local.item.kind == .folder else { return isRemoved(local) ? [id] : [] }
+        var (found, isWhole) = ([] as [SyncID], nil as Bool?)
+        for child in trees.children(of: id, on: .local) {
+            guard let below = removedItems(at: child, where: isRemoved) else { continue }
+            found += below
+            isWhole = isWhole != false && below == [child]
+        }
+        return isWhole.map { $0 ? [id] : found }
+    }
+}
+
+extension SyncItem {
+    /// The item without its place and its mode.
+    fileprivate var anonymous: SyncItem {
+        SyncItem(
+            kind: kind, place: Place(parent: SyncID(0), name: ""), content: content, mode: 0,
+            modified: modified)
+    }
+}
