@@ -56,8 +56,7 @@ extension CombinedServer {
         guard old.feeds.dropFirst().allSatisfy({ numbers.id(of: $0.drive) == $0.id }) else {
             throw ServerError(.rewound, "the numbers of the shares were lost")
         }
-        let cursors = old.feeds.compactMap { feed in feed.cursor.map { (feed.id, $0) } }
-        let list = try await source.watch(cursors, known: old.fingerprint, wait: wait)
+        let list = try await list(after: old, wait: wait)
         // A share that couldn't be opened, such as one in the trash, has no feed to wait for.
         let isRetryDue =
             !hasRetried.withLock { $0 } || list.fingerprint != old.fingerprint
@@ -83,6 +82,24 @@ extension CombinedServer {
         hasRetried.withLock { $0 = true }
         page.cursor = new.text
         return page
+    }
+
+    /// If there are too many shares to list, the known ones continue. Otherwise anybody could stop a
+    /// user's sync by sharing.
+    private func list(after old: CombinedPosition, wait: Duration) async throws -> ShareList {
+        let cursors = old.feeds.compactMap { feed in feed.cursor.map { (feed.id, $0) } }
+        do { return try await source.watch(cursors, known: old.fingerprint, wait: wait) } catch let
+            error as ServerError
+            where error.kind == .forbidden && old.fingerprint != nil
+        {
+            if wait > .zero, let cursor = old.feeds[0].cursor {
+                _ = try await own.changes(since: cursor, wait: wait)
+            }
+            return ShareList(
+                name: old.folderName, shares: old.feeds.dropFirst().map { ($0.id, $0.name) },
+                fingerprint: old.fingerprint ?? "",
+                changed: Set(old.feeds.map(\.id)))
+        }
     }
 
     /// Adds a page of one drive's feed.

@@ -19,7 +19,9 @@ package final class ShareNumbers: Sendable {
 
     func numbers(of wanted: [String]) throws -> [UInt64] {
         try ids.withLock { ids in
-            var numbers = Dictionary(zip(ids, 1...UInt64.max)) { first, _ in first }
+            var numbers = Dictionary(ids.enumerated().map { ($1, UInt64($0 + 1)) }) { first, _ in
+                first
+            }
             var all = ids
             for id in wanted where numbers[id] == nil {
                 all.append(id)

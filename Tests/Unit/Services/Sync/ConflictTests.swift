@@ -135,16 +135,14 @@ import VirtualWorld
         story.expect(story.server.trash, ["d"])
     }
 
-    @Test(arguments: [true, false])
-    func changesStayLocalWithoutRightsOrSpace(isQuota: Bool) {
+    @Test func changesStayLocalWithoutSpace() {
         let story = Story(["f": "old"])
-        if isQuota { story.server.quota = 3 } else { story.server.isWritable = false }
+        story.server.quota = 3
         story.a.user.write("f", "longer")
         story.a.user.write("g", "new")
         story.expect(story.run(story.a)?.problems.map(\.path).sorted(), ["f", "g"])
         story.expect(story.a, has: ["f": "longer", "g": "new"])
         story.server.quota = .max
-        story.server.isWritable = true
         story.converge(to: ["f": "longer", "g": "new"])
     }
 

@@ -99,14 +99,46 @@ import Testing
     }
 
     @Test(arguments: [0o755, 0o555] as [UInt16])
-    func builtInNamesStayLocalAndDoNotKeepADeletedFolder(mode: UInt16) {
-        let story = Story(["d/f": "f", "d/.DS_Store": "store", "d/.f.swp": "swap"])
+    func lockFilesStayLocalAndDoNotKeepADeletedFolder(mode: UInt16) {
+        let story = Story(["d/f": "f", "d/.DS_Store": "store", "d/.~lock.f#": "lock"])
         story.expect(story.b, has: ["d/f": "f"])
         story.a.user.setMode("d", mode)
         story.sync(story.a, story.b)
         story.b.user.delete("d")
-        story.world.forgive("store\nswap")
+        story.world.forgive("store\nlock")
         story.converge(to: [:])
+    }
+
+    @Test(arguments: [".f.swp", "~$500 offer.txt", ".#f.1.2"])
+    func bytesThatTheServerNeverHadOutlastTheirFolder(name: String) {
+        let story = Story(["d/f": "f", "d/\(name)": "only here"])
+        story.b.user.delete("d")
+        story.sync(story.b, story.a)
+        story.expect(story.a, has: ["d/\(name)": "only here"])
+        story.expect(story.a.status?.skippedCount, 1)
+    }
+
+    @Test func theStatusNamesWhatIsSkipped() {
+        let story = Story(["thesis.tex": "1"])
+        story.a.user.makeFIFO("pipe")
+        story.b.user.write(".cairnignore", "*.tex")
+        story.sync(story.b, story.a)
+        story.expect(
+            story.a.status?.warnings,
+            ["thesis.tex no longer syncs, because .cairnignore ignores it."])
+        story.expect(story.a.status?.specialItems, ["pipe"])
+        story.expect(story.a.status?.skippedCount, 2)
+    }
+
+    @Test func noPlaintextEntersAVault() {
+        let vault = [
+            "v/vault.cryptomator": "v", "v/d/AB/\(String(repeating: "C", count: 30))/x.c9r": "x",
+        ]
+        let story = Story(vault.merging(["mine": "mine"]) { $1 })
+        story.a.user.write("v/diary.txt", "secret")
+        story.a.user.move("mine", to: "v/mine")
+        story.expect(story.run(story.a, after: .confirm)?.problems.map(\.path), ["v/diary.txt"])
+        story.expect(story.server.snapshot.tree, vault.merging(["mine": "mine"]) { $1 })
     }
 
     @Test func aNewlyIgnoredItemStaysAsItIsOnBothSides() {

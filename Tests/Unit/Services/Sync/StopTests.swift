@@ -160,6 +160,9 @@ import Testing
         story.b.user.write("edited", "mine")
         story.b.user.delete("here")
         if isDamaged { story.b.database.isDamaged = true } else { story.b.database.erase() }
+        story.expect(story.run(story.b)?.problems.map(\.path), ["there"])
+        story.expect(story.server.snapshot["there"], nil)
+        story.run(story.b, after: .confirm)
         story.converge(to: [
             "same": "s", "behind": "2", "edited": "mine", copy("edited", of: "A"): "e", "here": "h",
             "there": "t",
