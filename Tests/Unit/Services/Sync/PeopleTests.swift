@@ -1,3 +1,4 @@
+internal import Reconcile
 import Sync
 import SyncDevices
 import Testing
