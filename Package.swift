@@ -643,9 +643,9 @@ if Context.environment["CAIRN_FUZZ"] != nil {
     ]
 }
 
-// `make test MODULE=…`: one test target and its dependencies, so that nothing else is compiled.
-if let name = Context.environment["CAIRN_TESTED_MODULE"] {
-    var needed = ["\(name)Tests"]
+/// The names of a target and of all that it depends on, directly or not.
+@MainActor func requirements(of name: String) -> [String] {
+    var needed = [name]
     var place = 0
     while place < needed.count {
         let target = package.targets.first { $0.name == needed[place] }
@@ -656,5 +656,18 @@ if let name = Context.environment["CAIRN_TESTED_MODULE"] {
         for case .plugin(let name, _) in target?.plugins ?? [] { needed.append(name) }
         place += 1
     }
+    return needed
+}
+
+// The clients know only the REST API, so that they can be built without the server.
+for client in [
+    "Client", "Commands", "Mount", "MountStore", "Sync", "SyncClient", "SyncDisk", "Vault",
+] where requirements(of: client).contains("Schema") {
+    fatalError("\(client) depends on the server's Schema; use the types of APIModel instead")
+}
+
+// `make test MODULE=…`: one test target and its dependencies, so that nothing else is compiled.
+if let name = Context.environment["CAIRN_TESTED_MODULE"] {
+    let needed = requirements(of: "\(name)Tests")
     package.targets.removeAll { !needed.contains($0.name) }
 }
