@@ -1,30 +1,31 @@
 internal import APIModel
-internal import Glibc
 package import JSON
 
 /// A blocking client for a cluster's REST API.
 ///
-/// If a gateway can't be reached, the client fails over to the next one. Requests that change
+/// If a gateway is down or frozen, the client fails over to the next one. Requests that change
 /// something carry an idempotency key, so the client can retry them after a broken connection.
 ///
 /// `@unchecked Sendable`: each client has one user at a time.
 package final class APIClient: @unchecked Sendable {
     let connection: HTTPConnection
+    /// Carries the health checks of a gateway that leaves `connection` waiting.
+    lazy var probeConnection = try? HTTPConnection(authority: login.authority, progress: .init())
     let login: Login
-    private(set) var gateways: [String]
+    /// The gateway in use comes first.
+    var gateways: [String]
     let folder = UserConfigFolder()
-    /// When a supervised request last checked the list of gateways.
+    /// When a request last checked the list of gateways.
     var gatewaysChecked: ContinuousClock.Instant?
     private(set) var isLearning = false
     /// Reports a slow request to the user. Set only for interactive commands.
-    private var reportWait: ((_ gateway: String, _ isColdStoreDown: Bool) -> Void)?
+    private(set) var reportWait: ((_ gateway: String, _ isColdStoreDown: Bool) -> Void)?
     /// The error from an outage that `refreshGateways` ran into. The next request fails with it,
     /// instead of waiting as long again.
     private var knownOutage: Refused?
     /// How many more seconds this client waits for virus scans. Many held files share them.
-    private var scanWaitCount = 10
-    /// If set, requests follow these limits and give up soon, for a caller that retries by itself.
-    package var supervision: Supervision?
+    var scanWaitCount = 10
+    package var supervision = Supervision.command
     /// The cached result of `sharedItems`.
     var knownSharedItems: [API.IncomingShare]?
     /// The cached result of `knownVaults`.
@@ -36,8 +37,6 @@ package final class APIClient: @unchecked Sendable {
     /// False for the guest of a public link.
     package var isLoggedIn: Bool { link == nil }
 
-    /// The maximum number of attempts for a request when gateways fail.
-    private static let attemptCountMax = 8
     private static let gatewayCountMax = 1_000
 
     package init(
@@ -62,10 +61,6 @@ package final class APIClient: @unchecked Sendable {
             hasReported = true
         }
     }
-
-    private static let silentTime = Duration.seconds(4)
-    /// How long to wait for a quorum. A Raft election ends well within this time.
-    private static let quorumTime = Duration.seconds(8)
 
     /// Fetches the current addresses of the other gateways, for failover.
     package func refreshGateways() {
@@ -134,61 +129,7 @@ package final class APIClient: @unchecked Sendable {
         _ method: String, _ path: String, _ body: HTTPConnection.Body = .none,
         _ headers: [String] = [], key: String? = nil, to sink: (([UInt8]) -> Bool)? = nil
     ) throws -> HTTPConnection.Response {
-        if let supervision {
-            return try send(request(method, body, headers, key: key), to: path, supervision)
-        }
         if let outage = knownOutage.take() { throw outage }
-        var request = request(method, body, headers, key: key)
-        // A 503 response explains an outage better than a connection error, so keep it to report.
-        var unavailable: HTTPConnection.Response?
-        let start = ContinuousClock.now
-        func reportIfSlow() {
-            guard start.duration(to: .now) > Self.silentTime else { return }
-            reportWait?(gateways[0], unavailable.map(Self.awaitsColdStore) ?? false)
-        }
-        connection.whileWaiting = reportWait == nil ? nil : reportIfSlow
-        defer { connection.whileWaiting = nil }
-        for attempt in 1... {
-            request.url = "\(gateways[0])/api/v1/\(path)"
-            let isLast = attempt == Self.attemptCountMax
-            let result = Result { () throws(HTTPConnection.Failure) in
-                try sendWithinLimit(request, to: sink)
-            }
-            switch result {
-            // The gateway has no leader, or is about to stop.
-            case .success(let response)
-            where response.status != 503 || isLast || Self.isSameEverywhere(response):
-                // A gateway is down, perhaps permanently, and new gateways may have been added.
-                if attempt > 1, !isLearning { fetchGateways() }
-                return try Self.checked(response)
-            case .success(let response): unavailable = response
-            case .failure(let error):
-                let mayTryAgain =
-                    error.kind == .notConnected || error.kind == .broken && sink == nil
-                if isLast, error.kind == .notConnected, let unavailable {
-                    return try Self.checked(unavailable)
-                }
-                guard mayTryAgain, !isLast else { throw error }
-            }
-            // Give up only after trying every gateway, because a single one may be cut off from the
-            // others.
-            if reportWait != nil, attempt >= gateways.count, let unavailable,
-                Self.awaitsColdStore(unavailable)
-                    || start.duration(to: .now) > Self.quorumTime
-                        && Self.code(of: unavailable) == "no_leader"
-            {
-                return try Self.checked(unavailable)
-            }
-            nextGateway()
-            if attempt % gateways.count == 0 { usleep(500_000) }
-        }
-        preconditionFailure("the last attempt ends the loop")
-    }
-
-    /// Makes a request with the login's credentials. The caller sets its URL.
-    func request(
-        _ method: String, _ body: HTTPConnection.Body, _ headers: [String], key: String?
-    ) -> HTTPConnection.Request {
         var request = HTTPConnection.Request(method, "")
         request.headers = headers + (link?.headers ?? [])
         if !login.token.isEmpty { request.headers.append("Authorization: Bearer \(login.token)") }
@@ -196,45 +137,7 @@ package final class APIClient: @unchecked Sendable {
             request.headers.append("Idempotency-Key: \(key ?? Self.newIdempotencyKey())")
         }
         request.body = body
-        return request
-    }
-
-    /// Sends a request, and waits while the account is over its rate limit. Even the lowest limit
-    /// allows one request a minute.
-    private func sendWithinLimit(
-        _ request: HTTPConnection.Request, to sink: (([UInt8]) -> Bool)?
-    ) throws(HTTPConnection.Failure) -> HTTPConnection.Response {
-        var response = try connection.send(request, to: sink)
-        for _ in 0..<120 {
-            if scanWaitCount > 0, Self.awaitsScan(response) {
-                scanWaitCount -= 1
-            } else {
-                guard response.status == 429,
-                    ["too_many_requests", "too_many_uploads"].contains(Self.code(of: response))
-                else { break }
-            }
-            usleep(1_000_000)
-            response = try connection.send(request, to: sink)
-        }
-        return response
-    }
-
-    private static func code(of response: HTTPConnection.Response) -> String? {
-        (try? value(of: response))?["error"]?["code"]?.string
-    }
-
-    /// Whether every gateway would answer with this 503, so that failing over is pointless.
-    static func isSameEverywhere(_ response: HTTPConnection.Response) -> Bool {
-        awaitsScan(response) || response.status == 503 && code(of: response) == "cluster_read_only"
-    }
-
-    private static func awaitsColdStore(_ response: HTTPConnection.Response) -> Bool {
-        code(of: response) == "cold_store_unavailable"
-    }
-
-    /// Whether a file is held until its virus scan.
-    private static func awaitsScan(_ response: HTTPConnection.Response) -> Bool {
-        response.status == 503 && code(of: response) == "scan_pending"
+        return try send(request, to: path, sink: sink)
     }
 
     static func newIdempotencyKey() -> String {

@@ -15,7 +15,7 @@ package import Synchronization
         package var url: String
         package var headers: [String] = []
         package var body = Body.none
-        var supervision: Supervision?
+        var supervision = Supervision.command
 
         package init(_ method: String, _ url: String) {
             self.method = method
@@ -59,11 +59,9 @@ package import Synchronization
     }
 
     private let handle: OpaquePointer
-    private let progress: ByteCounters
-    /// Runs the supervised requests, and holds their open connections.
+    let progress: ByteCounters
+    /// Runs the requests, and holds their open connections.
     private lazy var runner = SupervisedRunner()
-    /// Called at least once a second while a request waits for the start of its response.
-    var whileWaiting: (() -> Void)?
 
     package init(authority: String?, progress: ByteCounters) throws {
         guard let handle = unsafe curl_easy_init() else {
@@ -77,7 +75,6 @@ package import Synchronization
         set(CURLOPT_TCP_KEEPALIVE, 1)
         set(CURLOPT_TCP_KEEPIDLE, 15)
         set(CURLOPT_TCP_KEEPINTVL, 2)
-        set(CURLOPT_LOW_SPEED_LIMIT, 1)
         set(CURLOPT_BUFFERSIZE, 512 << 10)
         set(CURLOPT_UPLOAD_BUFFERSIZE, 1 << 20)
         if let authority { unsafe _ = cairn_set_text(native, CURLOPT_CAINFO, authority) }
@@ -128,11 +125,10 @@ package import Synchronization
         var response = Response()
         let sink: (([UInt8]) -> Bool)?
         let progress: ByteCounters
-        var whileWaiting: (() -> Void)?
-        var supervision: Supervision?
+        let supervision: Supervision
 
-        init(_ body: Body, _ sink: (([UInt8]) -> Bool)?, _ progress: ByteCounters) {
-            self.body = body
+        init(_ request: Request, _ sink: (([UInt8]) -> Bool)?, _ progress: ByteCounters) {
+            (body, supervision) = (request.body, request.supervision)
             self.sink = sink
             self.progress = progress
         }
@@ -143,7 +139,7 @@ package import Synchronization
             case .none: break
             case .bytes(let bytes):
                 count = min(room.count, bytes.count - position)
-                if let limit = supervision?.upLimit { count = limit.take(upTo: count) }
+                if let limit = supervision.upLimit { count = limit.take(upTo: count) }
                 unsafe bytes[position..<position + count].withUnsafeBytes {
                     unsafe room.copyMemory(from: $0)
                 }
@@ -155,10 +151,12 @@ package import Synchronization
     }
 
     /// Successful bodies go to `sink`, if it is given. The sink returns false to abort.
+    /// `isDead` gets the length of the server's silence at least once a second, and may end the wait.
     package func send(
-        _ request: Request, to sink: (([UInt8]) -> Bool)? = nil
+        _ request: Request, to sink: (([UInt8]) -> Bool)? = nil,
+        isDead: (Duration) -> Bool = { _ in false }
     ) throws(Failure) -> Response {
-        let transfer = Transfer(request.body, sink, progress)
+        let transfer = Transfer(request, sink, progress)
         unsafe _ = cairn_set_text(native, CURLOPT_URL, request.url)
         unsafe _ = cairn_set_text(native, CURLOPT_CUSTOMREQUEST, request.method)
         set(CURLOPT_NOBODY, request.method == "HEAD" ? 1 : 0)
@@ -198,32 +196,14 @@ package import Synchronization
                     as: UTF8.self))
             return size * count
         }
-        transfer.whileWaiting = whileWaiting
-        transfer.supervision = request.supervision
-        set(CURLOPT_NOPROGRESS, whileWaiting == nil ? 1 : 0)
-        unsafe _ = cairn_set_progress(native) { context, _, _, _, _ in
-            guard let context = unsafe context else { return 0 }
-            let transfer = unsafe Unmanaged<Transfer>.fromOpaque(context).takeUnretainedValue()
-            if transfer.response.status == 0 { transfer.whileWaiting?() }
-            return 0
-        }
-        for option in [
-            CURLOPT_READDATA, CURLOPT_WRITEDATA, CURLOPT_HEADERDATA, CURLOPT_XFERINFODATA,
-        ] {
+        for option in [CURLOPT_READDATA, CURLOPT_WRITEDATA, CURLOPT_HEADERDATA] {
             unsafe _ = cairn_set_pointer(native, option, context)
         }
         defer { withExtendedLifetime(transfer) {} }
-        let code = try perform(request)
+        let code = unsafe try runner.run(native, to: request.url, request.supervision, isDead)
         guard code == CURLE_OK else { throw Self.failure(code, request.url) }
         transfer.response.status = unsafe cairn_status(native)
         return transfer.response
-    }
-
-    private func perform(_ request: Request) throws(Failure) -> CURLcode {
-        // Without supervision, abort a transfer that stalls for half a minute.
-        set(CURLOPT_LOW_SPEED_TIME, request.supervision == nil ? 30 : 0)
-        guard let supervision = request.supervision else { return unsafe curl_easy_perform(native) }
-        return unsafe try runner.run(native, to: request.url, supervision)
     }
 
     private static func failure(_ code: CURLcode, _ url: String) -> Failure {
@@ -260,9 +240,9 @@ extension HTTPConnection.Transfer {
 
     fileprivate func take(_ bytes: UnsafeRawBufferPointer) -> Bool {
         progress.received.wrappingAdd(bytes.count, ordering: .relaxed)
-        supervision?.downLimit?.take(bytes.count)
+        supervision.downLimit?.take(bytes.count)
         if let sink, (200..<300).contains(response.status) { return sink(unsafe Array(bytes)) }
-        let byteCountMax = supervision?.responseByteCountMax ?? 64 << 20
+        let byteCountMax = supervision.responseByteCountMax
         if response.body.isEmpty, let declared = Int(response.headers["content-length"] ?? "") {
             response.body.reserveCapacity(min(max(0, declared), byteCountMax))
         }

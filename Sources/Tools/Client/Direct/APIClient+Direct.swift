@@ -28,7 +28,7 @@ extension APIClient {
     ) -> HTTPConnection.Response? {
         guard nodes.accepts(url) else { return nil }
         var limits = Supervision(silenceMax: .seconds(3))
-        (limits.upLimit, limits.downLimit) = (supervision?.upLimit, supervision?.downLimit)
+        (limits.upLimit, limits.downLimit) = (supervision.upLimit, supervision.downLimit)
         (limits.responseByteCountMax, limits.progressByteCountMin) = (byteCountMax + 1, 64 << 10)
         var request = request
         request.supervision = limits

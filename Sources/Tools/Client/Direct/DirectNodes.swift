@@ -52,6 +52,7 @@ package final class DirectNodes: Sendable {
 
     package func accepts(_ url: SignedURL) -> Bool {
         url.isFresh && (url.node.hasPrefix("https://") || !needsTLS)
+            && !UnreachableNodes.contains(url.node)
             && failures.withLock { !Self.isRecent($0.ofAll) && !Self.isRecent($0.byNode[url.node]) }
     }
 

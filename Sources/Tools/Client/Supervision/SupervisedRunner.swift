@@ -14,7 +14,8 @@ internal import CCurl
     func wakeUp() { unsafe _ = curl_multi_wakeup(multi) }
 
     func run(
-        _ handle: UnsafeMutableRawPointer, to url: String, _ supervision: Supervision
+        _ handle: UnsafeMutableRawPointer, to url: String, _ supervision: Supervision,
+        _ isDead: (Duration) -> Bool
     ) throws(HTTPConnection.Failure) -> CURLcode {
         guard unsafe curl_multi_add_handle(multi, handle) == CURLM_OK else {
             return CURLE_FAILED_INIT
@@ -24,7 +25,7 @@ internal import CCurl
             supervision.interruption?.attach(nil)
             unsafe curl_multi_remove_handle(multi, handle)
         }
-        var (byteCount, progressed) = (0, ContinuousClock.now)
+        var (byteCount, progressed, seemsDead) = (0, ContinuousClock.now, false)
         while supervision.interruption?.isTriggered != true {
             var runningCount: Int32 = 0
             guard unsafe curl_multi_perform(multi, &runningCount) == CURLM_OK else {
@@ -34,14 +35,16 @@ internal import CCurl
             if case let count = unsafe cairn_transferred(handle),
                 abs(count - byteCount) >= supervision.progressByteCountMin
             {
-                (byteCount, progressed) = (count, .now)
+                (byteCount, progressed, seemsDead) = (count, .now, false)
             }
             let left = supervision.silenceMax - progressed.duration(to: .now)
-            guard left > .zero else {
+            guard left > .zero, !seemsDead else {
                 throw HTTPConnection.Failure(
                     kind: .timedOut, description: "\(url): the server doesn't answer")
             }
-            let milliseconds = Int32(min(left / .milliseconds(1), 60_000)) + 1
+            // Finding that out takes time, so the request gets another turn before it is aborted.
+            seemsDead = isDead(supervision.silenceMax - left)
+            let milliseconds = seemsDead ? 0 : Int32(min(left / .milliseconds(1), 1_000)) + 1
             unsafe curl_multi_poll(multi, nil, 0, milliseconds, nil)
         }
         throw HTTPConnection.Failure(kind: .interrupted, description: "the request was interrupted")

@@ -144,7 +144,9 @@ extension APIClient {
             } catch let error as HTTPConnection.Failure {
                 if let sinkError { throw sinkError }
                 attemptCount = position > before ? 0 : attemptCount + 1
-                guard error.kind == .broken, attemptCount < 8 else { throw error }
+                guard error.kind == .broken || error.kind == .timedOut, attemptCount < 8 else {
+                    throw error
+                }
                 nextGateway()
             }
         }
