@@ -37,6 +37,7 @@ extension API {
         package var selection = ChangeFeedFilter()
         package var folder: String?
         package var wait: Int?
+        package var keepsAlive: Bool?
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -51,6 +52,11 @@ extension API {
                     "wait", \.wait, in: .query,
                     "With `folder`: the seconds to wait if nothing has changed."
                 ).limited(to: 0...480),
+                .optional(
+                    "Cairn-Keep-Alive", \.keepsAlive, in: .header,
+                    "With `wait`: sends a space every two seconds before the JSON, so that a frozen "
+                        + "server can be noticed. An error during the wait gives an empty answer, "
+                        + "and the next request reports it."),
             ]
     }
 

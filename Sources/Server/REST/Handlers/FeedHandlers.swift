@@ -9,14 +9,13 @@ internal import World
 // Handlers for the change feed, activity, devices and notifications.
 extension RESTService {
     static let feedRoutes = [
-        Route(listChanges), Route(waitForChanges), Route(responding: openEvents),
+        Route(responding: listChanges), Route(waitForChanges), Route(responding: openEvents),
         Route(listActivity), Route(listItemActivity), Route(registerDevice), Route(listDevices),
         Route(removeDevice), Route(listNotifications), Route(markNotificationsRead),
         Route(getNotificationSettings), Route(updateNotificationSettings), Route(requestAccess),
     ]
 
-    private func listChanges(_ input: API.ListChanges, _ call: APICall) async throws -> API.Changes
-    {
+    private func listChanges(_ input: API.ListChanges, _ call: APICall) async throws -> Response {
         if let folder = input.folder { return try await listChanges(below: folder, input, call) }
         guard input.wait == nil else {
             throw HTTPError(
@@ -24,8 +23,8 @@ extension RESTService {
                 message: "`wait` needs `folder`; for a whole drive, use sync/changes/wait",
                 details: ["field": "wait"])
         }
-        return API.Changes(
-            try await files.changes(ChangesRequest(input.selection), for: call.caller))
+        let page = try await files.changes(ChangesRequest(input.selection), for: call.caller)
+        return .json(API.Changes(page))
     }
 
     private func waitForChanges(_ input: API.WaitForChanges, _ call: APICall) async throws

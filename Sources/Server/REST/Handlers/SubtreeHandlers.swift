@@ -25,7 +25,7 @@ extension RESTService {
     }
 
     func listChanges(below id: String, _ input: API.ListChanges, _ call: APICall) async throws
-        -> API.Changes
+        -> Response
     {
         let (folder, selection) = (try call.item(id), input.selection)
         guard let cursor = selection.cursor?.nonEmpty, selection.since == nil,
@@ -42,15 +42,53 @@ extension RESTService {
         }
         let wait = input.wait ?? 0
         if wait > 0 { call.releaseRequestSlot() }
-        let page = try await files.changes(
-            below: folder, since: cursor, limit: selection.limit, wait: .seconds(wait),
-            for: call.caller, renewal: renewal(of: call))
-        return API.Changes {
-            $0.items = page.items.map { API.SyncedItem($0) }
-            $0.gone = page.gone.map(\.description)
-            $0.relist = page.relist.map(\.description)
-            $0.cursor = page.cursor
-            $0.hasMore = page.hasMore
+        let (caller, renewal) = (call.caller, try renewal(of: call))
+        @Sendable func changes(within seconds: Int) async throws -> API.Changes {
+            let page = try await files.changes(
+                below: folder, since: cursor, limit: selection.limit, wait: .seconds(seconds),
+                for: caller, renewal: renewal)
+            return API.Changes {
+                $0.items = page.items.map { API.SyncedItem($0) }
+                $0.gone = page.gone.map(\.description)
+                $0.relist = page.relist.map(\.description)
+                $0.cursor = page.cursor
+                $0.hasMore = page.hasMore
+            }
+        }
+        guard wait > 0, input.keepsAlive == true else {
+            return .json(try await changes(within: wait))
+        }
+        // A stream can't change its status, so a first read reports the errors.
+        let first = try await changes(within: 0)
+        guard first.items?.isEmpty == true, first.gone == [], first.relist == [], !first.hasMore
+        else { return .json(first) }
+        return Self.keptAlive { (try? await changes(within: wait)) ?? first }
+    }
+
+    /// A JSON response that begins with a space for every two seconds that `answer` takes.
+    private static func keptAlive(_ answer: @escaping @Sendable () async -> API.Changes) -> Response
+    {
+        let headers = [
+            HeaderField("Content-Type", "application/json"),
+            HeaderField("Cache-Control", "no-store"),
+            // Otherwise nginx holds the spaces back.
+            HeaderField("X-Accel-Buffering", "no"),
+        ]
+        return .stream(headers: headers) { writer in
+            try await withThrowingTaskGroup(of: API.Changes?.self) { tasks in
+                defer { tasks.cancelAll() }
+                tasks.addTask { await answer() }
+                while true {
+                    tasks.addTask {
+                        try await Task.sleep(for: .seconds(2))
+                        return nil
+                    }
+                    if case let changes?? = try await tasks.next() {
+                        return try await writer.write(Array(changes.json.text.utf8))
+                    }
+                    try await writer.write([UInt8(ascii: " ")])
+                }
+            }
         }
     }
 

@@ -72,7 +72,7 @@ package final class RESTSyncServer: SyncServer {
             return try page(await connections.call(operation, .listing), after: cursor)
         }
         let seconds = Int(min((wait / .seconds(1)).rounded(.up), Double(Self.waitSecondsMax)))
-        operation.wait = seconds
+        (operation.wait, operation.keepsAlive) = (seconds, true)
         let interruption = Interruption()
         polls.withLock { polls in
             if polls.isInterrupted { interruption.trigger() }
