@@ -8,7 +8,7 @@ import pytest
 
 from harness.cluster import cluster
 from harness.computers import assert_equal, converge, settle
-from harness.waiting import eventually
+from harness.waiting import SECONDS_MAX, eventually
 
 
 @pytest.mark.smoke
@@ -129,6 +129,36 @@ def test_watching_continues_when_the_gateway_is_killed(laptop, desktop):
     finally:
         cluster.run("restart", "1")
     assert settle(laptop, desktop).keys() == {"before", "one", "two", "big"}
+
+
+def test_a_frozen_gateway_delays_changes_and_commands_by_seconds(laptop, desktop):
+    laptop.watch()
+    desktop.watch()
+    laptop.work("echo before > before")
+    eventually(lambda: desktop.has("before", "before"))
+    laptop.run("head -c 9000000 /dev/urandom > put; head -c 1000000 /dev/urandom > big")
+    cluster.run("pause", "1")
+    try:
+        start = time.monotonic()
+        put = laptop.spawn(["cairn", "put", "put", laptop.environment["REMOTE"]])
+        laptop.work("mv ../big .")
+        desktop.work("echo small > small")
+        eventually(lambda: (desktop.folder / "big").exists() and laptop.has("small", "small"), pause_max=0.1)
+        assert put.wait(SECONDS_MAX) == 0
+        assert time.monotonic() - start < 10
+    finally:
+        cluster.run("resume", "1")
+    assert settle(laptop, desktop).keys() == {"before", "big", "small", "put"}
+
+
+def test_an_idle_watcher_needs_no_health_checks(laptop):
+    def health_checks():
+        return [line for line in cluster.metrics().splitlines() if 'path="health"' in line]
+
+    laptop.watch()
+    before = health_checks()
+    time.sleep(6)  # Twice the silence that leads to a health check.
+    assert health_checks() == before
 
 
 def test_work_during_an_outage_syncs_when_the_server_is_back(laptop, desktop, proxy):

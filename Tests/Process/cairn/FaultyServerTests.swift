@@ -190,6 +190,17 @@ import Testing
         }
     }
 
+    @Test(arguments: [502, 504]) func `a command retries after a proxy's error`(status: Int) throws
+    {
+        try withGateway(answering: { request, count in
+            if request.target.hasPrefix("files/root?") { return Answer(body: Self.file("f")) }
+            return count == 0 ? Answer(status: status) : Answer(body: Self.content)
+        }) { shell, _ in
+            let content = try shell.output("cairn get /f >/dev/null; cat f")
+            #expect(content == Self.content)
+        }
+    }
+
     @Test func `a local file that is edited during its download is kept`() throws {
         let path = Mutex("")
         try withGateway(answering: { request, _ in

@@ -35,8 +35,8 @@ package protocol SyncServer: AnyObject, Sendable {
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload
     func uploadChunk(_ bytes: [UInt8], _ chunk: ChunkInfo, at index: Int, of upload: String)
         async throws
-    /// Sends consecutive chunks, which is faster than sending each. They are within one of the
-    /// aligned groups of `SyncLimits.chunkRunCountMax` chunks.
+    /// Sends consecutive chunks, which is faster than sending each. They are one of
+    /// `ChunkInfo.runs`.
     func uploadChunks(_ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String)
         async throws
     /// The indices of the chunks that were sent without an error, but haven't arrived. That happens
@@ -64,9 +64,6 @@ extension SyncServer {
 }
 
 package enum SyncLimits {
-    /// The most chunks, and the most bytes, in one call of `uploadChunks`.
-    package static let chunkRunCountMax = 16
-    package static let chunkRunByteCountMax = 8 << 20
     /// The most changes in a commit, and the most ranges in a fetch.
     package static let batchCountMax = 256
     /// The largest chunk that the server may have. Other clients cut larger chunks than sync does.

@@ -192,7 +192,7 @@ extension SyncEngine {
         let offsets = chunks.offsets
         let missingByteCount = upload.missing.reduce(0) { $0 + chunks[$1].byteCount }
         work.progress[id]?.doneByteCount = max(0, offsets[chunks.count] - missingByteCount)
-        try await runRequests(for: runs(of: upload.missing, offsets)) { [server] run in
+        try await runRequests(for: ChunkInfo.runs(of: upload.missing, offsets)) { [server] run in
             try checkEpoch(epoch)
             let part = Array(chunks[run])
             let bytes = try read(part, offsets[run.lowerBound]..<offsets[run.upperBound])
@@ -211,26 +211,6 @@ extension SyncEngine {
         try await send(chunks, to: rest, for: id, epoch, read: read)
     }
 
-    /// Joins the indices of consecutive chunks into ranges that fit one request each.
-    private func runs(of indices: [Int], _ offsets: [Int]) -> [Range<Int>] {
-        var runs: [Range<Int>] = []
-        for index in indices {
-            if let last = runs.last, last.upperBound == index,
-                !index.isMultiple(of: SyncLimits.chunkRunCountMax),
-                offsets[index + 1] - offsets[last.lowerBound] <= SyncLimits.chunkRunByteCountMax
-            {
-                runs[runs.count - 1] = last.lowerBound..<index + 1
-            } else {
-                runs.append(index..<index + 1)
-            }
-        }
-        return runs
-    }
-}
-
-extension [ChunkInfo] {
-    /// The offset of each chunk, followed by the total size.
-    var offsets: [Int] { reduce(into: [0]) { $0.append($0[$0.count - 1] + $1.byteCount) } }
 }
 
 extension [UInt8] {

@@ -168,15 +168,10 @@ extension Transfers {
     private func saveInChunks(_ file: File, from source: SourceFile, in slot: APIClient.Slot)
         async throws -> UploadResult
     {
-        let (cuts, checksum) = try await cut(source, like: file.existing)
-        var end = 0
-        let chunks: [ChunkedFile.Chunk] = cuts.map { chunk in
-            end += chunk.byteCount
-            return (chunk.hash, end - chunk.byteCount..<end)
-        }
+        let (chunks, checksum) = try await cut(source, like: file.existing)
         let fields = Self.fields(of: file, source.status, checksum, in: slot)
         do {
-            let item = try await upload(ChunkedFile(source: source, fields: fields, chunks: chunks))
+            let item = try await upload(chunks, of: source, as: fields)
             return UploadResult(status: source.status, checksum: checksum, answer: .success(item))
         } catch let refusal as APIClient.Refused where refusal.status == 412 {
             return UploadResult(

@@ -42,7 +42,7 @@ package final class Transfers: Sendable {
     package let plannedByteCount = Atomic<Int>(0)
     let options: Options
     let budget = TransferBudget()
-    var nodes: DirectNodes { pool.nodes }
+    package var nodes: DirectNodes { pool.nodes }
     let report: @Sendable (Event) -> Void
     /// An error that ends the transfer, because all further requests would fail the same way, each
     /// after a long wait.

@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Crypto
 internal import Vault
-package import World
 
 // Changes the tree of a vault, in steps that each leave a valid vault.
 //
@@ -73,34 +72,7 @@ extension APIClient {
         return (try? delete(folder.id)) != nil
     }
 
-    // MARK: Files and folders
-
-    /// Saves a file of `byteCount` bytes, whose ranges `read` returns. Fails with status 412 or 409
-    /// if the folder no longer has `existing` under this name.
-    @discardableResult
-    package func write(
-        _ name: String, in folder: VaultFolder, replacing existing: RemoteItem?, byteCount: Int,
-        isLink: Bool = false, modified: WallTime? = nil, mode: UInt32? = nil,
-        read: (Range<Int>) throws -> [UInt8]
-    ) throws -> RemoteItem {
-        let slot = try slot(for: name, in: folder, isLink: isLink, replacing: existing)
-        return try filling(slot) {
-            var fields = API.FileFields()
-            (fields.name, fields.parent, fields.modified) = (slot.name, slot.folderID, modified)
-            fields.mode = mode.map { API.Mode($0) }
-            fields.conditions.ifMatch = existing?.metadata.etag
-            fields.conditions.ifNoneMatch = existing == nil ? "*" : nil
-            let cipher = try FileCipher(key: folder.tree.key)
-            let saved = try save(
-                fields, byteCount: FileCipher.ciphertextByteCount(ofPlaintext: byteCount)
-            ) { try cipher.ciphertext(in: $0, ofPlaintext: byteCount, read: read) }
-            let wrapper = try publish(slot) ?? existing?.vault?.entry
-            guard let wrapper, wrapper.kind == .folder else {
-                return Self.item(name, stored: saved, holding: [:], in: folder)
-            }
-            return Self.item(name, stored: wrapper, holding: [slot.name: saved], in: folder)
-        }
-    }
+    // MARK: Folders
 
     /// Fails with the code `name_taken` if the name exists.
     package func makeFolder(_ name: String, in parent: VaultFolder) throws -> RemoteItem {
@@ -231,6 +203,7 @@ extension APIClient {
 
     // MARK: Stored files
 
+    /// Saves one of the vault's own small files. `Transfers` uploads the files of users.
     @discardableResult
     func save(
         _ bytes: [UInt8], as name: String, _ folder: String, ifMatch: String? = nil,
@@ -239,46 +212,13 @@ extension APIClient {
         var fields = API.FileFields()
         (fields.name, fields.parent) = (name, folder)
         (fields.conditions.ifMatch, fields.conditions.ifNoneMatch) = (ifMatch, ifNoneMatch)
-        return try save(fields, byteCount: bytes.count) { Array(bytes[$0]) }
-    }
-
-    /// Uploads a file over this connection alone, with one chunk in memory at a time.
-    private func save(
-        _ fields: API.FileFields, byteCount: Int, read: (Range<Int>) throws -> [UInt8]
-    ) throws -> API.Item {
-        let (size, pageSize) = (4 << 20, Transfers.chunkCountPerPage)
-        guard byteCount > size else {
-            let bytes = try read(0..<byteCount)
-            let request = API.UploadFile(fields, checksum: SHA256.digest(array: bytes))
-            guard let item = try call(request, body: .bytes(bytes)).item else {
-                throw Refused.malformed
-            }
-            return item
+        let request = API.UploadFile(fields, checksum: SHA256.digest(array: bytes))
+        guard let item = try call(request, body: .bytes(bytes)).item else {
+            throw Refused.malformed
         }
-        var hasher = SHA256()
-        var chunks: [ChunkedFile.Chunk] = []
-        for start in stride(from: 0, to: byteCount, by: size) {
-            let bytes = try read(start..<min(start + size, byteCount))
-            hasher.update(array: bytes)
-            chunks.append((SHA256.digest(array: bytes), start..<start + bytes.count))
-        }
-        var start = API.StartUpload { ($0.upload.file, $0.upload.size) = (fields, byteCount) }
-        start.upload.file.checksum = hasher.finish()
-        start.upload.chunks = Transfers.fields(of: chunks.prefix(pageSize))
-        start.upload.hasMore = chunks.count > pageSize
-        let upload = try call(start).id
-        for (index, chunk) in chunks.enumerated() {
-            if index > 0, index % pageSize == 0 {
-                var page = API.DeclareChunks { ($0.upload, $0.page) = (upload, index / pageSize) }
-                page.chunks = Transfers.fields(of: chunks[index...].prefix(pageSize))
-                try call(page)
-            }
-            let request = API.UploadChunk { ($0.upload, $0.hash) = (upload, chunk.hash) }
-            try call(request, body: .bytes(read(chunk.range)))
-        }
-        guard let item = try Transfers.complete(upload, self) else { throw Refused.malformed }
         return item
     }
+
 }
 
 extension API.UploadFile {

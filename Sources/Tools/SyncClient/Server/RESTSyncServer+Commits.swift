@@ -16,13 +16,14 @@ struct UploadRecords {
     var committed: [String] = []
     /// Whether the uploads of the device's earlier runs have been cancelled.
     var areLeftoversCancelled = false
+    /// The latest uploads that go to storage nodes, until their chunks are confirmed.
+    var direct: [ChunkUploader] = []
 
     static let countMax = 4_096
 }
 
 // Commits, and the uploads that they complete.
 extension RESTSyncServer {
-    static let chunkCountPerPage = 1_024
     /// The API takes times up to the end of the year 2261.
     private static let nanosecondsMax: Int64 = 9_214_646_400 * 1_000_000_000 - 1
 
@@ -136,11 +137,6 @@ extension RESTSyncServer {
         }
     }
 
-    static func page(of chunks: [ChunkInfo], at start: Int) -> API.ChunkFields {
-        let page = chunks[start...].prefix(chunkCountPerPage)
-        return API.ChunkFields { ($0.hashes, $0.sizes) = (page.map(\.hash), page.map(\.byteCount)) }
-    }
-
     private func declare(_ chunks: [ChunkInfo], replacing file: SyncID?) async throws
         -> PendingUpload
     {
@@ -149,29 +145,26 @@ extension RESTSyncServer {
             ($0.size, $0.digest) = (
                 chunks.reduce(0) { $0 + $1.byteCount }, Digest(ofChunks: chunks)
             )
-            $0.chunks = Self.page(of: chunks, at: 0)
+            $0.chunks = ChunkUploader.fields(of: chunks)
         }
         let begun = try await connections.call(start, .write(0))
         _ = try folder.id(begun.id)
         uploads.withLock {
             if $0.running.count < UploadRecords.countMax { $0.running.insert(begun.id) }
         }
-        var isDirect = begun.isDirect
-        var missing = Set(begun.missing.prefix(Self.chunkCountPerPage))
-        for first in stride(
-            from: Self.chunkCountPerPage, to: chunks.count, by: Self.chunkCountPerPage)
-        {
-            let next = API.DeclareChunks {
-                ($0.upload, $0.page) = (begun.id, first / Self.chunkCountPerPage)
-                $0.chunks = Self.page(of: chunks, at: first)
-            }
-            let answer = try await connections.call(next, .write(0))
-            missing.formUnion(answer.missing.prefix(Self.chunkCountPerPage))
-            isDirect = isDirect || answer.isDirect
+        let uploader = ChunkUploader(begun.id, of: chunks, over: connections)
+        var (missing, seen) = ([] as [Int], Set<Digest>())
+        for page in uploader.pages {
+            missing += try await uploader.missingChunks(onPage: page, begun: begun)
+                .filter { seen.insert(chunks[$0].hash).inserted }
         }
-        if isDirect { recordDirectUpload(begun, of: chunks) }
-        let indices = chunks.indices.filter { missing.remove(chunks[$0].hash) != nil }
-        return PendingUpload(id: begun.id, missing: indices)
+        uploads.withLock {
+            guard uploader.isDirect, !$0.direct.contains(where: { $0.id == begun.id }) else {
+                return
+            }
+            $0.direct = $0.direct.suffix(DirectRecords.countMax - 1) + [uploader]
+        }
+        return PendingUpload(id: begun.id, missing: missing)
     }
 
     package func uploadChunk(
@@ -183,33 +176,29 @@ extension RESTSyncServer {
     package func uploadChunks(
         _ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String
     ) async throws {
-        let areSent = await uploadDirectly(bytes, chunks, at: index, of: upload)
-        guard areSent.contains(true) else {
-            return try await uploadToGateway(bytes, chunks, at: index, of: upload)
-        }
-        var rest = bytes[...]
-        for (position, chunk) in chunks.enumerated() {
-            defer { rest = rest.dropFirst(chunk.byteCount) }
-            guard !areSent[position] else { continue }
-            let part = Array(rest.prefix(chunk.byteCount))
-            try await uploadToGateway(part, [chunk], at: index + position, of: upload)
-        }
-    }
-
-    private func uploadToGateway(
-        _ bytes: [UInt8], _ chunks: [ChunkInfo], at index: Int, of upload: String
-    ) async throws {
-        let operation = API.UploadChunks {
-            ($0.upload, $0.count) = (upload, chunks.count)
-            ($0.page, $0.first) = index.quotientAndRemainder(dividingBy: Self.chunkCountPerPage)
-        }
+        // An uploader that has declared no page uses only the gateway.
+        let uploader =
+            uploads.withLock { $0.direct.first { $0.id == upload } }
+            ?? ChunkUploader(upload, of: [], over: connections)
         do {
-            _ = try await connections.run(.write(bytes.count)) { client, headers in
-                try client.call(operation, body: .bytes(bytes), headers: headers)
+            try await uploader.send(chunks, at: index) {
+                $0.count == bytes.count ? bytes : Array(bytes[$0.clamped(to: bytes.indices)])
             }
         } catch let error as ServerError where error.kind == .notFound {
             // Equal files share an upload. After the first one's commit, the others need no chunks.
             guard uploads.withLock({ $0.committed.contains(upload) }) else { throw error }
+        }
+    }
+
+    package func unconfirmedChunks(of upload: String) async throws -> [Int] {
+        let uploader = uploads.withLock { records in
+            records.direct.firstIndex { $0.id == upload }.map { records.direct.remove(at: $0) }
+        }
+        do { return try await uploader?.unconfirmedChunks() ?? [] } catch let error as ServerError
+            where error.kind == .notFound
+        {
+            // Equal files share an upload, which ends with the first one's commit.
+            return []
         }
     }
 

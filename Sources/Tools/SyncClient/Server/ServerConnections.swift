@@ -4,7 +4,7 @@ internal import Sync
 internal import Synchronization
 
 /// The connections of a `RESTSyncServer`, and how long each kind of request may take.
-final class ServerConnections: Sendable {
+final class ServerConnections: TransferConnections {
     enum Purpose: Sendable {
         case listing
         /// A read in a mount may wait for a chunk list or a download, so these time out soonest.
@@ -75,28 +75,25 @@ final class ServerConnections: Sendable {
         }
     }
 
-    /// Runs a request to a storage node for each job that isn't nil. Ten such requests run at once,
-    /// for all transfers together.
-    func runDirectly<Job: Sendable, Value: Sendable>(
-        _ jobs: [Job?], _ request: @escaping @Sendable (APIClient, Job) -> Value?
-    ) async -> [Value?] {
+    func run<Value: Sendable>(
+        sending byteCount: Int, _ request: @escaping @Sendable (APIClient, [String]) throws -> Value
+    ) async throws -> Value {
+        try await run(.write(byteCount), request)
+    }
+
+    /// Ten requests to storage nodes run at once, for all transfers together.
+    func runDirectly<Value: Sendable>(_ request: @escaping @Sendable (APIClient) throws -> Value?)
+        async -> Value?
+    {
         let pool = direct.withLock { [login] pool in
             pool = pool ?? (try? ClientPool(login, connectionCount: 10, refreshesGateways: false))
             return pool
         }
         let limits = supervision(for: .listing)
-        let tasks = jobs.map { job in
-            Task<Value?, Never> {
-                guard let pool, let job else { return nil }
-                return try? await pool.run { client in
-                    client.supervision = limits
-                    return request(client, job)
-                }
-            }
+        return try? await pool?.run { client in
+            client.supervision = limits
+            return try request(client)
         }
-        var values: [Value?] = []
-        for task in tasks { values.append(await task.value) }
-        return values
     }
 
     /// The bytes that the unfinished requests of large transfers have moved so far.
