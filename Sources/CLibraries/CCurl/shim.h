@@ -6,7 +6,6 @@
 // Typed wrappers for `curl_easy_setopt` and `curl_easy_getinfo`, which are variadic and so can't be
 // called from Swift.
 typedef size_t (*cairn_transfer)(char *buffer, size_t size, size_t count, void *context);
-typedef int (*cairn_progress)(void *context, curl_off_t, curl_off_t, curl_off_t, curl_off_t);
 
 static inline CURLcode cairn_set_long(CURL *handle, CURLoption option, long value) {
     return curl_easy_setopt(handle, option, value);
@@ -22,9 +21,6 @@ static inline CURLcode cairn_set_pointer(CURL *handle, CURLoption option, void *
 }
 static inline CURLcode cairn_set_transfer(CURL *handle, CURLoption option, cairn_transfer call) {
     return curl_easy_setopt(handle, option, call);
-}
-static inline CURLcode cairn_set_progress(CURL *handle, curl_xferinfo_callback call) {
-    return curl_easy_setopt(handle, CURLOPT_XFERINFOFUNCTION, call);
 }
 static inline CURLcode cairn_set_socket_opener(CURL *handle, curl_opensocket_callback call) {
     return curl_easy_setopt(handle, CURLOPT_OPENSOCKETFUNCTION, call);

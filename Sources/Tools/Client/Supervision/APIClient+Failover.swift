@@ -146,7 +146,10 @@ extension APIClient {
     /// may be new. A client with brief retries runs for a long time, so it also asks now and then.
     private func checkGateways(hasFailedOver: Bool) {
         guard !isLearning else { return }
-        guard supervision.retries == .brief else { return hasFailedOver ? fetchGateways() : () }
+        guard supervision.retries == .brief else {
+            if hasFailedOver { fetchGateways() }
+            return
+        }
         let isDue = gatewaysChecked.map { $0 + Self.gatewayCheckInterval < .now } ?? true
         guard isDue || hasFailedOver else { return }
         gatewaysChecked = .now

@@ -218,7 +218,6 @@ extension APIClient {
         }
         return item
     }
-
 }
 
 extension API.UploadFile {

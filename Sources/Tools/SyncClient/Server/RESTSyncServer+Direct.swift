@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Chunking
 internal import Client
-internal import Crypto
 internal import Reconcile
 internal import Sync
 internal import Synchronization
