@@ -46,6 +46,7 @@ extension API {
         package var hasMore = false
         package var isPartial = false
         package var backoff = 0
+        package var root: SyncedItem?
         package var items: [SyncedItem]?
         package var gone: [String]?
         package var relist: [String]?
@@ -59,6 +60,7 @@ extension API {
                 "More than 64 drives share items with you, and the feed leaves some out. Follow "
                     + "those with `drive`."),
             .required("backoff", \.backoff, "Seconds to pause before waiting again."),
+            .optional("root", \.root, "With `folder`: its own state. It is its own `parent`."),
             .optional("items", \.items, "With `folder`: the current states of changed items."),
             .optional(
                 "gone", \.gone,

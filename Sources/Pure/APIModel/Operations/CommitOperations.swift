@@ -21,6 +21,7 @@ extension API {
         package var upload: String?
         package var source: String?
         package var sourceVersion: Int?
+        package var sourceDigest: Digest?
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -29,7 +30,8 @@ extension API {
                 "joined", \.isJoined, "This change and the one before it both apply, or neither."),
             .optional(
                 "id", \.id,
-                "The item to update or trash. With `create`: a deleted file to restore, if possible."
+                "The item to update or trash. With `create`: the id that the item had. A deleted "
+                    + "file is restored if possible. 403 if the item exists and you have lost access."
             ),
             .optional("revision", \.revision, "The revision that `update` and `trash` expect."),
             .optional("parent", \.parent, "`create` and `update` need this and the next 4 fields."),
@@ -40,6 +42,7 @@ extension API {
             .optional("upload_id", \.upload, "The content is this upload."),
             .optional("source_id", \.source, "The content is a version of this file."),
             .optional("source_version", \.sourceVersion),
+            .optional("source_digest", \.sourceDigest, "The digest that this version must have."),
         ]
     }
 

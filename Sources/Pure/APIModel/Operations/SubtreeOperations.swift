@@ -41,12 +41,14 @@ extension API {
 
     package struct Subtree: APIObject {
         package var items: [SyncedItem] = []
+        package var root: SyncedItem?
         package var nextPage: String?
         package var cursor = ""
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .required("items", \.items, "An item may appear again; the later state counts."),
+            .optional("root", \.root, "The synced folder itself. It is its own `parent`."),
             .nullable("next_page", \.nextPage, "Null on the last page."),
             .required("cursor", \.cursor, "For `sync/changes`: the changes since the first page."),
         ]
@@ -65,9 +67,98 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .required("folder", \.folder, in: .query, "A folder's id, or `root`."),
+            .required("folder", \.folder, in: .query, "The id of a folder or a file, or `root`."),
             .optional("page", \.page, in: .query, "The `next_page` of the previous answer."),
             .defaulted("limit", \.limit, in: .query, "Defaults to 2000.").limited(to: 1...4_000),
+        ]
+    }
+
+    /// A file in the trash, without its name.
+    package struct DeletedFile: APIObject {
+        package var size = 0
+        package var fingerprints: [Digest] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("size", \.size),
+            .required(
+                "fingerprints", \.fingerprints,
+                "The SHA-256 of `NAME/SIZE/NANOSECONDS`, with the modification time since 1970. "
+                    + "Also that of `NAME/SIZE/DIGEST`, if the file isn't empty and its digest is "
+                    + "stored."),
+        ]
+    }
+
+    package struct ListDeletedFiles: PagedOperation {
+        package typealias Output = ResultPage<DeletedFile>
+        package static let definition = OperationDefinition(
+            .get, "sync/deleted",
+            "List the files in the trash that were deleted below a folder, so that a new device "
+                + "doesn't upload them again.", access: .read)
+
+        package var folder = ""
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [.required("folder", \.folder, in: .query, "The synced folder.")]
+            + Field.embedding(\.paging, Paging.fields)
+    }
+
+    package struct WatchedFolder: APIObject {
+        package var id = ""
+        package var cursor: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("id", \.id), .optional("cursor", \.cursor, "The cursor of its feed."),
+        ]
+    }
+
+    /// An entry of the folder "Shared with me".
+    package struct TreeShare: APIObject {
+        package var id = ""
+        package var name = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("id", \.id), .required("name", \.name, "The share's name in WebDAV."),
+        ]
+    }
+
+    package struct WatchedFolders: APIObject {
+        package var name = ""
+        package var shares: [TreeShare] = []
+        package var shareList = ""
+        package var changed: [String] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("name", \.name, "The name of the folder that holds the shares in WebDAV."),
+            .required("shares", \.shares, "Some of them may answer `folder_gone`."),
+            .required("share_list", \.shareList, "A fingerprint of `name` and `shares`."),
+            .required("changed", \.changed, "The folders whose feeds may have news or errors."),
+        ]
+    }
+
+    package struct WatchFolders: APIOperation {
+        package typealias Output = WatchedFolders
+        package static let definition = OperationDefinition(
+            .post, "sync/folders",
+            "List what is shared with you, and wait until that list or one of several synced "
+                + "folders changes (long poll).",
+            access: .read, retryWithoutKey: OperationDefinition.changesNothing)
+
+        package var folders: [WatchedFolder] = []
+        package var shareList: String?
+        package var wait = 0
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .defaulted("folders", \.folders).limited(to: 0...10_001),
+            .optional("share_list", \.shareList, "The `share_list` of the previous answer."),
+            .defaulted("wait", \.wait, "The seconds to wait if nothing has changed.")
+                .limited(to: 0...480),
         ]
     }
 
