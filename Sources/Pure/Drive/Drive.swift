@@ -534,6 +534,7 @@ extension Transaction {
         case .objects(let query): .objects(try objects(query))
         case .subtree(let query): .subtree(try subtree(query))
         case .folderChanges(let query): .folderChanges(try folderChanges(query))
+        case .deletedFiles(let query): .deletedFiles(try deletedFiles(query))
         case .fetch(let query): .fetch(try fetch(query))
         case .trashed(let query): .list(try trashed(query))
         case .changes(let query): .changes(try changes(query))

@@ -9,6 +9,8 @@ internal import Schema
 // 2. A name that is taken is refused. Nothing is replaced or renamed to make room.
 // 3. Each content becomes a version of its own.
 // 4. A folder goes to the trash only if the device knows everything in it.
+// 5. The synced folder itself can't be changed. A file in its place can, but it isn't moved or trashed.
+// 6. An item that the actor has lost access to isn't created again from the device's copy.
 extension Transaction {
     /// `earlier` has the results of the commit's changes before this one.
     func apply(
@@ -30,12 +32,16 @@ extension Transaction {
             ? create(change, state, in: part.folder) : update(change, state, in: part.folder)
         let walk = try walk(from: number)
         let place = VisiblePlace(walk: walk, role: try role(on: walk) ?? .viewer)
-        return DriveResult(item: number, synced: try syncedItem(at: place))
+        let synced = try number == part.folder ? syncedRoot(at: place) : syncedItem(at: place)
+        return DriveResult(item: number, synced: synced)
     }
 
     private func create(
         _ change: CommitChange, _ state: CommitState, in folder: UInt64
     ) throws(Failure) -> UInt64 {
+        if let number = change.item, try isHidden(number, from: folder) {
+            throw refusal(.forbidden, item: number)
+        }
         _ = try walk(from: state.parent, within: folder)
         let parent = try editableFolder(ItemReference(number: state.parent))
         let name = try freeName(Names.checked(state.name), in: parent.number, .refuse)
@@ -72,8 +78,9 @@ extension Transaction {
         guard entry.kind == state.kind else {
             throw refusal(entry.kind == .file ? .notAFolder : .notAFile, item: walk.number)
         }
-        let isMoved = state.parent != walk.item.parent
-        let isRenamed = !state.name.utf8.elementsEqual(walk.item.name.utf8)
+        let isRoot = walk.number == folder
+        let isMoved = !isRoot && state.parent != walk.item.parent
+        let isRenamed = !isRoot && !state.name.utf8.elementsEqual(walk.item.name.utf8)
         if isMoved { _ = try self.walk(from: state.parent, within: folder) }
         if isMoved || isRenamed {
             _ = try move(
@@ -128,9 +135,11 @@ extension Transaction {
         guard let number = change.item, let revision = change.revision else {
             throw refusal(.malformed)
         }
-        guard number != folder else { throw refusal(.root, item: number) }
         let walk = try walk(from: number, within: folder)
         let entry = try entry(of: walk)
+        guard number != folder || entry.kind == .file && change.action == .update else {
+            throw refusal(.root, item: number)
+        }
         guard entry.revision == revision else {
             throw refusal(.changed, item: number, value: entry.revision, limit: revision)
         }
@@ -179,7 +188,7 @@ extension Transaction {
         of change: CommitChange, _ modified: UInt64, for file: EntryRow?, in folder: UInt64
     ) throws(Failure) -> VersionRow? {
         if let source = change.version {
-            let original = try readableVersion(source, in: folder)
+            let original = try readableVersion(source, digest: change.sourceDigest, in: folder)
             return try reuse(original, modified: modified, for: file)
         }
         guard let content = change.content else { return nil }
@@ -224,24 +233,46 @@ extension Transaction {
     }
 
     /// Loads a version of a file in the synced folder. The file may have been deleted there.
+    ///
+    /// An actor who states the digest has seen the version. So the right to edit the file's former
+    /// place is enough to copy it. That doesn't restore the file, whose other versions may be secret.
     private func readableVersion(
-        _ source: VersionReference, in folder: UInt64
+        _ source: VersionReference, digest expected: FixedBytes<32>?, in folder: UInt64
     ) throws(Failure) -> VersionRow {
         let gone = refusal(.noVersion, item: source.item, value: source.version)
         guard try item(source.item) != nil else { throw gone }
+        var isKnown = false
+        if let expected,
+            let version = try row(VersionRow.self, at: keys.version(source.item, source.version)),
+            let found = try digest(of: version)
+        {
+            guard found == expected else { throw gone }
+            isKnown = true
+        }
         let walk = try walk(from: source.item)
         if walk.contains(folder) {
             let isCurrent = try entry(of: walk).version == source.version
             guard try role(on: walk)?.includes(isCurrent ? .viewer : .editor) == true else {
                 throw gone
             }
-        } else if try formerWalk(of: walk, ifDeletedIn: folder) == nil {
+        } else if try formerWalk(of: walk, ifDeletedIn: folder, isKnown: isKnown) == nil {
             throw gone
         }
         return try readableVersion(source.version, of: source.item)
     }
 
     // MARK: Deleted files
+
+    /// Whether an item exists, but the actor has no access to it (invariant 6). In the trash, its
+    /// former ancestors decide. The synced folder stands in for those that are permanently deleted.
+    private func isHidden(_ number: UInt64, from folder: UInt64) throws(Failure) -> Bool {
+        guard !isOwner, try item(number) != nil, case let walk = try walk(from: number),
+            !walk.isDoomed
+        else { return false }
+        let former = try formerWalk(of: walk)
+        let rest = try former.isInTree ? [] : self.walk(from: folder).steps
+        return try grantedRight(on: AncestorWalk(steps: former.steps + rest)) == nil
+    }
 
     /// Takes a file out of the trash. Returns false if the actor can't, so that a new file is made.
     private func restore(
@@ -275,13 +306,14 @@ extension Transaction {
     /// below it that has changed since or may have restricted them. Grants to groups and domains
     /// don't count, because a drive doesn't know who their members were.
     private func formerWalk(
-        of walk: AncestorWalk, ifDeletedIn folder: UInt64
+        of walk: AncestorWalk, ifDeletedIn folder: UInt64, isKnown: Bool = false
     ) throws(Failure) -> AncestorWalk? {
         guard let mark = walk.trashed else { return nil }
         let former = try formerWalk(of: walk)
         guard former.contains(folder) else { return nil }
         if try role(on: walk) != nil { return former }
         guard try grantedRight(on: former)?.role.includes(.editor) == true else { return nil }
+        if isKnown { return former }
         let top = walk.steps[walk.steps.count - 2]
         let deletion = try entry(of: top.number, top.item).revision
         for (depth, step) in former.steps.enumerated() {

@@ -15,10 +15,16 @@ internal import Schema
 extension Transaction {
     func folderChanges(_ query: FolderChangesQuery) throws(Failure) -> FolderChangesAnswer {
         let root = try syncedFolder(query.folder, seenAt: query.cursor.head)
+        let (head, own) = (try feedHead(), try syncedRoot(at: root))
         var answer = FolderChangesAnswer(
             cursor: FolderCursor(
-                sequence: try skippingOtherChanges(after: query.cursor.sequence, than: root),
-                head: try feedHead(), rights: try rightsHash(in: root)))
+                sequence: head.sequence, head: head, rights: try rightsHash(in: root)), root: own)
+        guard own.kind == .folder else {
+            answer.isRootChanged =
+                own.revision > query.cursor.sequence || query.cursor.rights != answer.cursor.rights
+            return answer
+        }
+        answer.cursor.sequence = try skippingOtherChanges(after: query.cursor.sequence, than: root)
         var relisted: Set<UInt64> =
             query.cursor.rights == answer.cursor.rights ? [] : [query.folder]
         var reported: Set<UInt64> = []

@@ -12,7 +12,7 @@ internal import Schema
 // 4. An item can therefore be missing only if it has changed itself, or if a folder above it has
 //    entered the subtree. The folder's feed reports both.
 extension Transaction {
-    private struct OpenFolder {
+    struct OpenFolder {
         let place: VisiblePlace
         /// The key of the last child that was listed.
         var after: [UInt8]?
@@ -26,13 +26,16 @@ extension Transaction {
         var open = [OpenFolder(place: root)]
         var examined = head.sequence
         if let position = query.position {
-            open = try openFolders(at: position, in: root)
+            open = try openFolders(
+                position.folders, after: position.after, seenAt: position.cursor.head.sequence,
+                in: root)
             examined = try skippingOtherChanges(after: position.examined, than: root)
         } else {
             cursor.rights = try rightsHash(in: root)
         }
         cursor.head = head
         let countMax = min(max(1, Int(query.countMax)), Limits.subtreeCountMax)
+        let own = try syncedRoot(at: root)
         var items: [SyncedItemInfo] = []
         repeat {
             if !open.isEmpty {
@@ -43,13 +46,13 @@ extension Transaction {
                 items.append(try syncedItem(at: moved))
                 open = [OpenFolder(place: moved)]
             } else {
-                return SubtreeAnswer(items: items, cursor: cursor)
+                return SubtreeAnswer(items: items, cursor: cursor, root: own)
             }
         } while items.count < countMax && mayContinue(after: items)
         let position = SubtreePosition(
             cursor: cursor, folders: [UInt8](packing: open.map(\.place.walk.number)),
             after: open.last?.after, examined: examined)
-        return SubtreeAnswer(items: items, cursor: cursor, position: position)
+        return SubtreeAnswer(items: items, cursor: cursor, position: position, root: own)
     }
 
     private func mayContinue(after items: [SyncedItemInfo]) -> Bool {
@@ -58,7 +61,7 @@ extension Transaction {
 
     /// Lists children of the innermost open folder, until one of them is opened, the folder is
     /// done, or the page is full.
-    private func listChildren(
+    func listChildren(
         _ open: inout [OpenFolder], into items: inout [SyncedItemInfo], countMax: Int
     ) throws(Failure) {
         guard var folder = open.popLast() else { return }
@@ -95,21 +98,21 @@ extension Transaction {
     }
 
     /// Finds where the previous page has ended (invariant 2).
-    private func openFolders(
-        at position: SubtreePosition, in root: VisiblePlace
+    func openFolders(
+        _ folders: [UInt8], after: [UInt8]?, seenAt sequence: UInt64, in root: VisiblePlace
     ) throws(Failure) -> [OpenFolder] {
-        let numbers = position.folders.unpackedNumbers
+        let numbers = folders.unpackedNumbers
         guard let first = numbers.first, var current = try place(of: first, inside: root)
         else { return [] }
         var open: [OpenFolder] = []
         for number in numbers.dropFirst() {
             guard let inner = try child(number, of: current),
-                try entry(of: inner.walk).revision <= position.cursor.head.sequence
+                try entry(of: inner.walk).revision <= sequence
             else { return open + [OpenFolder(place: current)] }
             open.append(OpenFolder(place: current, after: NameKey(inner.walk.item.name).bytes))
             current = inner
         }
-        return open + [OpenFolder(place: current, after: position.after)]
+        return open + [OpenFolder(place: current, after: after)]
     }
 
     /// The folder inside `root` that a change has moved (invariant 3). Of several moves of a folder

@@ -8,7 +8,7 @@ struct VisiblePlace {
     let role: AccessRole
 }
 
-// A folder that a client syncs.
+// A folder that a client syncs. A single file can take its place, and has nothing inside it.
 //
 // An item is *inside* the folder if it is below it, and the actor can see it and every folder
 // between the two.
@@ -21,7 +21,6 @@ extension Transaction {
         guard try item(number) != nil, case let walk = try walk(from: number), walk.isInTree,
             let role = try role(on: walk)
         else { throw refusal(.folderGone, item: number) }
-        _ = try folderShape(number, entry(of: walk))
         return VisiblePlace(walk: walk, role: role)
     }
 
@@ -53,6 +52,13 @@ extension Transaction {
     func syncedItem(at place: VisiblePlace) throws(Failure) -> SyncedItemInfo {
         let item = place.walk.item
         return try syncedItem(entry(of: place.walk), item.name, in: item.parent, place.role)
+    }
+
+    /// The synced folder is its own parent, because the actor may not know of the real one.
+    func syncedRoot(at place: VisiblePlace) throws(Failure) -> SyncedItemInfo {
+        var info = try syncedItem(at: place)
+        info.parent = info.item
+        return info
     }
 
     func syncedItem(

@@ -100,7 +100,8 @@ extension ConditionalChange {
         if let id = change.upload { sources.append(.upload(try RESTService.upload(id))) }
         if let id = change.source {
             let version = try required(change.sourceVersion, "source_version")
-            sources.append(.version(of: try call.item(id), UInt64(version)))
+            sources.append(
+                .version(of: try call.item(id), UInt64(version), digest: change.sourceDigest))
         }
         guard sources.count <= (change.action == .trash ? 0 : 1) else {
             throw badCommit("change \(index) has too many of `size`, `upload_id` and `source_id`")

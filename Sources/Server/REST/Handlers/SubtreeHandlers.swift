@@ -7,7 +7,10 @@ internal import JSON
 
 // Handlers with which sync clients read a folder.
 extension RESTService {
-    static let subtreeRoutes = [Route(getSubtree), Route(responding: fetchFiles)]
+    static let subtreeRoutes = [
+        Route(getSubtree), Route(listDeletedFiles), Route(watchFolders),
+        Route(responding: fetchFiles),
+    ]
 
     /// Smaller parts of a fetch are joined, so that each doesn't cost a write.
     private static let fetchWriteByteCount = 256 << 10
@@ -18,6 +21,7 @@ extension RESTService {
             for: call.caller)
         call.bodyMemory = page.memory
         return API.Subtree {
+            $0.root = API.SyncedItem(page.root)
             $0.items = page.items.map { API.SyncedItem($0) }
             $0.nextPage = page.nextPage
             $0.cursor = page.cursor
@@ -46,11 +50,42 @@ extension RESTService {
             below: folder, since: cursor, limit: selection.limit, wait: .seconds(wait),
             for: call.caller, renewal: renewal(of: call))
         return API.Changes {
+            $0.root = API.SyncedItem(page.root)
             $0.items = page.items.map { API.SyncedItem($0) }
             $0.gone = page.gone.map(\.description)
             $0.relist = page.relist.map(\.description)
             $0.cursor = page.cursor
             $0.hasMore = page.hasMore
+        }
+    }
+
+    private func listDeletedFiles(_ input: API.ListDeletedFiles, _ call: APICall) async throws
+        -> API.ResultPage<API.DeletedFile>
+    {
+        let page = try await files.deletedFiles(
+            below: call.item(input.folder), PageRequest(input.paging), for: call.caller)
+        return await API.ResultPage(page) { file in
+            API.DeletedFile {
+                ($0.size, $0.fingerprints) = (Int(clamping: file.byteCount), file.fingerprints)
+            }
+        }
+    }
+
+    private func watchFolders(_ input: API.WatchFolders, _ call: APICall) async throws
+        -> API.WatchedFolders
+    {
+        let ids = try input.folders.map { try call.item($0.id) }
+        let cursors = Dictionary(zip(ids, input.folders.map(\.cursor))) { first, _ in first }
+        if input.wait > 0 { call.releaseRequestSlot() }
+        let found = try await files.watch(
+            cursors, shareList: input.shareList, wait: .seconds(input.wait), for: call.caller,
+            renewal: renewal(of: call))
+        return API.WatchedFolders {
+            ($0.name, $0.shareList) = (found.name, found.fingerprint)
+            $0.shares = found.shares.map { share in
+                API.TreeShare { ($0.id, $0.name) = (share.id.description, share.name) }
+            }
+            $0.changed = zip(ids, input.folders).filter { found.changed.contains($0.0) }.map(\.1.id)
         }
     }
 

@@ -51,7 +51,7 @@ final class DriveListener: Sendable {
     private let state = Mutex(State())
 
     /// `next` returns at most twice in this time, which bounds the work that a busy drive causes.
-    private static let interval = Duration.milliseconds(200)
+    static let interval = Duration.milliseconds(200)
 
     init(_ files: Files, for caller: Caller, interest: Interest = .commands) async throws {
         fanOut = files.fanOut
@@ -161,8 +161,9 @@ final class DriveListener: Sendable {
         try Task.checkCancellation()
         return state.withLock { state in
             state.returns = returns.suffix(1) + [lane.clock.now()]
-            defer { (state.changed, state.isDue) = ([], false) }
-            return state.isDue ? nil : state.changed
+            // Changes that coincide with the timeout are left for the next call.
+            if exchange(&state.isDue, with: false) { return nil }
+            return exchange(&state.changed, with: [])
         }
     }
 

@@ -10,7 +10,8 @@ package import World
 package struct ConditionalChange: Sendable {
     package enum Action: Sendable {
         /// Creates an item. If `restoring` is a file that was deleted in the synced folder, that
-        /// file returns with its id, versions and shares.
+        /// file returns with its id, versions and shares. The change is refused if `restoring` exists
+        /// and the caller has lost access to it.
         case create(State, source: Source?, restoring: ItemID?)
         /// Sets place, mode and modification time. With a source, it also saves a new version.
         case update(ItemID, revision: UInt64, to: State, source: Source?)
@@ -41,8 +42,8 @@ package struct ConditionalChange: Sendable {
         /// The content itself. The change is refused if it doesn't match a given checksum.
         case bytes(ArraySlice<UInt8>, checksum: Digest?)
         case upload(UploadID)
-        /// A version of any file in the synced folder.
-        case version(of: ItemID, UInt64)
+        /// A version of any file in the synced folder. It must have the digest, if one is given.
+        case version(of: ItemID, UInt64, digest: Digest? = nil)
     }
 
     let action: Action
@@ -111,7 +112,8 @@ extension ConditionalChange {
         case .upload(let id):
             let upload = UploadReference(number: id.drive == drive ? id.number : 0)
             change.content = Content(source: .upload(upload))
-        case .version(let id, let version):
+        case .version(let id, let version, let digest):
+            change.sourceDigest = digest?.fixed
             change.version = VersionReference(item: number(id), version: version)
         case nil: break
         }

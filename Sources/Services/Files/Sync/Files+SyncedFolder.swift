@@ -7,6 +7,8 @@ internal import World
 
 /// One page of everything below a folder.
 package struct SubtreePage: Sendable {
+    /// The synced folder itself, as its own parent.
+    package let root: SyncedItem
     package let items: [SyncedItem]
     /// Nil on the last page. A page can be short, or even empty, without being the last.
     package let nextPage: String?
@@ -18,6 +20,8 @@ package struct SubtreePage: Sendable {
 
 /// One page of the changes below a folder.
 package struct FolderChanges: Sendable {
+    /// The synced folder itself, as its own parent.
+    package let root: SyncedItem
     /// The current states of the changed items.
     package let items: [SyncedItem]
     /// The items that have left the folder, each with everything below it.
@@ -51,6 +55,7 @@ extension Files {
         var nextPage: String?
         if let position = answer.position { nextPage = try await sealed(position, in: scope) }
         return SubtreePage(
+            root: try await syncedRoot(answer.root, in: folder.drive, caller),
             items: try await syncedItems(answer.items, in: folder.drive, caller),
             nextPage: nextPage, cursor: try await text(of: answer.cursor, folder, caller),
             memory: memory)
@@ -86,10 +91,30 @@ extension Files {
             }
         }
         return FolderChanges(
+            root: try await syncedRoot(answer.root, in: folder.drive, caller),
             items: try await syncedItems(answer.items, in: folder.drive, caller),
             gone: answer.gone.map { ItemID(drive: folder.drive, number: $0.item) },
             relist: answer.relist.map { ItemID(drive: folder.drive, number: $0.item) },
             cursor: try await text(of: answer.cursor, folder, caller), hasMore: answer.hasMore)
+    }
+
+    /// Lists the files in the trash that were deleted below a folder.
+    package func deletedFiles(below folder: ItemID, _ page: PageRequest, for caller: Caller)
+        async throws -> ResultPage<DeletedFile>
+    {
+        let scope = CursorScope("deleted", [folder], for: caller)
+        var question = DeletedFilesQuery(
+            folder: folder.number, countMax: UInt32(clamping: page.limit))
+        if let text = page.cursor, !text.isEmpty {
+            question.position = try await unsealed(text, in: scope)
+        }
+        guard
+            case .deletedFiles(let answer) = try await query(
+                .deletedFiles(question), on: folder, caller)
+        else { throw ServiceError.unexpectedAnswer }
+        var result = ResultPage(elements: answer.files.map { DeletedFile($0) })
+        if let position = answer.position { result.cursor = try await sealed(position, in: scope) }
+        return result
     }
 
     /// Records that a device has synced a folder up to a cursor, for the list of devices.
@@ -101,8 +126,16 @@ extension Files {
         try await recordSync(of: device, at: isOwnFeed ? cursor.head : nil, for: caller)
     }
 
+    private func syncedRoot(_ info: SyncedItemInfo?, in drive: DriveID, _ caller: Caller)
+        async throws -> SyncedItem
+    {
+        guard let info else { throw ServiceError.unexpectedAnswer }
+        var budget = DigestBudget(settings)
+        return try await syncedItem(info, in: drive, &budget, caller)
+    }
+
     /// Reads past changes that don't concern the folder, for a bounded number of pages.
-    private func nextChanges(
+    func nextChanges(
         _ folder: ItemID, _ cursor: FolderCursor, _ limit: Int, _ caller: Caller
     ) async throws -> FolderChangesAnswer {
         var answer = FolderChangesAnswer(cursor: cursor)
@@ -155,6 +188,6 @@ extension Files {
 }
 
 extension FolderChangesAnswer {
-    fileprivate var isEmpty: Bool { items.isEmpty && gone.isEmpty && relist.isEmpty }
-    fileprivate var hasMore: Bool { cursor.sequence < cursor.head.sequence }
+    var isEmpty: Bool { items.isEmpty && gone.isEmpty && relist.isEmpty && isRootChanged != true }
+    var hasMore: Bool { cursor.sequence < cursor.head.sequence }
 }

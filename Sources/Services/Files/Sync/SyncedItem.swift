@@ -42,6 +42,24 @@ package struct SyncedItem: Hashable, Sendable {
     }
 }
 
+/// A file in the trash. A device that has the same file can recognize it, without learning any name.
+package struct DeletedFile: Sendable {
+    package let byteCount: UInt64
+    /// Hashes of the name and size: with the modification time, and with the digest if it is stored.
+    package let fingerprints: [Digest]
+
+    init(_ info: SyncedItemInfo) {
+        let size = info.byteCount ?? 0
+        var details = ["\(WallTime(stored: info.modified).nanosecondsSince1970)"]
+        if size > 0, let digest = info.digest { details.append(Digest(bytes: digest.bytes).hex) }
+        byteCount = size
+        fingerprints = details.map {
+            let text = Array("\(info.name)/\(size)/\($0)".utf8)
+            return unsafe SHA256.digest(of: text.span.bytes)
+        }
+    }
+}
+
 /// The pages of chunk lists that one request may still read to compute digests.
 struct DigestBudget {
     fileprivate var pageCount: Int

@@ -20,6 +20,7 @@ struct ShareFolder: Sendable {
     struct Share: Sendable {
         let id: ItemID
         let name: String
+        let expires: WallTime?
     }
 
     static let usualName = "Shared with me"
@@ -31,6 +32,15 @@ struct ShareFolder: Sendable {
     let created: UInt64
     /// The shares, in the order of their ids. Nil if there are too many.
     fileprivate(set) var known: [Share]?
+
+    fileprivate init(beside root: BrowseAnswer, _ shares: [Share]?) throws {
+        guard let free = root.freeName else {
+            throw ServiceError(
+                .conflict, "name_taken",
+                "too many of your items are named like \"\(Self.usualName)\"; rename some")
+        }
+        (name, created, known) = (free, root.item.info.entry.created, shares)
+    }
 
     var shares: [Share] {
         get throws {
@@ -84,9 +94,18 @@ struct ShareFolder: Sendable {
 extension Files {
     /// Returns nil if nothing is shared with the caller.
     func shareFolder(for caller: Caller) async throws -> ShareFolder? {
+        try await shareFolder(beside: rootWithFreeName(caller), caller)
+    }
+
+    /// The folder as it is, or as it would be if something were shared with the caller.
+    func possiblyEmptyShareFolder(for caller: Caller) async throws -> ShareFolder {
+        try await ShareFolder(beside: rootWithFreeName(caller), namedShares(for: caller))
+    }
+
+    private func rootWithFreeName(_ caller: Caller) async throws -> BrowseAnswer {
         var question = browsing(ItemID.root(of: caller.drive).reference)
         question.wantedName = ShareFolder.usualName
-        return try await shareFolder(beside: browse(question, in: caller.drive, caller), caller)
+        return try await browse(question, in: caller.drive, caller)
     }
 
     /// `root` is the answer about the root of the caller's drive, with a free name for the folder.
@@ -94,13 +113,7 @@ extension Files {
         guard root.hasShares == true || Self.shareLists(of: caller).count > 1 else { return nil }
         let shares = try await namedShares(for: caller)
         if let shares, shares.isEmpty { return nil }
-        guard let name = root.freeName else {
-            throw ServiceError(
-                .conflict, "name_taken",
-                "too many of your items are named like \"\(ShareFolder.usualName)\"; rename some")
-        }
-        return ShareFolder(
-            name: name, created: root.item.info.entry.created, known: shares)
+        return try ShareFolder(beside: root, shares)
     }
 
     /// Returns nil if there are too many.
@@ -127,7 +140,8 @@ extension Files {
                 return shares.map {
                     ShareFolder.Share(
                         id: $0.item,
-                        name: $0.treeName ?? names[$0.item] ?? ShareFolder.uniqueName(of: $0))
+                        name: $0.treeName ?? names[$0.item] ?? ShareFolder.uniqueName(of: $0),
+                        expires: $0.expires)
                 }
             }
             position = next
