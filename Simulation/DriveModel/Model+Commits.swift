@@ -9,7 +9,6 @@ extension Model {
         if actor.user == 0 || actor.link != nil { throw Refusal(code: .forbidden) }
         if part.head.sequence > changes.count { throw Refusal(code: .rewound) }
         guard isInside(part.folder, 1) else { throw Refusal(code: .folderGone) }
-        if items[part.folder]?.kind != .folder { throw Refusal(code: .notAFolder) }
         let known = requests.last { $0.request == request && time <= $0.time + limits.requestTime }
         var whole = known?.answer ?? DriveAnswer(commitChangeCount: part.changeCount)
         if part.changeCount == 0 {
@@ -113,7 +112,9 @@ extension Model {
         }
         var number = change.item ?? 0
         if change.action != .create {
-            if number == part.folder { throw Refusal(code: .root) }
+            if number == part.folder, items[number]?.kind != .file || change.action != .update {
+                throw Refusal(code: .root)
+            }
             guard isInside(number, part.folder), items[number]?.revision == change.revision else {
                 throw Refusal(code: .changed)
             }
@@ -130,7 +131,9 @@ extension Model {
         } else {
             try update(number, change, state, in: part.folder)
         }
-        return DriveResult(item: number, synced: items[number].map { synced(number, $0) })
+        var info = items[number].map { synced(number, $0) }
+        if number == part.folder { info?.parent = number }
+        return DriveResult(item: number, synced: info)
     }
 
     private func hasNews(
@@ -170,6 +173,9 @@ extension Model {
     private mutating func create(
         _ change: CommitChange, _ state: CommitState, in root: UInt64
     ) throws(Refusal) -> UInt64 {
+        if let number = change.item, isHidden(number, from: root) {
+            throw Refusal(code: .forbidden)
+        }
         guard isInside(state.parent, root) else { throw Refusal(code: .changed) }
         let parent = try folder(.item(state.parent))
         let name = try free(checked(state.name), in: parent, .refuse)
@@ -214,6 +220,7 @@ extension Model {
         guard let item = items[number], item.kind == state.kind else {
             throw Refusal(code: state.kind == .file ? .notAFile : .notAFolder)
         }
+        if number == root { return try save(number, change, state, isRenamed: false, root) }
         let isMoved = state.parent != item.parent
         if isMoved, !isInside(state.parent, root) { throw Refusal(code: .changed) }
         _ = try move(
@@ -258,9 +265,10 @@ extension Model {
         if let source = change.version {
             let isCurrent = items[source.item]?.versionLast == source.version
             existing = items[source.item]?.versions.first { $0.number == source.version }
-            guard existing != nil,
+            let digest = change.sourceDigest == nil ? nil : existing.flatMap { toldDigest(of: $0) }
+            guard existing != nil, digest == nil || digest == change.sourceDigest,
                 isInside(source.item, root) && (isCurrent || isEditor(role(at: source.item)))
-                    || wasDeleted(source.item, in: root)
+                    || wasDeleted(source.item, in: root, isKnown: digest != nil)
             else { throw Refusal(code: .noVersion) }
         } else if let content = change.content {
             guard case .upload(let upload) = content.source else {
@@ -286,14 +294,25 @@ extension Model {
             .first { $0.committedUpload == [number, actor.user] }
     }
 
+    /// Whether the item is closed to the actor where it is, or where it was before it was trashed.
+    private func isHidden(_ number: UInt64, from root: UInt64) -> Bool {
+        guard actor.user != owner, items[number] != nil else { return false }
+        guard way(up: number).last == 2 else {
+            return way(up: number).last == 1 && role(at: number) == nil
+        }
+        let former = formerWay(up: number)
+        return right(along: former.last == 1 ? former : former + way(up: root)) == nil
+    }
+
     /// Whether the item is in the trash, was deleted below `root`, and may be taken by the actor.
-    private func wasDeleted(_ number: UInt64, in root: UInt64) -> Bool {
+    private func wasDeleted(_ number: UInt64, in root: UInt64, isKnown: Bool = false) -> Bool {
         let (way, former) = (way(up: number), formerWay(up: number))
         guard way.count > 1, way.last == 2, let top = items[way[way.count - 2]],
             former.contains(root)
         else { return false }
         if role(at: number) != nil { return true }
         guard isEditor(right(along: former)?.role) else { return false }
+        if isKnown { return true }
         let deleted = top.trashed?.time ?? 0
         for (depth, step) in former.enumerated() {
             guard let item = items[step] else { return false }

@@ -185,6 +185,7 @@ import Testing
         (Case(send: "POST files/{file_id}/warm"), 200),
         (Case(send: #"POST files/fetch {"ranges":[{"id":"root","version":1,"size":1}]}"#), 200),
         (Case(send: #"POST sync/uploads {"folder":"root","size":0,"digest":"{hash}"}"#), 200),
+        (Case(send: "POST sync/folders {}"), 200),
         (Case(send: #"POST sync/uploads/cancel {"folder":"root"}"#), 200),
         (Case(send: #"POST files/check-hash {"checksum":"{hash}"}"#), 200),
         (Case(send: draw), 200), (Case(send: begin), 200), (Case(before: begin, send: chunk), 204),

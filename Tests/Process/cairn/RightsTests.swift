@@ -77,6 +77,7 @@ import Testing
             GET policies?resource_id={file_id}
             GET search?q=text&folder_id={folder_id}
             GET sync/tree?folder={folder_id}
+            GET sync/deleted?folder={folder_id}
             POST files/{file_id}/warm
             POST files/fetch {"ranges":[{"id":"{file_id}","version":1,"size":5}]}
             """
@@ -229,6 +230,7 @@ import Testing
             GET uploads
             GET records
             POST sync/uploads/cancel {"folder":"root"}
+            POST sync/folders {}
             GET audit
             GET takeout
             GET trash
@@ -285,6 +287,7 @@ import Testing
                     let isRead =
                         request.hasPrefix("GET") || request.contains("check-hash")
                         || request.contains("files/fetch") || request.hasSuffix("/warm")
+                        || request.contains("sync/folders")
                     let managesCredentials =
                         !isRead && !request.contains("blocked-users")
                         && (request.contains(" me/") || request == "POST login/refresh"

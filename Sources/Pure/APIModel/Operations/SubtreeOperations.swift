@@ -152,13 +152,15 @@ extension API {
         package var folders: [WatchedFolder] = []
         package var shareList: String?
         package var wait = 0
+        package var keepsAlive: Bool?
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .defaulted("folders", \.folders).limited(to: 0...10_001),
+            .defaulted("folders", \.folders).limited(to: 0...5_001),
             .optional("share_list", \.shareList, "The `share_list` of the previous answer."),
             .defaulted("wait", \.wait, "The seconds to wait if nothing has changed.")
                 .limited(to: 0...480),
+            .optional("Cairn-Keep-Alive", \.keepsAlive, in: .header, "As for `sync/changes`."),
         ]
     }
 

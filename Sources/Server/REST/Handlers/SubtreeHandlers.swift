@@ -8,7 +8,7 @@ internal import JSON
 // Handlers with which sync clients read a folder.
 extension RESTService {
     static let subtreeRoutes = [
-        Route(getSubtree), Route(listDeletedFiles), Route(watchFolders),
+        Route(getSubtree), Route(listDeletedFiles), Route(responding: watchFolders),
         Route(responding: fetchFiles),
     ]
 
@@ -71,7 +71,8 @@ extension RESTService {
     }
 
     /// A JSON response that begins with a space for every two seconds that `answer` takes.
-    private static func keptAlive(_ answer: @escaping @Sendable () async -> API.Changes) -> Response
+    private static func keptAlive(_ answer: @escaping @Sendable () async -> any APIValue)
+        -> Response
     {
         let headers = [
             HeaderField("Content-Type", "application/json"),
@@ -80,7 +81,7 @@ extension RESTService {
             HeaderField("X-Accel-Buffering", "no"),
         ]
         return .stream(headers: headers) { writer in
-            try await withThrowingTaskGroup(of: API.Changes?.self) { tasks in
+            try await withThrowingTaskGroup(of: (any APIValue)?.self) { tasks in
                 defer { tasks.cancelAll() }
                 tasks.addTask { await answer() }
                 while true {
@@ -88,8 +89,8 @@ extension RESTService {
                         try await Task.sleep(for: .seconds(2))
                         return nil
                     }
-                    if case let changes?? = try await tasks.next() {
-                        return try await writer.write(Array(changes.json.text.utf8))
+                    if case let value?? = try await tasks.next() {
+                        return try await writer.write(Array(value.json.text.utf8))
                     }
                     try await writer.write([UInt8(ascii: " ")])
                 }
@@ -109,22 +110,34 @@ extension RESTService {
         }
     }
 
-    private func watchFolders(_ input: API.WatchFolders, _ call: APICall) async throws
-        -> API.WatchedFolders
-    {
+    private func watchFolders(_ input: API.WatchFolders, _ call: APICall) async throws -> Response {
         let ids = try input.folders.map { try call.item($0.id) }
         let cursors = Dictionary(zip(ids, input.folders.map(\.cursor))) { first, _ in first }
-        if input.wait > 0 { call.releaseRequestSlot() }
-        let found = try await files.watch(
-            cursors, shareList: input.shareList, wait: .seconds(input.wait), for: call.caller,
-            renewal: renewal(of: call))
-        return API.WatchedFolders {
-            ($0.name, $0.shareList) = (found.name, found.fingerprint)
-            $0.shares = found.shares.map { share in
-                API.TreeShare { ($0.id, $0.name) = (share.id.description, share.name) }
-            }
-            $0.changed = zip(ids, input.folders).filter { found.changed.contains($0.0) }.map(\.1.id)
+        if input.wait > 0 {
+            call.releaseRequestSlot()
+            // The client's transfers need its share of memory. The limit on watchers bounds this one.
+            call.bodyMemory = nil
         }
+        let (caller, renewal) = (call.caller, try renewal(of: call))
+        @Sendable func news(within seconds: Int) async throws -> API.WatchedFolders {
+            let found = try await files.watch(
+                cursors, shareList: input.shareList, wait: .seconds(seconds), for: caller,
+                renewal: renewal)
+            return API.WatchedFolders {
+                ($0.name, $0.shareList) = (found.name, found.fingerprint)
+                $0.shares = found.shares.map { share in
+                    API.TreeShare { ($0.id, $0.name) = (share.id.description, share.name) }
+                }
+                $0.changed = zip(ids, input.folders).filter { found.changed.contains($0.0) }.map(
+                    \.1.id)
+            }
+        }
+        guard input.wait > 0, input.keepsAlive == true else {
+            return .json(try await news(within: input.wait))
+        }
+        let first = try await news(within: 0)
+        guard first.changed.isEmpty, first.shareList == input.shareList else { return .json(first) }
+        return Self.keptAlive { (try? await news(within: input.wait)) ?? first }
     }
 
     private func fetchFiles(_ input: API.FetchFiles, _ call: APICall) async throws -> Response {

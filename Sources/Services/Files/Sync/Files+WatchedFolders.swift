@@ -114,7 +114,9 @@ extension Files {
             do {
                 let answer = try await nextChanges(id, cursor, 1, caller)
                 return answer.isEmpty && !answer.hasMore ? answer.cursor : nil
-            } catch is DriveError { return nil }
+            } catch let error as DriveError where error.serviceError.kind != .unavailable {
+                return nil
+            }
         }
         let ends = try await concurrently(groups) { [cursors] ids -> [FolderCursor?] in
             do {

@@ -35,12 +35,12 @@ import Testing
 
     private mutating func send(
         _ changes: [CommitChange], since seen: UInt64 = 0, key: UInt8? = nil, first: UInt32 = 0,
-        of total: UInt32? = nil, reservation: UInt64? = nil
+        of total: UInt32? = nil, reservation: UInt64? = nil, in root: UInt64? = nil
     ) throws -> DriveAnswer {
         keyCount += 1
         let id = key ?? keyCount
         let part = CommitPart(
-            folder: top, sequence: seen, head: FeedPosition(sequence: seen),
+            folder: root ?? top, sequence: seen, head: FeedPosition(sequence: seen),
             changeCount: total ?? UInt32(changes.count), first: first, changes: changes,
             reservation: reservation)
         return try shard.apply(
@@ -151,7 +151,7 @@ import Testing
         shard.actor = Actor(user: 20)
         let files = [earlier, secret, later]
         let answer = try send(files.map { create("\($0)", restoring: $0) })
-        #expect(answer.codes == [nil, nil, nil])
+        #expect(answer.codes == [nil, .forbidden, nil])
         #expect(zip(files, answer.results).map { $0 == $1.item } == [false, false, true])
     }
 
@@ -183,6 +183,127 @@ import Testing
         let answer = try send([copy, create("back", restoring: file)])
         #expect(answer.codes == [access == .certain ? nil : .noVersion, nil])
         #expect((answer.results.last?.item == file) == (access == .certain))
+    }
+
+    @Test(arguments: [
+        "deleted", "deleted with its parent purged", "denied", "denied and deleted", "moved out",
+    ])
+    mutating func `a folder is revived after a deletion, but not after a loss of access`(
+        how: String
+    ) throws {
+        let group = Principal(kind: .group, number: 5)
+        let parent = try shard.folder("parent", in: top)
+        let folder = try shard.folder("folder", in: parent)
+        _ = try shard.done(
+            .grantAccess(GrantAccess(item: .item(top), principal: group, role: .editor)))
+        if how.hasPrefix("denied") {
+            _ = try shard.done(
+                .grantAccess(GrantAccess(item: .item(parent), principal: group, role: .denied)))
+        }
+        if how == "moved out" { _ = try shard.done(.move(folder, to: WellKnownItem.root)) }
+        if how.contains("deleted") { _ = try shard.done(.trash(TrashItem(item: .item(folder)))) }
+        if how.contains("purged") {
+            _ = try shard.done(.trash(TrashItem(item: .item(parent))))
+            _ = try shard.done(.delete(DeleteItem(item: .item(parent))))
+        }
+        shard.actor = Actor(user: 20, groups: [ActorGroup(group: 5)])
+        var change = create("renamed", restoring: folder)
+        change.state?.kind = .folder
+        change.content = nil
+        #expect(try send([change]).codes == [how.hasPrefix("deleted") ? nil : .forbidden])
+    }
+
+    @Test mutating func `a group's editor copies a deleted version only with its digest`() throws {
+        let saved = try #require(try send([create("file")]).results.first?.synced)
+        let group = Principal(kind: .group, number: 5)
+        _ = try shard.done(
+            .grantAccess(GrantAccess(item: .item(top), principal: group, role: .editor)),
+            .trash(TrashItem(item: .item(saved.item))))
+        shard.actor = Actor(user: 20, groups: [ActorGroup(group: 5)])
+        let changes = [nil, FixedBytes<32> { _ in 1 }, saved.digest].map { digest in
+            var change = create("back", restoring: saved.item)
+            change.content = nil
+            change.version = VersionReference(item: saved.item, version: 1)
+            change.sourceDigest = digest
+            return change
+        }
+        let answer = try send(changes)
+        #expect(answer.codes == [.noVersion, .noVersion, nil])
+        let copy = try #require(answer.results.last?.synced)
+        #expect(copy.item != saved.item && copy.digest == saved.digest)
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `an editor revives the file of a deleted folder by reference`(isTeam: Bool) throws
+    {
+        let folder = try shard.folder("folder", in: top)
+        let saved = try #require(try send([create("file")]).results.first?.synced)
+        if isTeam {
+            let manager = TeamManager(user: 19, drive: Shard.drive + 1)
+            let team = SetTeam(
+                drive: Shard.drive, name: "design", firstManager: manager, isClosed: false,
+                changed: 1)
+            #expect(try shard.apply(.setTeam(team)).refused == nil)
+            shard.actor.user = manager.user
+        }
+        let editor = Principal(kind: .user, number: 20)
+        _ = try shard.done(
+            .move(saved.item, to: folder),
+            .grantAccess(
+                GrantAccess(
+                    item: .item(isTeam ? WellKnownItem.root : top), principal: editor, role: .editor
+                )))
+        _ = try shard.done(.trash(TrashItem(item: .item(folder))))
+        shard.actor = Actor(user: 20)
+        var change = create("file", restoring: saved.item)
+        (change.content, change.version) = (nil, VersionReference(item: saved.item, version: 1))
+        change.sourceDigest = saved.digest
+        #expect(try send([change]).results.first?.synced?.item == saved.item)
+    }
+
+    @Test mutating func `a file that is synced by itself can only be saved`() throws {
+        let saved = try #require(try send([create("file")]).results.first?.synced)
+        let (file, editor) = (saved.item, Principal(kind: .user, number: 20))
+        _ = try shard.done(
+            .grantAccess(GrantAccess(item: .item(file), principal: editor, role: .editor)))
+        shard.actor = Actor(user: 20)
+        let removal = try trash(file)
+        var update = create("ignored", size: 2, restoring: file)
+        (update.action, update.revision, update.isJoined) = (.update, removal.revision, true)
+        #expect(try send([removal, create("other")], in: file).codes == [.root, .changed])
+        let items = try send([update, update], in: file).results.compactMap(\.synced)
+        #expect(items.map(\.version) == [2, 3])
+        #expect(items.allSatisfy { $0.parent == file && $0.name == "file" })
+    }
+
+    @Test(arguments: [1, 2, 100] as [UInt32])
+    mutating func `deleted files are listed for those who could see them`(countMax: UInt32) throws {
+        let folder = try shard.folder("folder", in: top)
+        let (inner, closed) = (
+            try shard.folder("inner", in: folder), try shard.folder("closed", in: folder)
+        )
+        let (first, outside) = (try shard.file("a", in: inner), try shard.file("outside"))
+        for (name, parent) in [
+            ("b", inner), ("c", inner), ("z", folder), ("secret", closed), ("kept", top),
+        ] {
+            _ = try shard.file(name, in: parent)
+        }
+        let user = Principal(kind: .user, number: 20)
+        _ = try shard.done(
+            .grantAccess(GrantAccess(item: .item(top), principal: user, role: .viewer)),
+            .grantAccess(GrantAccess(item: .item(closed), principal: user, role: .denied)))
+        for item in [first, outside, folder] {
+            _ = try shard.done(.trash(TrashItem(item: .item(item))))
+        }
+        shard.actor = Actor(user: 20)
+        var (query, names) = (DeletedFilesQuery(folder: top, countMax: countMax), [] as [String])
+        for _ in 0..<20 {
+            guard case .deletedFiles(let page) = try shard.ask(.deletedFiles(query)) else { break }
+            names += page.files.map(\.name)
+            query.position = page.position
+            if page.position == nil { break }
+        }
+        #expect(names.sorted() == ["a", "b", "c", "z"] && query.position == nil)
     }
 
     /// A change that saves a new upload with four pages of 256 chunks.
