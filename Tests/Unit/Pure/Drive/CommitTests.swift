@@ -204,7 +204,7 @@ import Testing
         if how.contains("deleted") { _ = try shard.done(.trash(TrashItem(item: .item(folder)))) }
         if how.contains("purged") {
             _ = try shard.done(.trash(TrashItem(item: .item(parent))))
-            _ = try shard.done(.delete(DeleteItem(item: .item(parent))))
+            _ = try shard.done(.deleteItem(DeleteItem(item: .item(parent))))
         }
         shard.actor = Actor(user: 20, groups: [ActorGroup(group: 5)])
         var change = create("renamed", restoring: folder)
