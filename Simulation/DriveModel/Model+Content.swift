@@ -95,6 +95,7 @@ extension Model {
         version.created = time
         version.isByOwner = actor.user == owner
         version.user = actor.user
+        version.isSymlink = item.type == "inode/symlink"
         item.versions.append(version)
         item.blurHash = nil
     }
@@ -107,12 +108,14 @@ extension Model {
         return (number, item)
     }
 
-    mutating func save(_ save: SaveFile) throws(Refusal) -> DriveResult {
+    mutating func save(_ save: SaveFile, defaultType: String? = nil) throws(Refusal) -> DriveResult
+    {
         var (number, item) = try file(save.item)
         try requireMayReplace(number)
         let version = try take(
             save.content, modified: save.modified ?? time,
             after: save.baseVersion == item.versionLast ? item.versions : [])
+        if item.type == "inode/symlink" { (item.type, item.mode) = (defaultType, nil) }
         guard save.baseVersion == item.versionLast else {
             let device = actor.deviceName ?? "unknown device"
             let name = Self.marked(item.name, "conflicted copy, \(device), \(day)")
@@ -157,6 +160,9 @@ extension Model {
             throw Refusal(code: .noVersion)
         }
         if version.number == item.versionLast { return result(number) }
+        if actor.user == 0, version.isSymlink { throw Refusal(code: .forbidden) }
+        if item.type == "inode/symlink" { (item.type, item.mode) = (nil, nil) }
+        if version.isSymlink { item.type = "inode/symlink" }
         if actor.user != owner { try requireRoom(charge(of: version, after: item.versions[...])) }
         version.isKept = false
         item.modified = version.modified

@@ -17,7 +17,7 @@ extension Model {
             result = try save(
                 SaveFile(
                     item: .item(found), baseVersion: base, content: write.content,
-                    modified: write.modified))
+                    modified: write.modified), defaultType: write.defaultType)
         } else {
             result = try create(
                 CreateItem(

@@ -57,6 +57,7 @@ package struct Model {
         var isByOwner = false
         var user: UInt64 = 0
         var hasManifest = false
+        var isSymlink = false
         /// The upload's number and its user, if a commit made the content from an upload.
         var committedUpload: [UInt64] = []
     }

@@ -59,8 +59,9 @@ def test_only_who_may_create_a_link_in_a_team_may_presign(anna, use, tmp_path):
 
 
 def test_a_guest_stores_no_symbolic_link(anna, use):
-    anna.create_folder("box")
-    assert use(anna, "put_object", Bucket="box", Key="a", ContentType="inode/symlink").status == 403
+    box = anna.create_folder("box")
+    assert use(anna, "put_object", Bucket="box", Key="a", ContentType="inode/symlink").status == 200
+    assert anna.api("GET", f"folders/{box}/children")["items"][0]["mime_type"] != "inode/symlink"
     # Nor may a guest change a link's target.
-    anna.s3().put_object(Bucket="box", Key="a", Body=b"old", ContentType="inode/symlink")
-    assert use(anna, "put_object", Bucket="box", Key="a").status == 403
+    anna.put(box, "link", b"old", kind="inode/symlink")
+    assert use(anna, "put_object", Bucket="box", Key="link").status == 403

@@ -17,6 +17,8 @@ internal import Schema
 //    stop keeping one.
 // 5. Viewers see only the current version, so sharing a file doesn't reveal content that was
 //    removed from it.
+// 6. New content makes a symbolic link a regular file, unless the save states the link's type. A
+//    restored version is a link only if it was saved as one. So text never becomes a link's target.
 extension Transaction {
     // MARK: Contents
 
@@ -72,6 +74,7 @@ extension Transaction {
     /// Makes a version the file's current one. The caller persists the changed entry.
     func setCurrent(_ version: VersionRow, in entry: inout EntryRow) throws(Failure) {
         var version = version
+        version.isSymlink = entry.isSymlink ? true : nil
         version.fee =
             MetadataFee.version(chunkCount: try chunkCount(of: version))
             + MetadataFee.headers(version.headers)
@@ -126,9 +129,10 @@ extension Transaction {
             return result(walk.number, walk.item.name, entry)
         }
         var version = try shared(readableVersion(restore.version, of: walk.number))
+        if isGuest, version.isSymlink == true { throw refusal(.forbidden, item: entry.item) }
         try compare(&version, with: latestVersions(of: entry))
         try chargeRestored(version.byteCountCharged)
-        return try setCurrent(version, of: walk, entry)
+        return try setCurrent(version, of: walk, entry, type: version.linkType)
     }
 
     func keep(_ keep: KeepVersion) throws(Failure) -> DriveResult {
@@ -177,9 +181,10 @@ extension Transaction {
     /// Refuses a guest's change to the content of a symbolic link, because clients would create a
     /// link to the guest's target on their machines.
     func requireMayReplace(_ entry: EntryRow) throws(Failure) {
-        guard actor.user == 0 || actor.isPresigned == true, entry.isSymlink else { return }
-        throw refusal(.forbidden, item: entry.item)
+        if isGuest, entry.isSymlink { throw refusal(.forbidden, item: entry.item) }
     }
+
+    var isGuest: Bool { actor.user == 0 || actor.isPresigned == true }
 
     func editableFile(_ reference: ItemReference) throws(Failure) -> (AncestorWalk, EntryRow) {
         let walk = try visible(reference)
@@ -195,8 +200,7 @@ extension Transaction {
         mode: UInt32? = nil
     ) throws(Failure) -> DriveResult {
         var changed = entry
-        changed.type = type ?? entry.type
-        changed.setMode(mode)
+        changed.setAttributesOfSave(type: type, mode: mode)
         try setCurrent(version, in: &changed)
         changed.user = actor.user
         changed.revision = try record(
@@ -207,7 +211,8 @@ extension Transaction {
     }
 
     func addConflictedCopy(
-        of walk: AncestorWalk, _ original: EntryRow, _ version: VersionRow
+        of walk: AncestorWalk, _ original: EntryRow, _ version: VersionRow, type: String? = nil,
+        mode: UInt32? = nil
     ) throws(Failure) -> DriveResult {
         let device = actor.deviceName ?? "unknown device"
         let marked = Names.conflictedCopy(
@@ -216,6 +221,7 @@ extension Transaction {
         var copy = EntryRow(
             item: takeNumber(), kind: .file, created: time, modified: version.modified,
             user: actor.user, revision: 0, type: original.type, mode: original.mode)
+        copy.setAttributesOfSave(type: type, mode: mode)
         try setCurrent(version, in: &copy)
         // Principals that are denied the original file stay denied its conflicted copy, even after
         // the original is deleted.
@@ -423,4 +429,21 @@ extension Transaction {
         }
         return low
     }
+}
+
+extension EntryRow {
+    static let symlinkType = "inode/symlink"
+
+    /// Stores what a save has stated. A former link keeps neither its type nor its permission bits,
+    /// which allow everything (invariant 6).
+    fileprivate mutating func setAttributesOfSave(type stated: String?, mode statedMode: UInt32?) {
+        if isSymlink { (type, mode) = (nil, nil) }
+        type = stated ?? type
+        setMode(statedMode)
+    }
+}
+
+extension VersionRow {
+    /// The type that restoring this version has to state (invariant 6).
+    var linkType: String? { isSymlink == true ? EntryRow.symlinkType : nil }
 }

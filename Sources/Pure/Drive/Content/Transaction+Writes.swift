@@ -38,18 +38,15 @@ extension Transaction {
                     parent: write.item, name: name, kind: .file, onClash: onClash,
                     modified: write.modified, type: write.type ?? write.defaultType,
                     content: write.content, mode: write.mode))
-        case .file(let walk, var entry):
+        case .file(let walk, let entry):
             try requireMayReplace(entry)
             let version = try version(
                 of: write.content, modified: write.modified ?? time, for: isConflict ? nil : entry)
-            if isConflict {
-                entry.type = write.type ?? entry.type
-                entry.setMode(write.mode)
-                result = try addConflictedCopy(of: walk, entry, version)
-            } else {
-                result = try setCurrent(
-                    version, of: walk, entry, type: write.type, mode: write.mode)
-            }
+            let type = write.type ?? (entry.isSymlink ? write.defaultType : nil)
+            result =
+                try isConflict
+                ? addConflictedCopy(of: walk, entry, version, type: type, mode: write.mode)
+                : setCurrent(version, of: walk, entry, type: type, mode: write.mode)
         }
         if case .upload(let upload) = write.content.source { result.upload = upload.number }
         result.written = try written(result.item ?? 0)

@@ -137,7 +137,7 @@ extension Transaction {
 }
 
 extension EntryRow {
-    /// A symbolic link and a regular file never share a history, because the type isn't versioned.
+    /// A symbolic link and a regular file never become versions of each other by a move or a copy.
     fileprivate func canBeVersion(of other: EntryRow) -> Bool {
         kind == .file && other.kind == .file && !isSymlink && !other.isSymlink
     }

@@ -51,7 +51,7 @@ extension Transaction {
             revision: 0, folder: state.kind == .folder ? .empty : nil)
         entry.setMode(state.mode)
         if state.kind == .file {
-            entry.type = state.isSymbolicLink == true ? Self.symbolicLinkType : state.defaultType
+            entry.type = state.isSymbolicLink == true ? EntryRow.symlinkType : state.defaultType
             guard let version = try version(of: change, state.modified, for: nil, in: folder) else {
                 throw refusal(.noVersion)
             }
@@ -103,14 +103,12 @@ extension Transaction {
             return
         }
         if state.isSymbolicLink == true {
-            type = Self.symbolicLinkType
+            type = EntryRow.symlinkType
         } else if entry.isSymlink {
             type = state.defaultType ?? "application/octet-stream"
         }
         _ = try setCurrent(version, of: walk, entry, type: type, mode: state.mode)
     }
-
-    private static let symbolicLinkType = "inode/symlink"
 
     // MARK: Conditions
 

@@ -107,7 +107,7 @@ extension SyncedItemInfo {
 }
 
 extension EntryRow {
-    var isSymlink: Bool { type?.utf8.count == 13 && type?.lowercased() == "inode/symlink" }
+    var isSymlink: Bool { type?.utf8.count == 13 && type?.lowercased() == Self.symlinkType }
 }
 
 extension [UInt8] {

@@ -69,6 +69,8 @@ extension DAVService {
             file.mediaType = request.header("Content-Type").flatMap { type in
                 type.utf8.count <= 127 && type.utf8.allSatisfy { 32...126 ~= $0 } ? type : nil
             }
+            // Clients send a symbolic link's type with the content that they have read through it.
+            if file.mediaType?.lowercased() == "inode/symlink" { file.mediaType = nil }
             (file.checksum, file.declaredHashes) = try call.checksums()
             file.precondition = try await writePrecondition(of: call)
             let source = BodySource(request: request)

@@ -108,6 +108,9 @@ extension S3Service {
             let modified = content.item?.modified
             upload.modified = modified == source.info.saved ? nil : modified
             (upload.mediaType, upload.headers) = (content.mediaType, content.headers)
+        } else if upload.mediaType == nil, content.mediaType == "inode/symlink" {
+            // Clients set a modification time by such a copy, which must leave a link a link.
+            upload.mediaType = content.mediaType
         }
         guard
             let file = try await files.save(copyOf: content, as: upload, for: call.caller).item?

@@ -15,8 +15,10 @@ enum ObjectMetadata {
         "content-type", "expires",
     ]
     /// For these types, other protocols should see the type that the file's extension implies.
+    /// Clients send a symbolic link's type with the content that they have read through the link.
     private static let genericTypes = [
         "application/octet-stream", "application/x-www-form-urlencoded", "binary/octet-stream",
+        "inode/symlink",
     ]
     private static let typeByteCountMax = 127
 
@@ -28,7 +30,8 @@ enum ObjectMetadata {
                 guard let value = call.contentEncoding else { continue }
                 upload.headers.append(ContentHeader(name: field.name, value: value))
             case "content-type"
-            where !genericTypes.contains(field.value) && field.value.utf8.count <= typeByteCountMax:
+            where !genericTypes.contains(field.value.lowercased())
+                && field.value.utf8.count <= typeByteCountMax:
                 upload.mediaType = field.value
             case let name where name.hasPrefix(userPrefix) || standardNames.contains(name):
                 upload.headers.append(ContentHeader(name: name, value: field.value))

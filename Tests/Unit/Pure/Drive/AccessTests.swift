@@ -320,6 +320,11 @@ import Testing
         write.type = nil
         #expect(try shard.refused(.write(write)) == .forbidden)
         #expect(try shard.refused(ContentTests.save(file, base: 2, content)) == .forbidden)
+        shard.actor = Actor(user: Shard.owner)
+        _ = try shard.done(.write(write))
+        shard.actor = Self.byLink
+        let restore = RestoreVersion(item: .item(file), version: 2)
+        #expect(try shard.refused(.restoreVersion(restore)) == .forbidden)
     }
 
     @Test func `an editor can't grant access below a denial`() throws {
