@@ -24,6 +24,8 @@ extension Limits {
         limits.versionCount = 3
         limits.versionAge = 4 * second
         limits.versionAgeMax = 10 * second
+        // The model doesn't thin out versions, because it can't tell which of them are retained.
+        limits.runGap = 0
         limits.keptVersionCountMax = 2
         limits.grantCountMax = 3
         limits.linkCountMax = 2

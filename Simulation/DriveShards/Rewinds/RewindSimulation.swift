@@ -51,6 +51,7 @@ package final class RewindSimulation {
         (limits.versionCount, limits.versionAge) = (draws.pick([1, 100]), 1)
         limits.rewind.batchCount = draws.pick([2, 5, 1_000])
         limits.rewind.alertCount = 10
+        limits.runGap = 0  // The checks expect a rewind to any time to be exact.
         (self.draws, self.limits) = (draws, limits)
         shard = SimulatedShard(
             1, Drive(limits: limits), AncestorCacheBudget(byteCountMax: 1 << 20), seed: seed)

@@ -61,7 +61,7 @@ def test_only_who_may_create_a_link_in_a_team_may_presign(anna, use, tmp_path):
 def test_a_guest_stores_no_symbolic_link(anna, use):
     box = anna.create_folder("box")
     assert use(anna, "put_object", Bucket="box", Key="a", ContentType="inode/symlink").status == 200
-    assert anna.api("GET", f"folders/{box}/children")["items"][0]["mime_type"] != "inode/symlink"
+    assert anna.items(box)[0]["mime_type"] != "inode/symlink"
     # Nor may a guest change a link's target.
     anna.put(box, "link", b"old", kind="inode/symlink")
     assert use(anna, "put_object", Bucket="box", Key="link").status == 403

@@ -9,6 +9,7 @@ internal import Schema
 //    other users are counted apart, so nobody can stop the owner's uploads.
 // 4. A version's chunk counts once, when the last version of the drive that has it is removed. A
 //    manifest's chunks count as its pages are swept, so its row in the table `doomed` names the maker.
+// 5. Versions that are thinned out count for their user alone, so a busy file stops nobody else.
 extension Transaction {
     /// The kind of user who created a version that has been removed.
     enum VersionCreator: UInt8 {
@@ -28,11 +29,22 @@ extension Transaction {
 
     func abandon(_ byteCount: UInt64, byOwner: Bool) {
         guard byteCount > 0 else { return }
-        var count =
-            abandoned(byOwner: byOwner)
-            ?? AbandonedBytes(byteCount: 0, expires: time + limits.abandonedTime)
-        count.byteCount = min(count.byteCount + byteCount, Limits.driveByteCountMax)
+        let count = adding(byteCount, to: abandoned(byOwner: byOwner))
         if byOwner { drive.abandonedByOwner = count } else { drive.abandonedByOthers = count }
+    }
+
+    /// Counts the bytes of the actor's versions that were thinned out (invariant 5).
+    func abandonThinned(_ byteCount: UInt64) throws(Failure) {
+        let key = keys.recentChanges(of: actor.user)
+        var recent = try row(RecentChangesRow.self, at: key) ?? RecentChangesRow(periods: [])
+        recent.thinned = adding(byteCount, to: running(recent.thinned))
+        try put(recent, at: key)
+    }
+
+    private func adding(_ byteCount: UInt64, to count: AbandonedBytes?) -> AbandonedBytes {
+        AbandonedBytes(
+            byteCount: min((count?.byteCount ?? 0) + byteCount, Limits.driveByteCountMax),
+            expires: count?.expires ?? time + limits.abandonedTime)
     }
 
     /// Counts a removed version's chunks as abandoned bytes, which await garbage collection. Call
@@ -51,7 +63,13 @@ extension Transaction {
 
     /// Refuses an upload if too many bytes were recently left for garbage collection (invariant 2).
     func requireFewAbandoned() throws(Failure) {
-        guard let count = abandoned(byOwner: isOwningAccount),
+        try requireFew(abandoned(byOwner: isOwningAccount))
+        let recent = try row(RecentChangesRow.self, at: keys.recentChanges(of: actor.user))
+        try requireFew(running(recent?.thinned))
+    }
+
+    private func requireFew(_ count: AbandonedBytes?) throws(Failure) {
+        guard let count,
             count.byteCount / Limits.abandonedQuotaCount >= drive.byteCountMax,
             count.byteCount >= limits.abandonedByteCountMin
         else { return }
@@ -60,8 +78,11 @@ extension Transaction {
     }
 
     private func abandoned(byOwner: Bool) -> AbandonedBytes? {
-        let count = byOwner ? drive.abandonedByOwner : drive.abandonedByOthers
-        return isOver(count?.expires) ? nil : count
+        running(byOwner ? drive.abandonedByOwner : drive.abandonedByOthers)
+    }
+
+    private func running(_ count: AbandonedBytes?) -> AbandonedBytes? {
+        isOver(count?.expires) ? nil : count
     }
 
     /// Whether a version still has the chunk, or a manifest page whose deletion will count it as

@@ -87,14 +87,15 @@ extension Transaction {
         return Int(Int32(clamping: (fee - min(fee, base)) / MetadataFee.chunk))
     }
 
-    /// Scans a file's versions from `start`, until it has read `comparedVersionCount` versions that
-    /// lie past `end` too.
-    private func versions(
-        of file: UInt64, beyond start: UInt64, descending: Bool, laterThan end: UInt64
+    /// Scans a file's versions from `start`, until it has read `countMax` versions that lie past
+    /// `end` too. The default is `comparedVersionCount`.
+    func versions(
+        of file: UInt64, beyond start: UInt64, descending: Bool, laterThan end: UInt64,
+        countMax: Int? = nil
     ) throws(Failure) -> [StoredVersion] {
         let prefix = keys.versions(of: file)
         var found: [StoredVersion] = []
-        var countLeft = limits.comparedVersionCount
+        var countLeft = countMax ?? limits.comparedVersionCount
         let key = keys.version(file, start)[prefix.count...]
         try scan(prefix, after: key, descending: descending) { (rest, value) throws(Failure) in
             var reader = KeyReader(rest)

@@ -12,7 +12,7 @@ internal import Schema
 //    or when it is older than a year. The current version and versions that are kept forever always
 //    stay. A version's age counts from when the next one replaced it, so saving over an old file
 //    loses nothing. Each save removes a few expired versions. A sweep removes the rest, at the time
-//    that is stored in the entry and in an aging row.
+//    that is stored in the entry and in an aging row. `Transaction+Thinning` removes some earlier.
 // 4. So a version that an editor overwrites can be restored. Only an owner may delete a version, or
 //    stop keeping one.
 // 5. Viewers see only the current version, so sharing a file doesn't reveal content that was
@@ -36,7 +36,10 @@ extension Transaction {
 
     /// Removes one version of a file. Unless the whole file is removed, the caller must then call
     /// `recharge` to update the quota charges of later versions.
-    func drop(version number: UInt64, of file: UInt64, withItemAt deleted: UInt64? = nil)
+    func drop(
+        version number: UInt64, of file: UInt64, withItemAt deleted: UInt64? = nil,
+        isThinned: Bool = false
+    )
         throws(Failure)
     {
         let version = try storedVersion(number, of: file)
@@ -47,7 +50,7 @@ extension Transaction {
             try dropReferences(chunks, from: key)
         }
         if try !retain(version, number, of: file, withItemAt: deleted) {
-            try dropContent(of: version, by: maker(of: version))
+            try dropContent(of: version, by: isThinned ? nil : maker(of: version))
         }
         if version.isInfected { try setQuarantined(false, number, of: file) }
         if let checksum = version.checksum { try remove(keys.checksum(checksum, file, number)) }
@@ -72,8 +75,11 @@ extension Transaction {
     }
 
     /// Makes a version the file's current one. The caller persists the changed entry.
-    func setCurrent(_ version: VersionRow, in entry: inout EntryRow) throws(Failure) {
+    func setCurrent(_ version: VersionRow, in entry: inout EntryRow, run: UInt64? = nil)
+        throws(Failure)
+    {
         var version = version
+        version.run = run
         version.isSymlink = entry.isSymlink ? true : nil
         version.fee =
             MetadataFee.version(chunkCount: try chunkCount(of: version))
@@ -132,7 +138,7 @@ extension Transaction {
         if isGuest, version.isSymlink == true { throw refusal(.forbidden, item: entry.item) }
         try compare(&version, with: latestVersions(of: entry))
         try chargeRestored(version.byteCountCharged)
-        return try setCurrent(version, of: walk, entry, type: version.linkType)
+        return try setCurrent(version, of: walk, entry, type: version.linkType, isRestore: true)
     }
 
     func keep(_ keep: KeepVersion) throws(Failure) -> DriveResult {
@@ -197,15 +203,17 @@ extension Transaction {
 
     func setCurrent(
         _ version: VersionRow, of walk: AncestorWalk, _ entry: EntryRow, type: String? = nil,
-        mode: UInt32? = nil
+        mode: UInt32? = nil, isRestore: Bool = false
     ) throws(Failure) -> DriveResult {
+        let run = try isRestore ? nil : continuedRun(of: entry)
         var changed = entry
         changed.setAttributesOfSave(type: type, mode: mode)
-        try setCurrent(version, in: &changed)
+        try setCurrent(version, in: &changed, run: run)
         changed.user = actor.user
         changed.revision = try record(
             .content, walk.number, walk.item, version: changed.version)
         try prune(&changed)
+        if let run { try thin(&changed, inRun: run) }
         try replaceEntry(of: walk.number, walk.item, entry, with: changed)
         return result(walk.number, walk.item.name, changed)
     }

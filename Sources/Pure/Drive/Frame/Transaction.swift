@@ -34,7 +34,7 @@ final class Transaction: TypedRows {
     var checked: UInt64?
     /// The job whose result this transaction stores.
     var finishedJob: JobLease?
-    /// Whether an editing session is replacing its own save, which counts for no alert.
+    /// Whether a save is replacing an earlier one of its user, which counts for no alert.
     var isReplacingSave = false
     /// The earliest time for which this command has requested a cleanup sweep.
     var sweepWanted: UInt64?

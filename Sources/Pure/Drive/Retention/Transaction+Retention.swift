@@ -15,6 +15,7 @@ package import Schema
 //    outlasts its contents.
 // 6. One keystroke can replace a whole save of an editing session. So replaced saves have their own
 //    limit, and push nothing out. Beyond that limit, only the later save stays, even on hold.
+//    Versions that are thinned out share this limit, unless the drive is on hold.
 extension Transaction {
     /// How long deleted data is retained.
     var rewindTime: UInt64 { drive.retention?.time ?? 0 }

@@ -137,7 +137,8 @@ extension Rewinder {
                 let empty = Content(source: .small(SmallContent(data: [])))
                 version = try rows.version(of: empty, modified: past.modified, for: entry)
             }
-            _ = try rows.setCurrent(version, of: walk, entry, type: past.type, mode: past.mode)
+            _ = try rows.setCurrent(
+                version, of: walk, entry, type: past.type, mode: past.mode, isRestore: true)
             entry = try rows.entry(of: walk)
         }
         guard !past.hasAttributes(of: entry) else { return nil }

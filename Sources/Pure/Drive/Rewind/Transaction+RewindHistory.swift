@@ -64,7 +64,8 @@ extension Transaction {
     ) throws(Failure) {
         let (key, window) = (keys.recentChanges(of: actor.user), limits.rewind.alertTime)
         let length = window / 5 + 1
-        var periods = try row(RecentChangesRow.self, at: key)?.periods ?? []
+        let recent = try row(RecentChangesRow.self, at: key)
+        var periods = recent?.periods ?? []
         periods.removeAll { max(time, $0.start) - min(time, $0.start) >= window + length }
         if entry.user == actor.user, entry.revision >= periods.first?.sequence ?? .max { return }
         if periods.last.map({ time - min(time, $0.start) >= length }) ?? true {
@@ -76,7 +77,7 @@ extension Transaction {
         }
         let childCount = kind == .trashed ? entry.folder?.childCount ?? 0 : 0
         periods[periods.count - 1].count &+= 1 + UInt64(childCount)
-        try put(RecentChangesRow(periods: periods), at: key)
+        try put(RecentChangesRow(periods: periods, thinned: recent?.thinned), at: key)
         let count = periods.reduce(0) { $0 &+ $1.count }
         guard count >= limits.rewind.alertCount else { return }
         var alert = Alert(kind: .massChange, time: 0)

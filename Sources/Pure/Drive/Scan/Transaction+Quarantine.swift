@@ -62,7 +62,7 @@ extension Transaction {
             version.user = earlier.user
             try compare(&version, with: latestVersions(of: entry))
             drive.byteCountUsed += version.byteCountCharged
-            _ = try setCurrent(version, of: walk, entry, type: version.linkType)
+            _ = try setCurrent(version, of: walk, entry, type: version.linkType, isRestore: true)
             entry = try self.entry(of: walk)
         }
         try remove(version: number, of: walk, entry)

@@ -34,6 +34,7 @@ import Testing
         limits.versionCount = 3
         limits.versionAge = 20 * Shard.second
         limits.versionAgeMax = 60 * Shard.second
+        limits.runGap = 0  // The model doesn't thin out versions.
         limits.keptVersionCountMax = 2
         limits.comparedVersionCount = 2
         limits.comparedPageCount = 1

@@ -1,4 +1,5 @@
 import Drive
+import DriveModel
 import Schema
 import Testing
 
