@@ -12,11 +12,13 @@ internal import Schema
 //    or when it is older than a year. The current version and versions that are kept forever always
 //    stay. A version's age counts from when the next one replaced it, so saving over an old file
 //    loses nothing. Each save removes a few expired versions. A sweep removes the rest, at the time
-//    that is stored in the entry and in an aging row.
+//    that is stored in the entry and in an aging row. `Transaction+Thinning` removes some earlier.
 // 4. So a version that an editor overwrites can be restored. Only an owner may delete a version, or
 //    stop keeping one.
 // 5. Viewers see only the current version, so sharing a file doesn't reveal content that was
 //    removed from it.
+// 6. New content makes a symbolic link a regular file, unless the save states the link's type. A
+//    restored version is a link only if it was saved as one. So text never becomes a link's target.
 extension Transaction {
     // MARK: Contents
 
@@ -34,7 +36,10 @@ extension Transaction {
 
     /// Removes one version of a file. Unless the whole file is removed, the caller must then call
     /// `recharge` to update the quota charges of later versions.
-    func drop(version number: UInt64, of file: UInt64, withItemAt deleted: UInt64? = nil)
+    func drop(
+        version number: UInt64, of file: UInt64, withItemAt deleted: UInt64? = nil,
+        isThinned: Bool = false
+    )
         throws(Failure)
     {
         let version = try storedVersion(number, of: file)
@@ -45,7 +50,7 @@ extension Transaction {
             try dropReferences(chunks, from: key)
         }
         if try !retain(version, number, of: file, withItemAt: deleted) {
-            try dropContent(of: version, by: maker(of: version))
+            try dropContent(of: version, by: isThinned ? nil : maker(of: version))
         }
         if version.isInfected { try setQuarantined(false, number, of: file) }
         if let checksum = version.checksum { try remove(keys.checksum(checksum, file, number)) }
@@ -70,8 +75,12 @@ extension Transaction {
     }
 
     /// Makes a version the file's current one. The caller persists the changed entry.
-    func setCurrent(_ version: VersionRow, in entry: inout EntryRow) throws(Failure) {
+    func setCurrent(_ version: VersionRow, in entry: inout EntryRow, run: UInt64? = nil)
+        throws(Failure)
+    {
         var version = version
+        version.run = run
+        version.isSymlink = entry.isSymlink ? true : nil
         version.fee =
             MetadataFee.version(chunkCount: try chunkCount(of: version))
             + MetadataFee.headers(version.headers)
@@ -126,9 +135,10 @@ extension Transaction {
             return result(walk.number, walk.item.name, entry)
         }
         var version = try shared(readableVersion(restore.version, of: walk.number))
+        if isGuest, version.isSymlink == true { throw refusal(.forbidden, item: entry.item) }
         try compare(&version, with: latestVersions(of: entry))
         try chargeRestored(version.byteCountCharged)
-        return try setCurrent(version, of: walk, entry)
+        return try setCurrent(version, of: walk, entry, type: version.linkType, isRestore: true)
     }
 
     func keep(_ keep: KeepVersion) throws(Failure) -> DriveResult {
@@ -177,9 +187,10 @@ extension Transaction {
     /// Refuses a guest's change to the content of a symbolic link, because clients would create a
     /// link to the guest's target on their machines.
     func requireMayReplace(_ entry: EntryRow) throws(Failure) {
-        guard actor.user == 0 || actor.isPresigned == true, entry.isSymlink else { return }
-        throw refusal(.forbidden, item: entry.item)
+        if isGuest, entry.isSymlink { throw refusal(.forbidden, item: entry.item) }
     }
+
+    var isGuest: Bool { actor.user == 0 || actor.isPresigned == true }
 
     func editableFile(_ reference: ItemReference) throws(Failure) -> (AncestorWalk, EntryRow) {
         let walk = try visible(reference)
@@ -192,22 +203,24 @@ extension Transaction {
 
     func setCurrent(
         _ version: VersionRow, of walk: AncestorWalk, _ entry: EntryRow, type: String? = nil,
-        mode: UInt32? = nil
+        mode: UInt32? = nil, isRestore: Bool = false
     ) throws(Failure) -> DriveResult {
+        let run = try isRestore ? nil : continuedRun(of: entry)
         var changed = entry
-        changed.type = type ?? entry.type
-        changed.setMode(mode)
-        try setCurrent(version, in: &changed)
+        changed.setAttributesOfSave(type: type, mode: mode)
+        try setCurrent(version, in: &changed, run: run)
         changed.user = actor.user
         changed.revision = try record(
             .content, walk.number, walk.item, version: changed.version)
         try prune(&changed)
+        if let run { try thin(&changed, inRun: run) }
         try replaceEntry(of: walk.number, walk.item, entry, with: changed)
         return result(walk.number, walk.item.name, changed)
     }
 
     func addConflictedCopy(
-        of walk: AncestorWalk, _ original: EntryRow, _ version: VersionRow
+        of walk: AncestorWalk, _ original: EntryRow, _ version: VersionRow, type: String? = nil,
+        mode: UInt32? = nil
     ) throws(Failure) -> DriveResult {
         let device = actor.deviceName ?? "unknown device"
         let marked = Names.conflictedCopy(
@@ -216,6 +229,7 @@ extension Transaction {
         var copy = EntryRow(
             item: takeNumber(), kind: .file, created: time, modified: version.modified,
             user: actor.user, revision: 0, type: original.type, mode: original.mode)
+        copy.setAttributesOfSave(type: type, mode: mode)
         try setCurrent(version, in: &copy)
         // Principals that are denied the original file stay denied its conflicted copy, even after
         // the original is deleted.
@@ -423,4 +437,21 @@ extension Transaction {
         }
         return low
     }
+}
+
+extension EntryRow {
+    static let symlinkType = "inode/symlink"
+
+    /// Stores what a save has stated. A former link keeps neither its type nor its permission bits,
+    /// which allow everything (invariant 6).
+    fileprivate mutating func setAttributesOfSave(type stated: String?, mode statedMode: UInt32?) {
+        if isSymlink { (type, mode) = (nil, nil) }
+        type = stated ?? type
+        setMode(statedMode)
+    }
+}
+
+extension VersionRow {
+    /// The type that restoring this version has to state (invariant 6).
+    var linkType: String? { isSymlink == true ? EntryRow.symlinkType : nil }
 }

@@ -113,7 +113,7 @@ extension SyncedItemInfo {
 }
 
 extension EntryRow {
-    var isSymlink: Bool { type?.utf8.count == 13 && type?.lowercased() == "inode/symlink" }
+    var isSymlink: Bool { type?.utf8.count == 13 && type?.lowercased() == Self.symlinkType }
 }
 
 extension [UInt8] {
