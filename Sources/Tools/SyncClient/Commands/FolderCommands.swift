@@ -49,10 +49,7 @@ struct FolderCommands {
             }
         }
         guard Terminal.isInteractive, !settings[Terminal.json] else { return }
-        Terminal.say(
-            count == 0
-                ? "No conflicts.\n"
-                : "Resolve each with `cairn sync conflicts COPY --keep copy|original`.\n")
+        Terminal.say((count == 0 ? "No conflicts." : StatusReport.conflictRemedy) + "\n")
     }
 
     private func reports(for path: String?, waits: Bool) async throws -> [StatusReport] {

@@ -168,11 +168,6 @@ struct SyncService {
     }
 
     private static func systemctl(_ words: String...) -> Bool {
-        let names = ["PATH", "HOME", "XDG_RUNTIME_DIR", "DBUS_SESSION_BUS_ADDRESS"]
-        let variables = names.compactMap { name in
-            unsafe getenv(name).map { "\(name)=\(unsafe String(cString: $0))" }
-        }
-        let command = ["/usr/bin/env", "systemctl", "--user"] + words
-        return HelperProcess.run(command, variables: variables, within: .seconds(30)) == 0
+        runInUserSession(["systemctl", "--user"] + words, within: .seconds(30)) == 0
     }
 }

@@ -6,6 +6,9 @@ internal import World
 /// A folder's status as `cairn sync status --json` prints it and the control socket carries it. The
 /// text for people is derived from the JSON, so both say the same.
 struct StatusReport {
+    static let conflictRemedy =
+        "Resolve each with `cairn sync conflicts COPY --keep copy|original`."
+
     let json: JSONValue
 
     init(json: JSONValue) { self.json = json }

@@ -96,6 +96,7 @@ extension SyncSession {
             of: Event.self, bufferingPolicy: .bufferingOldest(8))
         try Self.onSignal { queue.yield(.signal) }
         output.start(isWatching: isWatching)
+        let desktop = isWatching ? try DesktopNotifier.start(for: self) : nil
         let tasks = [
             Task(executorPreference: lane) { _ = queue.yield(.finished(await work())) },
             Task(executorPreference: lane) { [output, server] in
@@ -105,6 +106,7 @@ extension SyncSession {
                         let status = await engine.status
                         let inFlight = (server as? LoginFollowingServer)?.inFlightByteCount ?? 0
                         output.show(status, inFlightByteCount: inFlight)
+                        desktop?.yield(status)
                     }
                     let pause = max(output.refreshInterval, min(time * 20, .seconds(5)))
                     try? await Task.sleep(for: pause)
@@ -114,6 +116,7 @@ extension SyncSession {
         defer {
             tasks[1].cancel()
             output.end()
+            desktop?.finish()
         }
         var isStopping = false
         for await event in events {
