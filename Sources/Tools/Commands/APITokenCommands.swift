@@ -1,11 +1,11 @@
-internal import APIModel
+package import APIModel
 internal import Client
-internal import CommandLine
+package import CommandLine
 internal import JSON
 internal import World
 
 /// `cairn api-token`: manages the user's own API tokens and sessions.
-struct APITokenCommands {
+package struct APITokenCommands {
     private static let name = Key(required: "name", .string, help: "What the token is for.")
     private static let id = Key(
         required: "id", .string, help: "An ID or a name from `cairn api-token list`.")
@@ -13,7 +13,7 @@ struct APITokenCommands {
     private static let isAdministrative = Key(
         flag: "admin",
         help: "Also read what an administrator or auditor may. Such a token lasts 90 days.")
-    static let confirmation = HelpSection(
+    package static let confirmation = HelpSection(
         "Confirmation, if your login is more than ten minutes old",
         [LoginCommand.password, LoginCommand.code])
 
@@ -51,7 +51,7 @@ struct APITokenCommands {
     let settings: Settings
     private let client: APIClient
 
-    init(_ settings: Settings) throws {
+    package init(_ settings: Settings) throws {
         self.settings = settings
         client = try APIClient(FileCommands.login(settings))
     }
@@ -112,7 +112,7 @@ struct APITokenCommands {
 
     /// Sends the request. If the server demands a recent login, asks for the password first.
     @discardableResult
-    func call<Operation: APIOperation>(_ request: Operation) throws -> Operation.Output {
+    package func call<Operation: APIOperation>(_ request: Operation) throws -> Operation.Output {
         do { return try client.call(request) } catch let error as APIClient.Refused
             where error.code == "confirmation_required"
         {}

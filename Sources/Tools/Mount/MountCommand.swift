@@ -10,6 +10,7 @@ package enum MountCommand {
         "cache", .byteCount(1_000_000...1 << 60), default: 20_000_000_000,
         help: "The disk space for files that were read. Files that are kept always, and changes "
             + "that aren't uploaded yet, don't count.", reach: .flag)
+    private static let options = [HelpSection("Options", [cache])]
 
     package static let command = Command(
         "mount", summary: "Show the drive as a folder whose files are downloaded when read.",
@@ -22,10 +23,16 @@ package enum MountCommand {
             Example(
                 "cairn mount ~/Photos --remote /Photos --cache 5GB", "One folder, small cache."),
             Example("cairn mount ~/Secret --remote /Secret", "After `cairn vault unlock /Secret`."),
+            Example("cairn mount service install ~/Cairn", "Mount it now, and at every login."),
         ],
-        arguments: [folder], sections: [HelpSection("Options", [cache])] + SyncOptions.pairing,
+        arguments: [folder], sections: options + SyncOptions.pairing,
+        commands: [
+            SyncService.command(for: .mount, options: options) { folder, settings in
+                try MountPoint(path: folder).prepare()
+                return settings.source(of: cache) == .default ? [] : ["--cache=\(settings[cache])"]
+            }
+        ],
         action: CommandAction { settings in
-            try MountPoint.checkSystem()
             try MountPoint(path: settings[folder]).prepare()
             let session = try SyncSession(folder: settings[folder], kind: .mount, settings)
             try await RunningMount(session, cacheByteCountMax: settings[cache]).run()

@@ -17,7 +17,7 @@ struct MountPoint: Sendable {
     }
 
     /// Explains what this system lacks for a mount, if anything.
-    static func checkSystem() throws {
+    private static func checkSystem() throws {
         guard unsafe access("/dev/fuse", F_OK) == 0 else {
             throw SyncClientError(
                 "/dev/fuse is missing; run `sudo modprobe fuse`, or start the container with "
@@ -34,6 +34,7 @@ struct MountPoint: Sendable {
 
     /// Removes the mount that a killed process has left, and creates the folder if it is missing.
     func prepare() throws {
+        try Self.checkSystem()
         // The kernel may answer `stat` from its cache, but always passes `statvfs` on.
         var status = statvfs()
         if unsafe statvfs(path, &status) != 0, [ENOTCONN, ECONNABORTED].contains(errno) {

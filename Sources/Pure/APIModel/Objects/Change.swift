@@ -70,6 +70,9 @@ extension API {
     }
 
     package struct Device: APIObject {
+        /// An API token whose name ends like this is revoked when the device is removed.
+        package static func tokenNameSuffix(id: String) -> String { "-device-\(id)" }
+
         package var id = ""
         package var name = ""
         package var type = ""

@@ -141,7 +141,9 @@ extension API {
     package struct RemoveDevice: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "devices/{device_id}", "Remove a device.", access: .write)
+            .delete, "devices/{device_id}",
+            "Remove a device, and revoke the API tokens whose names end in `-device-ID`.",
+            access: .write)
 
         package var device = ""
 

@@ -117,6 +117,9 @@ extension RESTService {
             throw HTTPError(
                 status: 404, code: "no_device", message: "\(input.device) is not a device id")
         }
+        // The tokens go first, so that a failure leaves the device in the list for another attempt.
+        try await authenticator.revokeAPITokens(
+            endingIn: API.Device.tokenNameSuffix(id: String(device, radix: 16)), for: call.caller)
         try await files.removeDevice(device, for: call.caller)
         return API.NoContent()
     }

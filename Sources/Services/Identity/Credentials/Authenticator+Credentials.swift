@@ -132,6 +132,18 @@ extension Authenticator {
             .revokeAccountToken(revoke), from: .user(caller), request: caller.request)
     }
 
+    /// Revokes the API tokens whose names end in `suffix`. If there are any, it needs a recent login.
+    package func revokeAPITokens(endingIn suffix: String, for caller: Caller) async throws {
+        var caller = caller
+        // The idempotency key belongs to the change that follows.
+        caller.request = nil
+        for token in try await listTokens(for: caller) where token.kind == .apiToken {
+            guard token.name.hasSuffix(suffix), let id = token.id else { continue }
+            try await requireRecentLogin(of: caller)
+            try await revokeToken(id, for: caller)
+        }
+    }
+
     // MARK: Confirmation
 
     /// Checks all factors again, so that the session's login counts as recent.

@@ -170,7 +170,7 @@ struct FolderCommands {
 
     func forget() async throws {
         var (state, pairing, _) = try wholeFolder()
-        try SyncService(pairing.folder).remove(settings)
+        try SyncService(pairing.folder, kind: pairing.kind).remove(settings)
         guard try ControlSocketClient(state) == nil else {
             throw SyncClientError(
                 "\(pairing.path) is in use; end that `cairn \(pairing.kind)` process, then try again"

@@ -3,51 +3,67 @@ internal import Client
 internal import CommandLine
 internal import Commands
 internal import Glibc
+internal import Sync
 
-/// The API token of one folder's service. A login wouldn't do, because its session expires.
+/// The API token of one folder's service. A login wouldn't do, because its session expires. The
+/// token's name ties it to the folder's device, so the server revokes it when that is unlinked.
 struct ServiceToken {
     static let variable = "CAIRN_SERVICE_TOKEN"
 
     /// The token of this process, if it is a service.
     static var current: String? { unsafe getenv(variable).map { unsafe String(cString: $0) } }
 
-    let name: String
-    private let settings: Settings
-
-    init(of state: StateFolder, _ settings: Settings) {
-        name = "sync-\(hostName.prefix(32))-\(state.key.prefix(8))"
-        self.settings = settings
-    }
+    let settings: Settings
 
     /// Whether the saved login never expires, like one through the browser.
     var isLoginLasting: Bool {
-        let tokens = try? RESTSyncServer.withClient(FileCommands.login(settings)) {
+        (try? tokens())?.contains { $0.isCurrent && $0.kind == .program } ?? false
+    }
+
+    /// False if the server says that the pairing's device has no token.
+    func mayExist(for pairing: Pairing) -> Bool {
+        (try? tokens())?.contains { $0.name == Self.name(for: pairing) } ?? true
+    }
+
+    /// Asks for the password if the login isn't recent.
+    func create(for pairing: Pairing, in state: StateFolder) throws -> String {
+        let login = try FileCommands.login(settings)
+        let devices = try RESTSyncServer.withClient(login) { try $0.call(API.ListDevices()).items }
+        var pairing = pairing
+        // A device that was unlinked must be listed again, so that the next unlinking ends its token.
+        if !devices.contains(where: { $0.id == pairing.deviceID }) {
+            pairing.deviceID = try RESTSyncServer.registerDevice(
+                named: pairing.deviceName, of: pairing.folder.names.last, login)
+            try state.save(pairing)
+        }
+        return try APITokenCommands(settings)
+            .call(API.CreateToken { $0.name = Self.name(for: pairing) }).token
+    }
+
+    /// The token logs itself out, which needs no recent login.
+    func revoke(_ token: String, of pairing: Pairing) {
+        do {
+            var login = try FileCommands.login(settings)
+            // The user may have logged in to another server since, which must not get the token.
+            if login.digest != pairing.loginDigest { try pairing.verify(login) }
+            login.token = token
+            do {
+                _ = try RESTSyncServer.withClient(login) { try $0.call(API.LogOut()) }
+            } catch let error as ServerError where error.kind == .unauthenticated {}
+        } catch {
+            let command = "cairn api-token revoke \(Self.name(for: pairing))"
+            Terminal.say(
+                Terminal.escaped("To revoke the service's token, run `\(command)`.") + "\n")
+        }
+    }
+
+    private func tokens() throws -> [API.Token] {
+        try RESTSyncServer.withClient(FileCommands.login(settings)) {
             try $0.call(API.ListTokens()).items
         }
-        return tokens?.contains { $0.isCurrent && $0.kind == .program } ?? false
     }
 
-    /// Tells the user how to do it if the server refuses, or can't be reached.
-    func revoke() {
-        do {
-            try RESTSyncServer.withClient(FileCommands.login(settings)) { client in
-                for old in try client.call(API.ListTokens()).items where old.name == name {
-                    _ = try client.call(API.RevokeToken { $0.token = old.id })
-                }
-            }
-        } catch {
-            Terminal.say("To revoke the service's token, run `cairn api-token revoke \(name)`.\n")
-        }
-    }
-
-    /// Revokes the earlier tokens of this name. Nil if the server refuses, as it does some minutes
-    /// after the login, or can't be reached.
-    func create() -> String? {
-        try? RESTSyncServer.withClient(FileCommands.login(settings)) { client in
-            let earlier = try client.call(API.ListTokens()).items.filter { $0.name == name }
-            let token = try client.call(API.CreateToken { $0.name = name }).token
-            for old in earlier { _ = try? client.call(API.RevokeToken { $0.token = old.id }) }
-            return token
-        }
+    private static func name(for pairing: Pairing) -> String {
+        "\(pairing.kind)-\(hostName.prefix(32))" + API.Device.tokenNameSuffix(id: pairing.deviceID)
     }
 }

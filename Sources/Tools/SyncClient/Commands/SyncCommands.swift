@@ -79,18 +79,7 @@ package enum SyncCommands {
         control("forget", "Unpair a folder, and keep its files.", folder) {
             try await $0.forget()
         },
-        Command(
-            group: "service", summary: "Sync a folder in the background, with systemd.",
-            commands: [
-                Command(
-                    "install", summary: "Install and start a systemd user unit for a folder.",
-                    arguments: [folder], sections: SyncOptions.pairing,
-                    action: CommandAction { try SyncService.install($0) }),
-                Command(
-                    "remove", summary: "Stop and remove a folder's unit, and keep its files.",
-                    arguments: [folder], sections: [FileCommands.connection],
-                    action: CommandAction { try SyncService.remove($0) }),
-            ]),
+        SyncService.command(for: .sync),
     ]
 
     private static func control(

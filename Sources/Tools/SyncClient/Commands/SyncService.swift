@@ -1,24 +1,59 @@
 internal import Client
-internal import CommandLine
-internal import Commands
+package import CommandLine
+package import Commands
 internal import Glibc
 internal import JSON
 internal import Platform
 internal import World
 
-/// The systemd user unit that runs `cairn sync` for one folder.
-struct SyncService {
+/// The systemd user unit that runs `cairn sync` or `cairn mount` for one folder.
+package struct SyncService {
     private let folder: RealPath
+    private let kind: Pairing.Kind
     private let state: StateFolder
     private let configHome: RealPath
     private let name: String
 
-    init(_ folder: RealPath) throws {
-        self.folder = folder
+    init(_ folder: RealPath, kind: Pairing.Kind) throws {
+        (self.folder, self.kind) = (folder, kind)
         state = try StateFolder(of: folder)
         configHome = try RealPath(xdgFolder("XDG_CONFIG_HOME", default: ".config"))
         let label = (folder.names.last ?? "").filter { $0.isASCII && ($0.isLetter || $0.isNumber) }
-        name = "cairn-sync-\(label.prefix(32))-\(state.key.prefix(8)).service"
+        name = "cairn-\(kind)-\(label.prefix(32))-\(state.key.prefix(8)).service"
+    }
+
+    /// The subcommand `service`. A kind may have `options` of its own. `prepare` runs while the unit
+    /// is stopped, checks the folder, and returns those options as flags.
+    package static func command(
+        for kind: Pairing.Kind, options: [HelpSection] = [],
+        prepare: @escaping @Sendable (_ folder: String, Settings) throws -> [String] = { _, _ in []
+        }
+    ) -> Command<CommandAction> {
+        let folder = SyncCommands.folder
+        return Command(
+            group: "service", summary: "Run `cairn \(kind)` in the background, with systemd.",
+            commands: [
+                Command(
+                    "install", summary: "Install and start a systemd user unit for a folder.",
+                    arguments: [folder],
+                    sections: options + SyncOptions.pairing + [APITokenCommands.confirmation],
+                    action: CommandAction {
+                        try Self(RealPath($0[folder]), kind: kind).install($0, prepare)
+                    }),
+                Command(
+                    "remove", summary: "Stop and remove a folder's unit, and keep its files.",
+                    arguments: [folder], sections: [FileCommands.connection],
+                    action: CommandAction { settings in
+                        let service = try Self(RealPath(settings[folder]), kind: kind)
+                        guard try service.remove(settings) else {
+                            throw SyncClientError(
+                                "no \(kind) service is installed for \(service.folder)")
+                        }
+                        settings.say(
+                            Terminal.escaped("Removed \(service.unitPath)"),
+                            object([("done", .boolean(true))]))
+                    }),
+            ])
     }
 
     private var unitFolder: String { "\(configHome)/systemd/user" }
@@ -28,74 +63,80 @@ struct SyncService {
     /// A token goes into this private file, because a unit's own variables aren't secret.
     private var secretsPath: String { state.path + "/service.env" }
 
-    static func install(_ settings: Settings) throws {
-        let service = try SyncService(RealPath(settings[SyncCommands.folder]))
-        let isInstalled = RealPath(resolved: service.unitPath).exists
-        if isInstalled { _ = systemctl("stop", service.name) }
+    private var savedToken: String? {
+        let prefix = ServiceToken.variable + "="
+        guard let text = try? SmallFile.text(at: secretsPath), text.hasPrefix(prefix) else {
+            return nil
+        }
+        return String(text.dropFirst(prefix.count).prefix { $0 != "\n" })
+    }
+
+    private func install(_ settings: Settings, _ prepare: (String, Settings) throws -> [String])
+        throws
+    {
+        let isInstalled = RealPath(resolved: unitPath).exists
+        if isInstalled { _ = Self.systemctl("stop", name) }
         let tokenNote: String
         do {
+            let flags = try prepare(folder.description, settings)
             // Pairing now shows mistakes to the user, instead of in the journal.
-            _ = try SyncSession(folder: service.folder.description, kind: .sync, settings)
+            let session = try SyncSession(folder: folder.description, kind: kind, settings)
+            defer { withExtendedLifetime(session) {} }
             let secret: String?
-            (secret, tokenNote) = service.chooseSecret(settings)
-            try service.write(settings, secret: secret)
+            (secret, tokenNote) = chooseSecret(for: session.pairing, settings)
+            try write(settings, flags: flags, secret: secret)
         } catch {
-            if isInstalled { _ = systemctl("start", service.name) }
+            if isInstalled { _ = Self.systemctl("start", name) }
             throw error
         }
         let isStarted =
-            systemctl("daemon-reload") && systemctl("enable", service.unitPath)
-            && systemctl("restart", service.name)
+            Self.systemctl("daemon-reload") && Self.systemctl("enable", unitPath)
+            && Self.systemctl("restart", name)
         let next =
             isStarted
-            ? "It is running; `journalctl --user -u \(service.name)` shows its log. To keep it "
+            ? "It is running; `journalctl --user -u \(name)` shows its log. To keep it "
                 + "running while you are logged out, run `loginctl enable-linger`."
             : "It could not be started, probably because there is no systemd user session. It "
                 + "starts at your next login. To start it now, run `loginctl enable-linger`, then "
-                + "`systemctl --user start \(service.name)`. Without systemd, have your init "
-                + "system run `cairn sync \(service.folder.quoted)`."
+                + "`systemctl --user start \(name)`. Without systemd, have your init "
+                + "system run `cairn \(kind) \(folder.quoted)`."
         settings.say(
             Terminal.escaped(
-                "Installed \(service.unitPath)\n\(next)\(tokenNote)", keepingLines: true),
-            object([("unit", .string(service.unitPath)), ("started", .boolean(isStarted))]))
+                "Installed \(unitPath)\n\(next)\(tokenNote)", keepingLines: true),
+            object([("unit", .string(unitPath)), ("started", .boolean(isStarted))]))
     }
 
     /// The unit's secret variable, and a line that tells the user about it.
-    private func chooseSecret(_ settings: Settings) -> (secret: String?, note: String) {
+    private func chooseSecret(for pairing: Pairing, _ settings: Settings) -> (
+        secret: String?, note: String
+    ) {
         if let token = settings[FileCommands.token] { return ("CAIRN_TOKEN=\(token)\n", "") }
-        let own = ServiceToken(of: state, settings)
-        if let token = own.create() {
-            return (
-                "\(ServiceToken.variable)=\(token)\n",
-                "\nIt uses the new API token \(own.name), which doesn't expire."
-            )
-        }
-        if let old = try? SmallFile.text(at: secretsPath), old.hasPrefix(ServiceToken.variable) {
-            return (old, "")
+        let own = ServiceToken(settings: settings)
+        if let old = savedToken {
+            if own.mayExist(for: pairing) { return ("\(ServiceToken.variable)=\(old)\n", "") }
+            own.revoke(old, of: pairing)
         }
         if own.isLoginLasting { return (nil, "\nIt uses your login, until you log out.") }
-        return (
-            nil,
-            "\nWarning: it will stop when your login expires. To give it a lasting API token, run "
-                + "`cairn login`, and then this command again within ten minutes."
-        )
-    }
-
-    static func remove(_ settings: Settings) throws {
-        let service = try SyncService(RealPath(settings[SyncCommands.folder]))
-        guard try service.remove(settings) else {
-            throw SyncClientError("no service is installed for \(service.folder)")
+        do {
+            return (
+                "\(ServiceToken.variable)=\(try own.create(for: pairing, in: state))\n",
+                "\nIt uses a new API token, which opens only files, and lasts until you unlink this device."
+            )
+        } catch {
+            return (
+                nil,
+                "\nWarning: it will stop when your login expires, because it got no API token (\(error)). Run "
+                    + "`cairn login`, and then this command again within ten minutes."
+            )
         }
-        settings.say(
-            Terminal.escaped("Removed \(service.unitPath)"), object([("done", .boolean(true))]))
     }
 
     /// Returns false if the unit isn't installed.
     @discardableResult func remove(_ settings: Settings) throws -> Bool {
         guard RealPath(resolved: unitPath).exists else { return false }
         _ = Self.systemctl("disable", "--now", name)
-        if (try? SmallFile.text(at: secretsPath))?.hasPrefix(ServiceToken.variable) == true {
-            ServiceToken(of: state, settings).revoke()
+        if let savedToken, let pairing = try state.pairing() {
+            ServiceToken(settings: settings).revoke(savedToken, of: pairing)
         }
         for path in [linkPath, unitPath, secretsPath] {
             guard unsafe unlink(path) == 0 || errno == ENOENT else {
@@ -106,7 +147,7 @@ struct SyncService {
         return true
     }
 
-    private func write(_ settings: Settings, secret: String?) throws {
+    private func write(_ settings: Settings, flags: [String], secret: String?) throws {
         var variables = [
             "XDG_CONFIG_HOME=\(configHome)", "XDG_STATE_HOME=\(try RealPath(StateFolder.home))",
         ]
@@ -124,13 +165,14 @@ struct SyncService {
             try SmallFile.write(secret, to: secretsPath)
             environment.append("EnvironmentFile=" + secretsPath.replacing("%", with: "%%"))
         }
-        let arguments = (["sync", folder.description] + SyncOptions.flags(from: settings))
+        let arguments =
+            ([kind.rawValue, folder.description] + flags + SyncOptions.flags(from: settings))
             .map { Self.quoted($0).replacing("$", with: "$$") }
         let title = Terminal.escaped(folder.description).replacing("%", with: "%%")
         let unit = """
-            # Written by `cairn sync service install`, which replaces it when it is run again.
+            # Written by `cairn \(kind) service install`, which replaces it when it is run again.
             [Unit]
-            Description=Cairn sync (\(title))
+            Description=Cairn \(kind) (\(title))
             StartLimitIntervalSec=0
 
             [Service]
