@@ -2,9 +2,16 @@ package import CommandLine
 
 /// What a command does with its parsed options.
 package struct CommandAction: Sendable {
-    package let run: @Sendable (Settings) async throws -> Void
+    package let run: @Sendable (Settings, LocalItemFinder) async throws -> Void
 
-    package init(_ run: @escaping @Sendable (Settings) async throws -> Void) { self.run = run }
+    package init(_ run: @escaping @Sendable (Settings) async throws -> Void) {
+        self.run = { settings, _ in try await run(settings) }
+    }
+
+    /// The program supplies the finder, because the module that knows synced folders imports this one.
+    init(withLocalPaths run: @escaping @Sendable (Settings, LocalItemFinder) async throws -> Void) {
+        self.run = run
+    }
 }
 
 /// The commands that use the REST API, in the order of the help text.

@@ -79,13 +79,13 @@ struct SharingCommands {
         Command(
             "link", summary: "Create a public link, which works without an account.",
             examples: [Example("cairn link /photos --expires 7d", "Prints the link's address.")],
-            arguments: [FileCommands.one],
+            arguments: [FileCommands.remoteOrLocal],
             sections: [
                 HelpSection(
                     "Options", [permission, expires, linkPassword, downloads, uploadSize, uploads]),
                 FileCommands.connection,
             ],
-            action: CommandAction { try SharingCommands($0).makeLink() }),
+            action: CommandAction(withLocalPaths: { try SharingCommands($0).makeLink($1) })),
         Command(
             "shared", summary: "List what others share with you, or you with them.",
             discussion:
@@ -109,10 +109,10 @@ struct SharingCommands {
         }
     }
 
-    func makeLink() throws {
-        let path = settings[FileCommands.one]
+    func makeLink(_ findLocal: LocalItemFinder) throws {
+        let path = settings[FileCommands.remoteOrLocal]
         try FileCommandError.cannot("create a link to \"\(path)\"") {
-            try makeLink(to: client.item(at: path))
+            try makeLink(to: FileCommands.item(settings, client, findLocal))
         }
     }
 

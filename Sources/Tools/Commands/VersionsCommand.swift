@@ -28,19 +28,19 @@ enum VersionsCommand {
         discussion: "The column `quota` shows the bytes that earlier versions don't hold already. "
             + "Only an owner may delete a version, or let a kept one expire.",
         examples: [Example("cairn versions plan.txt --keep 3", "Version 3 never expires.")],
-        arguments: [FileCommands.one],
+        arguments: [FileCommands.remoteOrLocal],
         sections: [
             HelpSection("Options", [restore, keep, unkeep, delete]), FileCommands.connection,
-        ], action: CommandAction { try run($0) })
+        ], action: CommandAction(withLocalPaths: { try run($0, $1) }))
 
-    private static func run(_ settings: Settings) throws {
+    private static func run(_ settings: Settings, _ findLocal: LocalItemFinder) throws {
         guard [restore, keep, unkeep, delete].count(where: { settings[$0] != nil }) <= 1 else {
             throw FileCommandError("use only one of --restore, --keep, --unkeep and --delete")
         }
         let client = try FileCommands.client(settings)
-        let path = settings[FileCommands.one]
+        let path = settings[FileCommands.remoteOrLocal]
         try FileCommandError.cannot("access the versions of \"\(path)\"") {
-            let file = try client.item(at: path).id
+            let file = try FileCommands.item(settings, client, findLocal).id
             if let number = settings[restore] {
                 let request = API.RestoreVersion { ($0.file, $0.version) = (file, "\(number)") }
                 return settings.say("", try client.call(request).json)

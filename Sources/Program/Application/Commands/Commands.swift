@@ -23,7 +23,7 @@ enum Subcommand: Sendable {
         case .initCluster: try await makeCluster(settings)
         case .key(let command): try command.run(settings)
         case .disk(let command): try command.run(settings)
-        case .client(let action): try await action.run(settings)
+        case .client(let action): try await action.run(settings, syncedItemID)
         case .admin(let job): try await job.run(settings, with: LocalNodes())
         case .standby(let action): try await StandbyCommands(settings: settings).run(action)
         case .completion(let shell): Terminal.put(program.completion(for: shell))
