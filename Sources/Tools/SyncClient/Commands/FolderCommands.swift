@@ -49,10 +49,7 @@ struct FolderCommands {
             }
         }
         guard Terminal.isInteractive, !settings[Terminal.json] else { return }
-        Terminal.say(
-            count == 0
-                ? "No conflicts.\n"
-                : "Resolve each with `cairn sync conflicts COPY --keep copy|original`.\n")
+        Terminal.say((count == 0 ? "No conflicts." : StatusReport.conflictRemedy) + "\n")
     }
 
     private func reports(for path: String?, waits: Bool) async throws -> [StatusReport] {
@@ -196,7 +193,7 @@ struct FolderCommands {
 
     func forget() async throws {
         var (state, pairing, _) = try wholeFolder()
-        try SyncService(pairing.folder).remove(settings)
+        try SyncService(pairing.folder, kind: pairing.kind).remove(settings)
         guard try ControlSocketClient(state) == nil else {
             throw SyncClientError(
                 "\(pairing.path) is in use; end that `cairn \(pairing.kind)` process, then try again"
