@@ -81,8 +81,12 @@ extension MountStore {
                 data.activeWriteCount -= 1
                 markWritten(inode)
             }
+            let growth = min(bytes.count, offset + bytes.count - data.byteCount)
             let count = try retryingAfterEviction {
-                try monitor.unlocked { try unsafe file.writeSome(bytes, at: offset) }
+                try monitor.unlocked {
+                    if handle.isUserWriter { try cache.checkSpace(for: growth) }
+                    return try unsafe file.writeSome(bytes, at: offset)
+                }
             }
             if count > 0 { data.byteCount = max(data.byteCount, offset + count) }
             return count
@@ -182,6 +186,14 @@ extension MountStore {
             }
             guard data.byteCount > 0 else {
                 startEmpty(inode)
+                continue
+            }
+            guard try fitsOnDisk(inode) else {
+                guard !usage.garbage.isEmpty else {
+                    warn("cannot change \"\(inode.path)\": the whole file doesn't fit on the disk")
+                    throw Errno(ENOSPC)
+                }
+                try collectGarbage()
                 continue
             }
             let all = data.all

@@ -143,7 +143,8 @@ extension MountStore {
     /// The local disk's size, and the space that writes can use after evictions.
     package func space() throws -> DiskSpace {
         var space = try cache.space()
-        space.freeByteCount += try locked { usage.byteCount }
+        let evictable = try locked { usage.byteCount }
+        space.freeByteCount = max(0, space.freeByteCount + evictable - cache.floorByteCount)
         return space
     }
 

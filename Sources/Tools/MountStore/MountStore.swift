@@ -81,6 +81,7 @@ package final class MountStore: @unchecked Sendable {
     {
         (self.server, self.clock, self.settings) = (server, clock, settings)
         cache = try CacheFolder(path: folder + "/cache")
+        if try cache.spareByteCount() < -cache.floorByteCount / 2 { cache.releaseReserve() }
         table = try InodeTable(path: folder + "/inodes.db")
         inodes = try table.load()
         try Self.rollBack(inodes.values, table, cache)

@@ -9,12 +9,16 @@ final class CacheFolder: Sendable {
     private static let separateSyncCountMax = 16
 
     let path: String
+    /// Content leaves this much of the disk free, so that the databases can still be written.
+    let floorByteCount: Int
     private let folder: Descriptor
+    private var reservePath: String { path + ".reserve" }
 
     init(path: String) throws {
         if unsafe mkdir(path, 0o700) != 0, errno != EEXIST { throw Errno(errno) }
         self.path = path
         folder = try Descriptor(path, flags: O_RDONLY | O_DIRECTORY)
+        floorByteCount = min(64 << 20, try Self.space(of: folder).byteCount / 20)
     }
 
     func open(_ number: Int64, creating: Bool) throws -> Descriptor {
@@ -57,7 +61,31 @@ final class CacheFolder: Sendable {
         try folder.call { fsync($0) }
     }
 
-    func space() throws -> DiskSpace {
+    func space() throws -> DiskSpace { try Self.space(of: folder) }
+
+    /// The free space above the floor, which may be negative. Some file systems report no size.
+    func spareByteCount() throws -> Int {
+        try floorByteCount == 0 ? .max / 2 : space().freeByteCount - floorByteCount
+    }
+
+    func checkSpace(for byteCount: Int) throws {
+        guard try byteCount <= 0 || byteCount <= spareByteCount() else { throw Errno(ENOSPC) }
+    }
+
+    /// Sets space aside, because other programs may fill the disk, and the table must be written
+    /// before content can be freed.
+    func makeReserve() throws {
+        let byteCount = min(floorByteCount, 16 << 20)
+        guard unsafe access(reservePath, F_OK) != 0, try spareByteCount() >= 2 * byteCount else {
+            return
+        }
+        let file = try Descriptor(reservePath, flags: O_WRONLY | O_CREAT)
+        if file.use({ posix_fallocate($0, 0, byteCount) }) != 0 { releaseReserve() }
+    }
+
+    func releaseReserve() { unsafe unlink(reservePath) }
+
+    private static func space(of folder: Descriptor) throws -> DiskSpace {
         var status = statvfs()
         try folder.call { unsafe fstatvfs($0, &status) }
         return DiskSpace(

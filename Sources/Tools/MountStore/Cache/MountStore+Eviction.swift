@@ -33,7 +33,16 @@ extension MountStore {
             // Syncing a file that is being read would slow its download down.
             try recordCachedRanges { $0.handles.isEmpty || $0.keepMode == .always }
             try syncTable()
+            try monitor.unlocked(cache.makeReserve)
         }
+    }
+
+    /// Whether the rest of a file fits on the disk, if all other files are evicted.
+    func fitsOnDisk(_ inode: Inode) throws -> Bool {
+        guard let data = inode.data else { return true }
+        let missing = data.byteCount - data.cached.byteCount - data.download.ranges.byteCount
+        return try missing <= 0
+            || missing <= cache.spareByteCount() + usage.byteCount - inode.chargedByteCount
     }
 
     /// Updates the cache's accounts after a file's data, use or mode has changed. It also starts
@@ -121,7 +130,7 @@ extension MountStore {
         data.generation += 1
         save(inode)
         applyKeepMode(inode)
-        try syncTable(keepingLock: true)
+        try syncTableToFreeSpace(keepingLock: true)
         let file = try cache.open(data.number, creating: false)
         for hole in holes.ranges { try file.punchHole(hole) }
     }
@@ -132,12 +141,17 @@ extension MountStore {
         guard !numbers.isEmpty else { return }
         usage.garbage = []
         do {
-            try syncTable()
+            try syncTableToFreeSpace()
         } catch {
             usage.garbage += numbers
             throw error
         }
         monitor.unlocked { numbers.forEach(cache.remove) }
+    }
+
+    private func syncTableToFreeSpace(keepingLock: Bool = false) throws {
+        if (try? commit()) == nil { cache.releaseReserve() }
+        try syncTable(keepingLock: keepingLock)
     }
 
     /// Makes cached ranges durable and then saves them. It releases the lock meanwhile.

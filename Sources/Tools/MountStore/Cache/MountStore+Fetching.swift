@@ -40,7 +40,10 @@ extension MountStore {
     private static let confirmationLifetime = Duration.seconds(30)
     private static let retryDelay = Duration.milliseconds(250)
 
-    var readAheadByteCountMax: Int { min(32 << 20, settings.cacheByteCountMax / 4) }
+    /// The window must fit into the cache, and on a small disk.
+    var readAheadByteCountMax: Int {
+        min(32 << 20, settings.cacheByteCountMax / 4, max(1 << 20, 4 * cache.floorByteCount))
+    }
 
     /// Waits until `range` is cached, or the file has other data. The caller must pin the range.
     /// It also starts to fetch the range `ahead`. It releases the lock while it waits.
@@ -236,6 +239,7 @@ extension MountStore {
             piece.hash == nil || piece.hash == SyncItem.Content(of: bytes).digest
         else { throw OtherContent() }
         let write = {
+            try self.cache.checkSpace(for: bytes.count)
             try self.cache.open(piece.data.number, creating: true)
                 .write(bytes, at: piece.range.lowerBound)
         }
@@ -279,7 +283,7 @@ extension MountStore {
         (fetches.isOffline, fetches.lastMessage) = (false, "")
     }
 
-    private func noteFailure(_ error: any Error, for data: FileData) {
+    func noteFailure(_ error: any Error, for data: FileData) {
         let kind = (error as? ServerError)?.kind
         let isBlocked = kind == .infected || kind == .scanPending
         data.download.chunks = nil

@@ -112,6 +112,7 @@ extension MountStore {
                 inode.isQueuedForPrefetch = false
                 continue
             }
+            if (try? fitsOnDisk(inode)) == false { noteFailure(Errno(ENOSPC), for: data) }
             if let failure = data.download.failure,
                 clock.now() - failure.time < Self.prefetchRetryDelay
             {
