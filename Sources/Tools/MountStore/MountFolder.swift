@@ -123,11 +123,8 @@ package final class MountFolder: OnDemandFolder {
         try run {
             guard 0..<1 << 60 ~= source.item.content.byteCount else { throw Errno(EFBIG) }
             let inode = try create(path, mode: S_IFREG | mode_t(source.item.mode & 0o777))
-            inode.modified = source.item.modified
-            inode.data = FileData(
-                number: store.tick().nanosecondsSince1970, of: FileVersion(source))
-            store.indexSource(of: inode)
-            store.applyKeepMode(inode)
+            inode.isWritable = source.isWritable
+            store.makePlaceholder(inode, of: FileVersion(source), modified: source.item.modified)
         }
     }
 
@@ -135,6 +132,22 @@ package final class MountFolder: OnDemandFolder {
         try? run {
             guard let data = inode(with: identity)?.data, !data.isDirty else { return nil }
             return data.source?.content
+        }
+    }
+
+    package func source(of identity: FileIdentity) -> (id: SyncID, version: UInt64)? {
+        try? run {
+            guard let data = inode(with: identity)?.data, !data.isComplete else { return nil }
+            return data.source.map { ($0.id, $0.number) }
+        }
+    }
+
+    package func setWritable(_ isWritable: Bool, for identity: FileIdentity) {
+        try? run {
+            guard let inode = inode(with: identity), inode.isWritable != isWritable else { return }
+            inode.isWritable = isWritable
+            store.save(inode)
+            store.invalidateAttributes(of: inode)
         }
     }
 

@@ -24,11 +24,18 @@ extension MountStore {
         try locked {
             let inode = try visibleInode(number)
             _ = try data(of: inode)
-            if flags & O_TRUNC != 0 {
+            let isWriter = flags & O_ACCMODE != O_RDONLY
+            if isWriter || flags & O_TRUNC != 0 { try checkWritable(inode) }
+            let handle = open(inode, isUserWriter: isWriter)
+            guard flags & O_TRUNC != 0 else { return handle }
+            do {
                 try truncate(inode, to: 0) { false }
-                report(inode.name, in: inode.parent)
+            } catch {
+                release(handle)
+                throw error
             }
-            return open(inode, isUserWriter: flags & O_ACCMODE != O_RDONLY)
+            report(inode.name, in: inode.parent)
+            return handle
         }
     }
 
@@ -73,6 +80,7 @@ extension MountStore {
     ) throws -> Int {
         try locked {
             let inode = handle.inode
+            if handle.isUserWriter { try checkWritable(inode) }
             let data = try makeDirty(inode, isAbandoned)
             let file = try descriptor(of: data)
             markWritten(inode)

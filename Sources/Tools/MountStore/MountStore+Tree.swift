@@ -29,6 +29,14 @@ extension MountStore {
         return inode
     }
 
+    /// Gives a new, empty file the content of a version on the server.
+    func makePlaceholder(_ inode: Inode, of source: FileVersion, modified: WallTime) {
+        inode.modified = modified
+        inode.data = FileData(number: tick().nanosecondsSince1970, of: source)
+        indexSource(of: inode)
+        applyKeepMode(inode)
+    }
+
     func remove(_ name: [UInt8], in folder: Inode, isFolder: Bool, by author: Author) throws {
         let inode = try child(name, of: folder)
         try checkRemovable(inode, isFolder: isFolder)
@@ -75,12 +83,12 @@ extension MountStore {
         if let modified { inode.modified = modified }
         markChanged(inode)
         report(inode.name, in: inode.parent)
-        if author == .engine, inode.entries != nil, let parent = inode.parent {
-            onEngineChange?(inode.name, parent)
-        }
-        if author == .engine, inode.isRoot || inode.lookupCount > 0 {
-            invalidations.add(.attributes(inode.number))
-        }
+        if author == .engine { invalidateAttributes(of: inode) }
+    }
+
+    func invalidateAttributes(of inode: Inode) {
+        if inode.entries != nil, let parent = inode.parent { onEngineChange?(inode.name, parent) }
+        if inode.isRoot || inode.lookupCount > 0 { invalidations.add(.attributes(inode.number)) }
     }
 
     /// Keeps the files that a vault's listings need, so that its folders can be listed offline.

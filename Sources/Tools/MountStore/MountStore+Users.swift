@@ -88,6 +88,7 @@ extension MountStore {
         try locked {
             let folder = try visibleInode(folder)
             guard !isPrivate(name, in: folder) else { throw Errno(ENOENT) }
+            try checkWritable(child(name, of: folder), folder)
             try remove(name, in: folder, isFolder: isFolder, by: .user)
         }
     }
@@ -107,6 +108,8 @@ extension MountStore {
             let (folder, newFolder) = (try visibleInode(folder), try visibleInode(newFolder))
             guard !isPrivate(name, in: folder) else { throw Errno(ENOENT) }
             try checkAllowed(newName, in: newFolder)
+            let other = newFolder.entries?[newName]
+            try checkWritable(child(name, of: folder), folder, newFolder, other)
             try rename(name, in: folder, to: newName, in: newFolder, mode: mode, by: .user)
             // The kernel may have moved the entry of an item that the engine had just replaced.
             for (folder, name) in [(folder, name), (newFolder, newName)]
@@ -124,6 +127,7 @@ extension MountStore {
         try locked {
             let inode = try inode(number)
             guard inode.hasWriter || !inode.isHidden else { throw Errno(ESTALE) }
+            try checkWritable(inode)
             if let byteCount {
                 // The handle tells the engine that the file is being written.
                 let handle = open(inode, isUserWriter: true)
@@ -161,6 +165,11 @@ extension MountStore {
         return inode
     }
 
+    /// Refuses a change that the server would refuse. The kernel's own check lets root pass.
+    func checkWritable(_ inodes: Inode?...) throws {
+        guard inodes.allSatisfy({ $0?.isWritable != false }) else { throw Errno(EACCES) }
+    }
+
     private func reference(_ inode: Inode) -> Attributes {
         inode.lookupCount += 1
         return inode.attributes
@@ -172,6 +181,7 @@ extension MountStore {
             throw Errno(EPERM)
         }
         try checkAllowed(name, in: folder)
+        try checkWritable(folder)
         return try create(name, in: folder, mode: mode, by: .user)
     }
 

@@ -66,6 +66,12 @@ package protocol OnDemandFolder: SyncFolder {
     /// Reports that the server has the content that the file had at `changeTime`. If the file is
     /// unchanged since, the folder may evict its bytes.
     func markSynced(_ identity: FileIdentity, changeTime: WallTime, as source: ServerItem)
+    /// The version that a placeholder stands for. Nil if the file was written, or if the folder has
+    /// all its bytes.
+    func source(of identity: FileIdentity) -> (id: SyncID, version: UInt64)?
+    /// Tells whether the server accepts changes to an item, so that the folder can refuse those of
+    /// users. An item is writable until this call or `createPlaceholder` says otherwise.
+    func setWritable(_ isWritable: Bool, for identity: FileIdentity)
 
     /// Starts to fetch the files whose content comes from one of these remote items, wherever the
     /// files are now. Nil stands for all items.

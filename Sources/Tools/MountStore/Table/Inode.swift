@@ -42,6 +42,12 @@ final class Inode: @unchecked Sendable {
     var name: [UInt8] = []
     /// Nil means that the mode is inherited.
     var ownKeepMode: KeepMode?
+    /// Whether the server accepts changes to the item.
+    var isWritable = true
+    /// While a save is unfinished, this is the modification time that the file had before it.
+    var modifiedBeforeSave: WallTime?
+    /// Whether the file holds the id of a vault's folder that was renamed in this mount.
+    var isIDOfRenamedFolder = false
 
     /// Only folders have entries, only files have data, and only symbolic links have a target.
     let entries: FolderEntries?
@@ -93,9 +99,11 @@ final class Inode: @unchecked Sendable {
         return .auto
     }
 
+    /// A read-only item shows no write permission, because the kernel answers `access` from that.
     var attributes: Attributes {
         Attributes(
-            number: number, mode: mode, byteCount: data?.byteCount ?? target.count,
+            number: number, mode: isWritable ? mode : mode & ~0o222,
+            byteCount: data?.byteCount ?? target.count,
             modified: modified, changed: changed, isLinked: isLinked)
     }
 

@@ -25,6 +25,12 @@ final class InodeTable {
                     source_id INTEGER, source_version INTEGER, source_size INTEGER,
                     source_digest BLOB)
                 """)
+            // The tables of earlier releases lack these columns.
+            var columns: Set<String> = []
+            try database.run("PRAGMA table_info(inodes)") { columns.insert($0.text(1)) }
+            for column in ["read_only", "before_save", "renamed"] where !columns.contains(column) {
+                try database.execute("ALTER TABLE inodes ADD COLUMN \(column) INTEGER")
+            }
             // A row without bytes gives the size that the cache file `data` returns to.
             try database.execute(
                 "CREATE TABLE IF NOT EXISTS undo (data INTEGER, position INTEGER, bytes BLOB)")
@@ -55,7 +61,7 @@ final class InodeTable {
             for inode in inodes {
                 if inode.isLinked {
                     try database.run(
-                        "REPLACE INTO inodes VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+                        "REPLACE INTO inodes VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
                         Self.values(inode))
                 } else {
                     try database.run(
@@ -119,6 +125,9 @@ final class InodeTable {
             .text(data?.durable.text ?? ""),
             value(source?.id.rawValue), value(source?.number), value(source?.content.byteCount),
             .blob(source?.content.digest.array ?? []),
+            .integer(inode.isWritable ? 0 : 1),
+            value(inode.modifiedBeforeSave?.nanosecondsSince1970),
+            .integer(inode.isIDOfRenamedFolder ? 1 : 0),
         ]
     }
 
@@ -132,6 +141,10 @@ final class InodeTable {
         inode.changed = WallTime(nanosecondsSince1970: row.integer(6))
         inode.ownKeepMode = KeepMode(rawValue: Int32(truncatingIfNeeded: row.integer(7)))
         inode.target = row.blob(8)
+        inode.isWritable = row.integer(17) == 0
+        inode.modifiedBeforeSave =
+            row.isNull(18) ? nil : WallTime(nanosecondsSince1970: row.integer(18))
+        inode.isIDOfRenamedFolder = row.integer(19) != 0
         guard !row.isNull(9) else { return inode }
 
         let data = FileData(number: row.integer(9), replacing: nil)

@@ -42,6 +42,7 @@ extension MountedVault {
             prepare(name, in: directory)
             try list(directory)
             guard let entry = directory.entries[name] else { throw Errno(ENOENT) }
+            try checkWritable(entry, in: directory)
             let storage = try checkRemovable(entry, isFolder: isFolder)
             try store.atomically {
                 if let storage { try removeStorage(storage) }
@@ -92,6 +93,8 @@ extension MountedVault {
         guard !new.directory.lineage.contains(where: { $0.anchor === payload }) else {
             throw Errno(EINVAL)
         }
+        try checkWritable(entry, in: directory)
+        try checkWritable(other, in: new.directory)
         let emptied = try other.flatMap { try checkRemovable($0, isFolder: entry.kind == .folder) }
         try store.atomically {
             if let emptied { try removeStorage(emptied) }
@@ -112,6 +115,14 @@ extension MountedVault {
         try noteChange(to: entry, of: new.spelling, in: new.directory)
         // The kernel may have moved the entry of an item that the engine had just replaced.
         if payload.lookupCount == 0 { invalidate(new.plain, in: new.directory) }
+    }
+
+    /// Checks a folder, and all parts of one of its items.
+    private func checkWritable(_ entry: VaultEntry?, in directory: VaultDirectory) throws {
+        let inner = entry.flatMap { directories[$0.payload.number] }
+        try store.checkWritable(
+            list(directory), entry?.payload, entry?.payload.parent,
+            inner.flatMap { try? storage(of: $0) })
     }
 
     // MARK: Adding
@@ -141,6 +152,7 @@ extension MountedVault {
         return try store.withNewData(contents + new.files, isDurable: isDurable) { files in
             let storage = try list(new.directory)
             guard new.directory.entries[new.plain] == nil else { throw Errno(code) }
+            try checkWritable(nil, in: new.directory)
             let payload = try store.atomically {
                 if kind == .folder {
                     try makeStorage(for: id, mode: mode, backup: files[1], below: storage)

@@ -40,6 +40,7 @@ extension MountedVault {
         _ handle: OpenFile, _ bytes: UnsafeRawBufferPointer, at offset: Int, isAbandoned: () -> Bool
     ) throws -> Int {
         guard offset < Self.fileByteCountMax else { throw Errno(EFBIG) }
+        try store.locked { try store.checkWritable(handle.inode) }
         let copy = unsafe [UInt8](bytes)
         try reportingDamage(of: handle, to: "write") {
             try file(of: handle).write(copy, at: offset, handle, isAbandoned)
@@ -116,10 +117,11 @@ extension MountedVault {
     {
         guard directories[inode.number] == nil else { throw Errno(EISDIR) }
         _ = try store.data(of: inode)
+        let isWriter = flags & O_ACCMODE != O_RDONLY || flags & O_TRUNC != 0
+        if isWriter { try store.checkWritable(inode) }
         let file = openFiles[inode.number] ?? VaultFile(inode, in: store, key: key, isNew: isNew)
         openFiles[inode.number] = file
         file.handleCount += 1
-        let isWriter = flags & O_ACCMODE != O_RDONLY || flags & O_TRUNC != 0
         return (store.open(inode, isUserWriter: isWriter), file)
     }
 

@@ -197,7 +197,7 @@ package final class MountedVault: MountedTree, @unchecked Sendable {
         let storage = try? storage(of: directory)
         var attributes = (storage ?? directory.anchor).attributes
         (attributes.number, attributes.byteCount) = (directory.number, 0)
-        attributes.mode = storage?.mode ?? S_IFDIR | 0o755
+        attributes.mode = storage?.attributes.mode ?? S_IFDIR | 0o755
         return attributes
     }
 
