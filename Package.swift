@@ -166,7 +166,8 @@ let package = Package(
         module(
             "MountStore", in: "Tools",
             uses: [
-                "Chunking", "CLinux", "CLinuxFiles", "Crypto", "Descriptors", "Names", "Reconcile",
+                "Chunking", "CLinux", "CLinuxFiles", "Crypto", "Descriptors", "IgnoreRules",
+                "Names", "Reconcile",
                 "SQLite", "Sync", "Vault", "World",
             ]),
         module(

@@ -43,7 +43,10 @@ internal import World
         }
         unsafe self.native = native
         requests.run { [self] in
-            _ = unsafe cairn_fuse_serve(self.native, Self.threadCountMax)
+            let code = unsafe cairn_fuse_serve(self.native, Self.threadCountMax)
+            // A connection that was aborted leaves a dead mount, in which files may be open.
+            var status = statvfs()
+            if code == 0, unsafe statvfs(mountPoint.path, &status) == 0 { store.closeAllFiles() }
             isMounted.store(false, ordering: .relaxed)
             onUnmount()
         }

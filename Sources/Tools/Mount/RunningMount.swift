@@ -37,6 +37,7 @@ struct RunningMount {
             store = try MountStore(
                 folder: folder, server: session.server, clock: SystemClock.shared,
                 settings: settings)
+            try store.setAsideUnfinishedSaves(deviceName: session.pairing.deviceName)
         } catch {
             throw SyncClientError(
                 "cannot open the mount's state in \(folder): \(error). If it is damaged, move that "

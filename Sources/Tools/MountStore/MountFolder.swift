@@ -154,12 +154,21 @@ package final class MountFolder: OnDemandFolder {
     package func markSynced(_ identity: FileIdentity, changeTime: WallTime, as item: ServerItem) {
         try? run {
             let source = FileVersion(item)
+            guard let inode = inode(with: identity), let data = inode.data else { return }
             // A rename or a new mode since `changeTime` doesn't matter, but a write does.
-            guard let inode = inode(with: identity), let data = inode.data,
-                data.written <= changeTime, data.activeWriteCount == 0,
-                data.byteCount == source.content.byteCount, data.isDirty || data.source != source
+            guard data.written <= changeTime, data.activeWriteCount == 0 else {
+                guard data.isDirty, data.source != source else { return }
+                // If the new save is cut off, an older version must not return.
+                store.unindexSource(of: inode)
+                data.source = source
+                return store.save(inode)
+            }
+            guard data.byteCount == source.content.byteCount, data.isDirty || data.source != source
             else { return }
             if data.isDirty {
+                // The file may still be open. A crash must not undo what the server has.
+                if data.undo != nil { try store.table.removeUndoRecords(of: data.number) }
+                (data.undo, inode.modifiedBeforeSave) = (nil, nil)
                 (data.isDirty, data.cached) = (false, ByteRanges(data.all))
                 data.generation += 1
                 store.unflushed.remove(data.number)
@@ -205,7 +214,7 @@ package final class MountFolder: OnDemandFolder {
     }
 
     private func open(_ inode: Inode) throws -> OpenFile {
-        _ = try store.data(of: inode)
+        guard try store.data(of: inode).undo?.isTorn != true else { throw Errno(EIO) }
         return store.open(inode, isUserWriter: false)
     }
 

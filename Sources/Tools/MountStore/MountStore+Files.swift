@@ -4,13 +4,16 @@ internal import World
 
 /// An open file. The handle stays on one inode and version, even if the name is replaced.
 ///
-/// `@unchecked Sendable`: the store's lock protects `readAhead`.
+/// `@unchecked Sendable`: the store's lock protects all mutable properties.
 package final class OpenFile: @unchecked Sendable {
     let inode: Inode
     let isUserWriter: Bool
     /// Whether the kernel may keep the pages that it cached while the file was open before.
     package let keepsPages: Bool
     var readAhead = ReadAhead()
+    var lastWrite: Instant?
+    /// Whether a user has called `fsync` on the file since it was opened.
+    var wasSynced = false
 
     init(_ inode: Inode, isUserWriter: Bool) {
         (self.inode, self.isUserWriter) = (inode, isUserWriter)
@@ -84,6 +87,12 @@ extension MountStore {
             let data = try makeDirty(inode, isAbandoned)
             let file = try descriptor(of: data)
             markWritten(inode)
+            // The engine uploads an open file that has been quiet, and must hear when that ends.
+            let now = clock.now()
+            if handle.lastWrite.map({ now - $0 >= .seconds(1) }) ?? true {
+                report(inode.name, in: inode.parent)
+            }
+            handle.lastWrite = now
             data.activeWriteCount += 1
             defer {
                 data.activeWriteCount -= 1
@@ -120,9 +129,10 @@ extension MountStore {
             if inode.data?.isDirty == true { save(inode) }
             report(inode.name, in: inode.parent)
         }
+        if !inode.handles.contains(where: \.isUserWriter) { finishSave(of: inode) }
+        applyKeepMode(inode)
         guard inode.handles.isEmpty else { return }
         inode.data?.descriptor = nil
-        applyKeepMode(inode)
         freeIfUnused(inode)
     }
 
@@ -174,6 +184,7 @@ extension MountStore {
     }
 
     private func startEmpty(_ inode: Inode) {
+        beginSave(of: inode)
         let data = FileData(number: tick().nanosecondsSince1970, replacing: inode.data?.source)
         replaceData(of: inode, with: data)
         markWritten(inode)
@@ -212,6 +223,7 @@ extension MountStore {
                 try monitor.unlocked { try cache.sync([data.number]) }
             }
             guard inode.data === data, !data.isDirty else { continue }
+            beginSave(of: inode)
             markDirty(inode, data)
         }
     }

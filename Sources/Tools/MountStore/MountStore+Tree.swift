@@ -40,6 +40,7 @@ extension MountStore {
     func remove(_ name: [UInt8], in folder: Inode, isFolder: Bool, by author: Author) throws {
         let inode = try child(name, of: folder)
         try checkRemovable(inode, isFolder: isFolder)
+        if author == .user { rememberPredecessor(inode) }
         folder.entries?.remove(name)
         entryChanged(name, in: folder, by: author)
         unlink(inode, by: author)
@@ -67,7 +68,9 @@ extension MountStore {
                 try checkRemovable(other, isFolder: inode.entries != nil)
                 inode.ownKeepMode = inode.ownKeepMode ?? other.ownKeepMode
                 unlink(other, by: author)
+                finishSave(of: inode)
             }
+            if author == .user { rememberPredecessor(inode) }
             folder.entries?.remove(name)
             entryChanged(name, in: folder, by: author)
         }
@@ -108,6 +111,9 @@ extension MountStore {
     private func link(_ inode: Inode, as name: [UInt8], in folder: Inode, by author: Author) {
         (inode.parent, inode.name) = (folder, name)
         folder.entries?.insert(inode)
+        if author == .user, inode.ownKeepMode == nil {
+            inode.ownKeepMode = predecessor(of: inode)?.keepMode
+        }
         noteName(of: inode)
         markChanged(inode)
         entryChanged(name, in: folder, by: author)

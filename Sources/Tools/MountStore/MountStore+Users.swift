@@ -80,6 +80,7 @@ extension MountStore {
             }
             let inode = try createForUser(name, in: folder, mode: S_IFREG | mode & 0o7777)
             let handle = open(inode, isUserWriter: flags & O_ACCMODE != O_RDONLY)
+            beginSave(of: inode)
             return (reference(inode), handle)
         }
     }
@@ -141,7 +142,12 @@ extension MountStore {
 
     /// Makes an item's content and attributes durable, along with all names.
     package func sync(_ number: UInt64) throws {
-        try locked { try sync(inode(number)) }
+        try locked {
+            let inode = try inode(number)
+            for handle in inode.handles { handle.wasSynced = true }
+            finishSave(of: inode)
+            try sync(inode)
+        }
     }
 
     /// The local disk's size, and the space that writes can use after evictions.

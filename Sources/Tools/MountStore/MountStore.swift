@@ -51,7 +51,7 @@ package final class MountStore: @unchecked Sendable {
 
     private(set) var inodes: [UInt64: Inode]
     let root: Inode
-    private var lastNumber: UInt64
+    private(set) var lastNumber: UInt64
     private var lastTick: Int64
     private(set) var isClosed = false
 
@@ -65,6 +65,8 @@ package final class MountStore: @unchecked Sendable {
     /// The cache files with writes of users or of the engine that may not be durable.
     var unflushed: Set<Int64> = []
 
+    /// The files that users have just taken from their paths.
+    var predecessors: [String: Predecessor] = [:]
     var usage = CacheUsage()
     var fetches = Fetches()
     var events = FolderEvents()

@@ -42,6 +42,7 @@ package protocol MountedTree: AnyObject, Sendable {
     /// Runs while a program waits in `close`, whereas the kernel releases the handle later.
     func flush(_ handle: OpenFile) throws
     func close(_ handle: OpenFile)
+    func closeAllFiles()
     func sync(_ number: UInt64) throws
 
     func space() throws -> DiskSpace

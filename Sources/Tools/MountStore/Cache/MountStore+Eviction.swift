@@ -21,6 +21,8 @@ extension MountStore {
     /// Frees space, makes changes durable and retries downloads. Call it about once a second.
     package func maintain() throws {
         try locked {
+            let now = clock.now()
+            predecessors = predecessors.filter { $1.expiry > now }
             retryFailedPrefetches()
             prefetch()
             try finishRescues()
@@ -54,7 +56,10 @@ extension MountStore {
             case .always: if !data.isComplete { usage.prefetch.add(inode) }
             case .online where inode.handles.isEmpty && !data.isInUse && !data.cached.isEmpty:
                 return evict(inode)
-            case .online, .auto: charge = data.cached.byteCount
+            case .online, .auto:
+                // The next write to an uploaded file that is still open must work offline.
+                let isBeingWritten = inode.handles.contains { $0.lastWrite != nil }
+                charge = isBeingWritten ? 0 : data.cached.byteCount
             }
         }
         usage.byteCount += charge - inode.chargedByteCount

@@ -24,7 +24,7 @@ enum UndoRecord {
 //
 // As in SQLite's rollback journal, old bytes are recorded before they are overwritten, and the next
 // start restores them unless the writes were committed. The rollback needs no key. The engine takes
-// a file with uncommitted writes for open, and so never uploads it.
+// a file with uncommitted writes for open. If it uploads the file all the same, that commits them.
 //
 // These calls take the lock. The caller must make only one at a time for each file.
 extension MountStore {
@@ -88,6 +88,7 @@ extension MountStore {
             let old = try withNewData([bytes], isDurable: isDurable) { new in
                 let old = try data(of: inode)
                 try commit()
+                beginSave(of: inode)
                 new[0].source = old.source
                 replaceData(of: inode, with: new[0])
                 markWritten(inode)

@@ -32,6 +32,7 @@ extension MountedVault {
                 name, in: folder, mode: S_IFREG | mode & 0o7777, target: [],
                 ifTaken: flags & O_EXCL == 0 ? ESTALE : EEXIST)
             let inode = try store.inode(attributes.number)
+            defer { store.beginSave(of: inode) }
             return (attributes, try open(file: inode, flags: flags, isNew: true).handle)
         }
     }

@@ -58,6 +58,8 @@ extension MountedVault {
         try? store.locked { if isCommitted { release(handle) } else { unclosed.append(handle) } }
     }
 
+    package func closeAllFiles() { store.closeAllFiles() }
+
     package func sync(_ number: UInt64) throws {
         try store.locked { openFiles[number] }?.commit(isSyncing: true)
         // A folder needs only the table, which the root's call syncs as well as any.

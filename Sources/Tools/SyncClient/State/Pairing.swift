@@ -19,7 +19,7 @@ package struct Pairing: Equatable, Sendable {
     /// The fingerprint of the key, once the folder has been mounted as a vault.
     var vault: String?
     var deviceID = ""
-    var deviceName = ""
+    package var deviceName = ""
     /// The options of the last run. Commands that sync briefly, such as `confirm`, use them too.
     var mergesText = true
     var upLimit: Int?
