@@ -40,6 +40,7 @@ extension MountStore {
     func remove(_ name: [UInt8], in folder: Inode, isFolder: Bool, by author: Author) throws {
         let inode = try child(name, of: folder)
         try checkRemovable(inode, isFolder: isFolder)
+        onRemoval?(inode, author)
         if author == .user { rememberPredecessor(inode) }
         folder.entries?.remove(name)
         entryChanged(name, in: folder, by: author)
@@ -70,6 +71,7 @@ extension MountStore {
                 unlink(other, by: author)
                 finishSave(of: inode)
             }
+            if newFolder.isHidden { onRemoval?(inode, author) }
             if author == .user { rememberPredecessor(inode) }
             folder.entries?.remove(name)
             entryChanged(name, in: folder, by: author)

@@ -74,6 +74,8 @@ package final class MountStore: @unchecked Sendable {
     private var hasNewEvents = false
     /// Runs under the lock when the engine changes an entry, or the attributes of a subfolder.
     var onEngineChange: ((_ name: [UInt8], _ folder: Inode) -> Void)?
+    /// Runs under the lock before an item is removed, or is moved into the engine's folder.
+    var onRemoval: ((Inode, Author) -> Void)?
     /// The messages that are logged when the current call ends.
     private var warnings: [String] = []
 

@@ -41,6 +41,9 @@ extension APIClient {
             var shown = "the entry id:\(entry.id)"
             do {
                 let parts = try parts(of: entry)
+                // A rename that has lost a conflict leaves an entry that stands for no item.
+                let isEmpty = parts.keys.allSatisfy { $0 == VaultNames.longNameFile }
+                if entry.kind == .folder, isEmpty { continue }
                 let file = VaultNames.isShortened(entry.name) ? parts[VaultNames.longNameFile] : nil
                 let name = try folder.tree.names.name(
                     ofEntry: entry.name,

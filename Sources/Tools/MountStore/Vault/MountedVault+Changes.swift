@@ -118,6 +118,31 @@ extension MountedVault {
         if payload.lookupCount == 0 { invalidate(new.plain, in: new.directory) }
     }
 
+    /// Stores a conflicted copy under the name that the mount shows, so that other programs can read
+    /// it and its original. All mounts make the same change. It releases the lock meanwhile.
+    func giveOwnEntry(to payload: Inode, in directory: VaultDirectory) throws {
+        prepare(directory)
+        try list(directory)
+        guard let (name, entry) = directory.entries.first(where: { $1.payload === payload }),
+            VaultLayout.Name(name) == nil  // A name that doesn't decrypt is shown as it is stored.
+        else { return }
+        let new = try newName(name, in: directory.number)
+        try store.withNewData(new.files, isDurable: true) { files in
+            let storage = try list(directory)
+            guard directory.entries[name]?.payload === payload, let wrapper = payload.parent else {
+                return
+            }
+            try checkWritable(entry, in: directory)
+            try store.atomically {
+                let place = try makePlace(for: entry.kind, named: new, files.first, in: storage)
+                try store.rename(
+                    payload.name, in: wrapper, to: place.name, in: place.folder, mode: .noReplace,
+                    by: .user)
+                try removeIfUnused(wrapper: wrapper)
+            }
+        }
+    }
+
     /// Checks a folder, and all parts of one of its items.
     private func checkWritable(_ entry: VaultEntry?, in directory: VaultDirectory) throws {
         let inner = entry.flatMap { directories[$0.payload.number] }

@@ -8,7 +8,7 @@ extension MountedVault {
     /// A storage may arrive before its entry, so the search waits until the engine is quiet.
     private static let quietTime = Duration.seconds(3)
 
-    func findLostFolders() {
+    func findLostFolders() throws {
         guard let change = lastEngineChange, store.clock.now() - change >= Self.quietTime,
             let top = root.location
         else { return }
@@ -50,6 +50,12 @@ extension MountedVault {
             drop(directory)
         }
         for directory in tops where directory.id == nil { recoverID(of: directory) }
+        do {
+            try repair(storages.values)
+        } catch {
+            lastEngineChange = store.clock.now()
+            throw error
+        }
     }
 
     /// Returns the storages at and below a location that aren't in `found` yet.
@@ -70,12 +76,18 @@ extension MountedVault {
             .filter { $0.kind == .folder }.map(\.inode)
     }
 
-    private func subfolders(of storage: Inode) -> [[UInt8]] {
-        Self.folderPayloads(in: storage).compactMap { file in
+    /// The folders that a storage's entries stand for, with their locations if those are known.
+    func folders(in storage: Inode) -> [VaultDirectory] {
+        Self.folderPayloads(in: storage).map { file in
             let directory = directories[file.number] ?? VaultDirectory(file, .entry)
             directories[file.number] = directory
-            return try? location(of: directory)
+            _ = try? location(of: directory)
+            return directory
         }
+    }
+
+    private func subfolders(of storage: Inode) -> [[UInt8]] {
+        folders(in: storage).compactMap(\.location)
     }
 
     private func lostFolder(_ storage: Inode, at location: [UInt8]) -> VaultDirectory {

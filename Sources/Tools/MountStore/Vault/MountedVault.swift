@@ -31,6 +31,8 @@ package final class MountedVault: MountedTree, @unchecked Sendable {
     /// The ids and long names that couldn't be fetched, each with the folder that lists it.
     var awaited: [UInt64: (file: Inode, directory: VaultDirectory)] = [:]
     var lost: [VaultDirectory] = []
+    /// What was removed from each storage, by its location.
+    var removed: [[UInt8]: RemovedFiles] = [:]
     /// When the engine last changed the vault. Nil after the search for lost folders has run.
     var lastEngineChange: Instant?
 
@@ -51,6 +53,7 @@ package final class MountedVault: MountedTree, @unchecked Sendable {
             owners[location(of: VaultNames.rootID)] = root
             lastEngineChange = store.clock.now()
             store.onEngineChange = { [weak self] in self?.noteEngineChange($0, in: $1) }
+            store.onRemoval = { [weak self] in self?.noteRemoval(of: $0, by: $1) }
         }
     }
 
@@ -85,7 +88,8 @@ package final class MountedVault: MountedTree, @unchecked Sendable {
                 awaited[number] = nil
                 markStale(directory)
             }
-            findLostFolders()
+            forgetOldRemovals()
+            try findLostFolders()
         }
     }
 
