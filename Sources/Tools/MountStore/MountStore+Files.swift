@@ -140,6 +140,7 @@ extension MountStore {
     func truncate(_ inode: Inode, to byteCount: Int, isAbandoned: () -> Bool) throws {
         let old = try data(of: inode)
         guard byteCount != old.byteCount else {
+            if byteCount == 0 { beginSave(of: inode) }
             inode.modified = clock.wallTime()
             return markChanged(inode)
         }

@@ -97,7 +97,21 @@ extension MountedVault {
         try checkWritable(entry, in: directory)
         try checkWritable(other, in: new.directory)
         let emptied = try other.flatMap { try checkRemovable($0, isFolder: entry.kind == .folder) }
+        // Moving a whole wrapper lets the engine merge two renames of it like those of a file.
+        let movesWrapper =
+            entry.kind != .file && other == nil && longName == nil && parent !== oldStorage
+            && parent.entries?.inodes.map(\.name) == [Array(entry.kind.payloadName.utf8)]
+            && storage.entries?[new.stored] == nil
         try store.atomically {
+            if entry.kind == .folder {
+                payload.isIDOfRenamedFolder = true
+                store.save(payload)
+            }
+            if movesWrapper {
+                return try store.rename(
+                    parent.name, in: oldStorage, to: new.stored, in: storage, mode: .noReplace,
+                    by: .user)
+            }
             if let emptied { try removeStorage(emptied) }
             let place: (folder: Inode, name: [UInt8])
             if let other, other.kind == entry.kind, let folder = other.payload.parent {
