@@ -148,18 +148,19 @@ class Computer:
 
     # The synced folder
 
-    def paths(self):
-        for parent, folders, files in os.walk(self.folder):
+    def paths(self, top=None):
+        for parent, folders, files in os.walk(top or self.folder):
             if parent == str(self.folder) and ".cairn" in folders:
                 folders.remove(".cairn")
             for name in folders + files:
                 yield Path(parent, name)
 
-    def files(self):
+    def files(self, top=None):
         """Maps paths to contents. Empty folders end in a slash, and conflicted copies are `a (DEVICE)`."""
         files = {}
-        for path in self.paths():
-            name = re.sub(r"conflicted copy, ([a-z]+), \d{4}-\d\d-\d\d", r"\1", str(path.relative_to(self.folder)))
+        for path in self.paths(top):
+            name = str(path.relative_to(top or self.folder))
+            name = re.sub(r"conflicted copy, ([a-z]+), \d{4}-\d\d-\d\d", r"\1", name)
             if path.is_symlink():
                 files[name] = f"-> {os.readlink(path)}"
             elif path.is_file():

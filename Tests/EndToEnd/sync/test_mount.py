@@ -5,13 +5,14 @@ Only child processes with a time limit touch a mount, so a mount that hangs fail
 
 import contextlib
 import signal
+import subprocess
 import time
 
 import pytest
 
 from harness.cluster import cluster
-from harness.machine import needs
-from harness.waiting import eventually
+from harness.machine import mount_disk, needs
+from harness.waiting import SECONDS_MAX, eventually
 
 pytestmark = needs("FUSE")
 
@@ -201,3 +202,59 @@ def test_an_unmounted_folder_shows_its_changes_and_is_forgotten_only_without_any
     assert computer.stop() == 0
     assert "`cairn mount " in computer.run("cairn sync forget m")
     assert computer.run("cairn cat $REMOTE/unsent") == "x"
+
+
+def test_a_small_disk_is_never_filled_and_a_full_one_is_freed(computer):
+    mount_disk(computer.state, "30M")
+    computer.run("""
+        head -c 40000000 /dev/urandom > big; head -c 9000000 big > small; cairn put big small $REMOTE""")
+    computer.mount()
+    assert "No space" in computer.run("! echo x >> m/big")
+    assert computer.cached_byte_count() < 65536
+    computer.run("cmp big m/big")
+    assert "No space" in computer.run("! cat big > m/new")
+    assert int(computer.run(f"df --output=avail {computer.state} | tail -1")) > 500
+    computer.run("rm m/new")
+    eventually(lambda: computer.cached_byte_count() < 65536)
+    computer.run("cairn keep m/small always")
+    computer.stop(signal.SIGKILL)
+    computer.run(f"! cat big > {computer.state}/filler")
+    computer.mount()
+    computer.run("cairn keep m/small online")
+    eventually(lambda: computer.cached_byte_count() < 65536)
+    computer.run("echo new > m/a")
+    computer.settle()
+
+
+@pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGKILL])
+def test_a_save_that_is_cut_off_becomes_a_copy(computer, how):
+    computer.run("echo whole > a; cairn put a $REMOTE")
+    computer.mount()
+    writer = computer.spawn(["bash", "-c", "exec 3> m/a; echo half >&3; echo; exec sleep 60"], stdout=subprocess.PIPE)
+    try:
+        writer.stdout.readline()
+        computer.stop(how)
+    finally:
+        writer.kill()
+        writer.wait(SECONDS_MAX)
+    computer.mount()
+    computer.settle()
+    assert computer.run("cairn cat $REMOTE/a; cat m/a m/a?*") == "whole\nwhole\nhalf"
+
+
+def test_keep_survives_a_save_that_renames_the_original(computer):
+    computer.mount()
+    computer.run("echo old > m/a; cairn keep m/a always; mv m/a m/a~; echo new > m/a; rm m/a~")
+    assert computer.run("cairn keep m/a") == "always"
+
+
+def test_a_viewer_cannot_change_anything(computer, anna, new_user, new_computer):
+    folder = anna.create_folder(new_user.name)
+    anna.put(folder, "a", b"text")
+    anna.api("POST", "shares", {"resource_id": folder, "share_with": [new_user.name], "permission": "read"})
+    viewer = new_computer("viewer", new_user, f"id:{folder}")
+    viewer.run("echo only > mine")
+    viewer.mount()
+    for script in ("mv mine m", "rm -f m/a", "echo x >> m/a", "mv m/a m/b", "mkdir m/d", "chmod +x m/a"):
+        assert "Permission denied" in viewer.run(f"! {script}")
+    assert viewer.run("cat mine m/*") == "only\ntext"

@@ -107,4 +107,26 @@ import Vault
             #expect(try vault.tree.lookUp(name("c"), in: root) != nil)
         }
     }
+
+    @Test func aReadOnlyVaultRefusesChanges() async throws {
+        try await withMount { mount in
+            let vault = try TestVault(mount)
+            let (tree, (number, file)) = (vault.tree, try vault.create("a"))
+            var folders = [FolderPath.top]
+            while let folder = folders.popLast() {
+                for (name, result) in try mount.folder.list(folder).entries {
+                    mount.folder.setWritable(false, for: try result.get().identity)
+                    if try result.get().kind == .folder { folders.append(folder.appending(name)) }
+                }
+            }
+            let changes: [() throws -> Void] = [
+                { try vault.write(file, [1], at: 0) },
+                { _ = try tree.open(number, flags: O_WRONLY | O_TRUNC) },
+                { _ = try tree.create(name("b"), in: root, mode: S_IFDIR, target: []) },
+                { try tree.remove(name("a"), in: root, isFolder: false) },
+                { try tree.rename(name("a"), in: root, to: name("b"), in: root, mode: .replace) },
+            ]
+            for change in changes { #expect(throws: Errno(EACCES)) { try change() } }
+        }
+    }
 }

@@ -42,9 +42,9 @@ import Testing
     @Test func theEngineHearsOfAWriteWhenTheLastWriterCloses() async throws {
         try await withMount { mount in
             try mount.create("a", [1])
-            _ = mount.folder.takeEvents()
             let files = [try mount.open("a", O_WRONLY), try mount.open("a", O_RDWR)]
             try mount.write(files[0], [2])
+            _ = mount.folder.takeEvents()
             mount.store.close(files[0])
             #expect(try mount.folder.hasWriter(path("a")))
             #expect(mount.folder.takeEvents().changes.isEmpty)
@@ -195,6 +195,86 @@ import Testing
             for index in 1..<6 { try mount.folder.removeFile(path("\(index)")) }
             for name in ["0", "7"] { try mount.place([2], at: name) }
             #expect(try mount.names(after: position).map(\.0) == ["6", "7", "8"])
+        }
+    }
+
+    @Test func usersCannotChangeReadOnlyItemsEvenAfterARestart() async throws {
+        try await withMount { mount in
+            try mount.folder.createFolder(path("d"), mode: 0o755)
+            for text in ["d/inner", "fixed", "free"] { try mount.place([1], at: text) }
+            let before = try mount.status("fixed")
+            for text in ["d", "fixed"] {
+                mount.folder.setWritable(false, for: try mount.status(text).identity)
+            }
+            try mount.killAndRestart()
+            let (store, d, fixed) = (mount.store, try mount.number("d"), try mount.number("fixed"))
+            func rename(_ old: String, in folder: UInt64, to new: String, in other: UInt64) throws {
+                try store.rename(name(old), in: folder, to: name(new), in: other, mode: .replace)
+            }
+            let changes: [() throws -> Void] = [
+                { _ = try mount.open("fixed", O_WRONLY) },
+                { _ = try store.setAttributes(of: fixed, mode: 0o600) },
+                { _ = try store.create(name("new"), in: d, mode: S_IFDIR) },
+                { try store.remove(name("fixed"), in: root, isFolder: false) },
+                { try store.remove(name("inner"), in: d, isFolder: false) },
+                { try rename("fixed", in: root, to: "new", in: root) },
+                { try rename("inner", in: d, to: "new", in: root) },
+                { try rename("free", in: root, to: "new", in: d) },
+                { try rename("free", in: root, to: "fixed", in: root) },
+            ]
+            for change in changes { #expect(throws: Errno(EACCES)) { try change() } }
+            #expect(try store.attributes(of: fixed).mode & 0o222 == 0)
+            #expect(try mount.status("fixed") == before)
+            try mount.place([2], at: "d/inner")
+        }
+    }
+
+    @Test func aSaveThatWasCutOffBecomesACopyUnlessItWasSynced() async throws {
+        try await withMount { mount in
+            for text in ["cut", "database", "vim"] { try mount.place([1], at: text) }
+            let modified = try mount.status("cut").modified
+            try mount.create("closed", [2])
+            try mount.write(mount.open("cut", O_WRONLY | O_TRUNC), [2])
+            let database = try mount.open("database", O_RDWR)
+            try mount.write(database, [2])
+            try mount.store.sync(mount.number("database"))
+            try mount.write(database, [3], at: 1)
+            try mount.store.setKeepMode(.always, of: mount.number("vim"))
+            try mount.store.rename(name("vim"), in: root, to: name("old"), in: root, mode: .replace)
+            for text in ["vim", ".vim.swp"] {
+                let (_, file) = try mount.store.createAndOpen(
+                    name(text), in: root, mode: 0o644, flags: O_WRONLY)
+                try mount.write(file, [2])
+            }
+            try mount.killAndRestart()
+            try mount.store.setAsideUnfinishedSaves(deviceName: "laptop")
+            let copies = try mount.names().map(\.0).filter { $0.contains("conflicted") }.sorted()
+            #expect(copies.map { $0.prefix(3) } == ["cut", "vim"])
+            for text in copies + ["closed"] { #expect(try mount.read(text) == Data([2])) }
+            for text in ["cut", "vim"] { #expect(try mount.read(text) == Data([1])) }
+            #expect(try mount.status("cut").modified == modified)
+            #expect(try mount.read("database") == Data([2, 3]))
+            #expect(try mount.store.keepMode(of: mount.number("vim")) == .always)
+        }
+    }
+
+    @Test func anOpenFileCanBeUploadedAndThenWrittenOffline() async throws {
+        try await withMount(cache: 1, timeout: .milliseconds(100)) { mount in
+            try mount.create("a", [1])
+            let (file, identity) = (try mount.open("a", O_RDWR), try mount.status("a").identity)
+            try mount.write(file, pattern(1000))
+            try mount.upload("a")
+            try mount.store.maintain()
+            #expect(try mount.isSynced("a"))
+            mount.server[\.behavior] = .refuses
+            try mount.write(file, [2], at: 1000)
+            #expect(try mount.read(file) == pattern(1000) + [2])
+            #expect(try !mount.isSynced("a"))
+            try mount.upload("a")
+            #expect(mount.folder.source(of: identity) == nil)
+            mount.store.close(file)
+            try mount.store.maintain()
+            #expect(mount.folder.source(of: identity) != nil)
         }
     }
 }
