@@ -1,3 +1,4 @@
+internal import Descriptors
 internal import IgnoreRules
 internal import Names
 internal import Vault

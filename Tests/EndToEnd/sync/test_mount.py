@@ -248,11 +248,12 @@ def test_keep_survives_a_save_that_renames_the_original(computer):
     assert computer.run("cairn keep m/a") == "always"
 
 
-def test_a_viewer_cannot_change_anything(computer, anna, new_user, new_computer):
+def test_a_viewer_cannot_change_anything(anna, new_user, new_computer):
     folder = anna.create_folder(new_user.name)
     anna.put(folder, "a", b"text")
     anna.api("POST", "shares", {"resource_id": folder, "share_with": [new_user.name], "permission": "read"})
-    viewer = new_computer("viewer", new_user, f"id:{folder}")
+    viewer = new_computer("viewer", new_user, f"anna:{new_user.name}")
+    eventually(lambda: new_user.name in viewer.run("cairn shared"))
     viewer.run("echo only > mine")
     viewer.mount()
     for script in ("mv mine m", "rm -f m/a", "echo x >> m/a", "mv m/a m/b", "mkdir m/d", "chmod +x m/a"):

@@ -15,6 +15,7 @@ import pytest
 from harness.cluster import User
 from harness.computers import Computer
 from harness.machine import require, temporary_folder
+from harness.waiting import eventually
 
 
 class Row(NamedTuple):
@@ -101,7 +102,8 @@ class Devices:
         """A row that doesn't sync must fail only its own test."""
         for computer in computers:
             path = computer.synced_path
-            computer.run(f"cairn sync status --wait {path} || {{ cairn sync confirm {path}; cairn sync status --wait {path}; }}", check=False)
+            wait = f"cairn sync status --wait {path}"
+            print(computer.run(f"{wait} || {{ cairn sync confirm {path} && {wait}; }}", check=False))
 
     def work(self, computer, first, column):
         computer.run("\n".join(
@@ -148,7 +150,7 @@ def devices(request, anna, ben):
     folder, user, remote = anna.create_folder(name), anna, f"/{name}/folder"
     if role == "editor":
         anna.api("POST", "shares", {"resource_id": folder, "share_with": [ben.name], "permission": "write"})
-        user, remote = ben, f"id:{folder}/folder"
+        user, remote = ben, f"anna:{name}/folder"
     with temporary_folder() as homes, contextlib.ExitStack() as cleanup:
         computers = [Computer(homes / name, user, remote) for name in ("laptop", "desktop")]
         for computer in computers:
@@ -157,6 +159,8 @@ def devices(request, anna, ben):
             computer.run("mkdir -m 700 run; echo correct horse battery > passphrase")
             if kind == "sync" or os.stat("/dev/fuse").st_mode & 0o006 == 0o006:
                 computer.drop_privileges()
+            # A share reaches this list asynchronously.
+            eventually(lambda: role == "owner" or name in computer.run("cairn shared"))
             if kind == "vault":
                 verb = "create" if computer.name == "laptop" else "unlock"
                 computer.run(f"cairn vault {verb} $REMOTE --passphrase-file passphrase")

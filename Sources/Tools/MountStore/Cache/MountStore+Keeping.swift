@@ -54,8 +54,8 @@ extension MountStore {
         retryFailedPrefetches()
         prefetch()
         try evictIfOverLimit()
-        try syncTable()
         try collectGarbage()
+        try syncTable()
     }
 
     package func keepMode(of number: UInt64) throws -> KeepMode {

@@ -1,5 +1,6 @@
 import Foundation
 import MountStore
+import Reconcile
 import Sync
 import Testing
 import Vault
