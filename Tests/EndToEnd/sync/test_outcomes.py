@@ -1,7 +1,7 @@
 """The outcomes of concurrent changes, in synced folders, mounts and mounted vaults, for owners and editors.
 
-Two clients play all rows at once, each row in a folder of its own. Mounts run as root only if other users
-may not open /dev/fuse.
+Two clients play all rows at once, each row in a folder of its own. The desktop is always the owner's.
+Mounts run as root only if other users may not open /dev/fuse.
 """
 
 import contextlib
@@ -84,6 +84,7 @@ IN_VAULTS = {
     "both create the same bytes": {"a": "x", "a (laptop)": "x"},
     "both write the same bytes": {"a": "x", "a (laptop)": "x"},
     "edits of distant lines": {"a": "1\n2\n3\n4\ny", "a (laptop)": "x\n2\n3\n4\n5"},
+    "a symbolic link and a folder": {"a/": "", "a (2)": "-> x"},
     "both create a folder": {"d/a": "same", "d/y": "y", "d (laptop)/a": "same", "d (laptop)/x": "x"},
 }
 # In a vault, the files of these rows survive in lost+found.
@@ -91,6 +92,7 @@ LOST_IN_VAULTS = {
     "a new file in a deleted folder", "an edit in a deleted folder", "a move into a deleted folder",
     "folders move into each other"}
 FOLDERS = {name: name.replace(" ", "-") for name in ROWS}
+NAMES = "laptop", "desktop"
 REPAIR_SECONDS_MAX = 30
 
 
@@ -126,7 +128,7 @@ class Devices:
             computer.run(f"cairn sync resume {computer.synced_path}")
             self.settle(computer)
         self.settle(*order, *order)
-        self.first, self.deadline = first, time.monotonic() + REPAIR_SECONDS_MAX
+        self.deadline = time.monotonic() + REPAIR_SECONDS_MAX
 
     def files(self, computer, pattern):
         """Only a child process touches a mount. Its errors are part of the result."""
@@ -152,7 +154,7 @@ def devices(request, anna, ben):
         anna.api("POST", "shares", {"resource_id": folder, "share_with": [ben.name], "permission": "write"})
         user, remote = ben, f"anna:{name}/folder"
     with temporary_folder() as homes, contextlib.ExitStack() as cleanup:
-        computers = [Computer(homes / name, user, remote) for name in ("laptop", "desktop")]
+        computers = [Computer(homes / "laptop", user, remote), Computer(homes / "desktop", anna, f"/{name}/folder")]
         for computer in computers:
             cleanup.callback(computer.shut_down)
             computer.environment["XDG_RUNTIME_DIR"] = str(computer.home / "run")
@@ -160,7 +162,7 @@ def devices(request, anna, ben):
             if kind == "sync" or os.stat("/dev/fuse").st_mode & 0o006 == 0o006:
                 computer.drop_privileges()
             # A share reaches this list asynchronously.
-            eventually(lambda: role == "owner" or name in computer.run("cairn shared"))
+            eventually(lambda: computer.environment["REMOTE"][0] == "/" or name in computer.run("cairn shared"))
             if kind == "vault":
                 verb = "create" if computer.name == "laptop" else "unlock"
                 computer.run(f"cairn vault {verb} $REMOTE --passphrase-file passphrase")
@@ -170,35 +172,32 @@ def devices(request, anna, ben):
                 computer.watch()
             else:
                 computer.mount("--device", computer.name)
-        yield Devices(kind, *computers)
+                devices = Devices(kind, *computers)
+        for first in NAMES:
+            devices.play(first)
+        yield devices
 
 
-@pytest.fixture(scope="module", params=["laptop", "desktop"])
-def played(request, devices):
-    """The parameter names the device that syncs first."""
-    devices.play(request.param)
-    return devices
-
-
+@pytest.mark.parametrize("first", NAMES)
 @pytest.mark.parametrize("name", ROWS)
-def test_concurrent_changes_have_the_documented_outcome(played, name):
-    row, folder = ROWS[name], f"{played.first}/{FOLDERS[name]}"
-    outcome, lost = played.first == "desktop" and row.other_outcome or row.outcome, set()
-    if played.kind == "vault":
+def test_concurrent_changes_have_the_documented_outcome(devices, name, first):
+    row, folder = ROWS[name], f"{first}/{FOLDERS[name]}"
+    outcome, lost = first == "desktop" and row.other_outcome or row.outcome, set()
+    if devices.kind == "vault":
         outcome = IN_VAULTS.get(name, outcome)
         if name in LOST_IN_VAULTS:
             outcome, lost = {}, set(outcome.values())
 
     def check():
-        for computer in (played.laptop, played.desktop):
-            assert played.files(computer, f"{folder}/.") == outcome, computer.name
-            assert not lost or lost <= set(played.files(computer, "lost+found*").values())
-        listing = played.laptop.run(f"cairn ls -R $REMOTE/{folder}", check=False)
+        for computer in (devices.laptop, devices.desktop):
+            assert devices.files(computer, f"{folder}/.") == outcome, computer.name
+            assert not lost or lost <= set(devices.files(computer, "lost+found*").values())
+        listing = devices.laptop.run(f"cairn ls -R $REMOTE/{folder}", check=False)
         assert "damaged or tampered" not in listing
         assert all(os.path.basename(path) in listing for path in outcome if "(" not in path)
 
     # A mount repairs a vault after it has been quiet for some seconds.
-    while time.monotonic() < played.deadline:
+    while time.monotonic() < devices.deadline:
         with contextlib.suppress(AssertionError):
             return check()
         time.sleep(0.5)

@@ -63,11 +63,14 @@ enum VaultLayout {
         guard let entries = stored.entries else {
             return stored.data == nil ? [] : [Payload(inode: stored, kind: .file)]
         }
+        // If two computers gave one name to items of different kinds, the first kind keeps it.
+        let first = Kind.allCases.first { entries[Array($0.payloadName.utf8)] != nil }
         return entries.inodes.compactMap { inode in
             guard inode.data != nil, let name = Name(inode.name),
                 let kind = Kind.allCases.first(where: { $0.payloadName == name.original })
             else { return nil }
-            return Payload(inode: inode, kind: kind, mark: name.mark)
+            return Payload(
+                inode: inode, kind: kind, mark: name.mark ?? (kind == first ? nil : "(2)"))
         }
     }
 
