@@ -172,7 +172,7 @@ def devices(request, anna, ben):
                 computer.watch()
             else:
                 computer.mount("--device", computer.name)
-                devices = Devices(kind, *computers)
+        devices = Devices(kind, *computers)
         for first in NAMES:
             devices.play(first)
         yield devices
