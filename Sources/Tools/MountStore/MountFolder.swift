@@ -123,11 +123,8 @@ package final class MountFolder: OnDemandFolder {
         try run {
             guard 0..<1 << 60 ~= source.item.content.byteCount else { throw Errno(EFBIG) }
             let inode = try create(path, mode: S_IFREG | mode_t(source.item.mode & 0o777))
-            inode.modified = source.item.modified
-            inode.data = FileData(
-                number: store.tick().nanosecondsSince1970, of: FileVersion(source))
-            store.indexSource(of: inode)
-            store.applyKeepMode(inode)
+            inode.isWritable = source.isWritable
+            store.makePlaceholder(inode, of: FileVersion(source), modified: source.item.modified)
         }
     }
 
@@ -138,15 +135,40 @@ package final class MountFolder: OnDemandFolder {
         }
     }
 
+    package func source(of identity: FileIdentity) -> (id: SyncID, version: UInt64)? {
+        try? run {
+            guard let data = inode(with: identity)?.data, !data.isComplete else { return nil }
+            return data.source.map { ($0.id, $0.number) }
+        }
+    }
+
+    package func setWritable(_ isWritable: Bool, for identity: FileIdentity) {
+        try? run {
+            guard let inode = inode(with: identity), inode.isWritable != isWritable else { return }
+            inode.isWritable = isWritable
+            store.save(inode)
+            store.invalidateAttributes(of: inode)
+        }
+    }
+
     package func markSynced(_ identity: FileIdentity, changeTime: WallTime, as item: ServerItem) {
         try? run {
             let source = FileVersion(item)
+            guard let inode = inode(with: identity), let data = inode.data else { return }
             // A rename or a new mode since `changeTime` doesn't matter, but a write does.
-            guard let inode = inode(with: identity), let data = inode.data,
-                data.written <= changeTime, data.activeWriteCount == 0,
-                data.byteCount == source.content.byteCount, data.isDirty || data.source != source
+            guard data.written <= changeTime, data.activeWriteCount == 0 else {
+                guard data.isDirty, data.source != source else { return }
+                // If the new save is cut off, an older version must not return.
+                store.unindexSource(of: inode)
+                data.source = source
+                return store.save(inode)
+            }
+            guard data.byteCount == source.content.byteCount, data.isDirty || data.source != source
             else { return }
             if data.isDirty {
+                // The file may still be open. A crash must not undo what the server has.
+                if data.undo != nil { try store.table.removeUndoRecords(of: data.number) }
+                (data.undo, inode.modifiedBeforeSave) = (nil, nil)
                 (data.isDirty, data.cached) = (false, ByteRanges(data.all))
                 data.generation += 1
                 store.unflushed.remove(data.number)
@@ -192,7 +214,7 @@ package final class MountFolder: OnDemandFolder {
     }
 
     private func open(_ inode: Inode) throws -> OpenFile {
-        _ = try store.data(of: inode)
+        guard try store.data(of: inode).undo?.isTorn != true else { throw Errno(EIO) }
         return store.open(inode, isUserWriter: false)
     }
 

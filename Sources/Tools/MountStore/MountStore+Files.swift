@@ -4,13 +4,16 @@ internal import World
 
 /// An open file. The handle stays on one inode and version, even if the name is replaced.
 ///
-/// `@unchecked Sendable`: the store's lock protects `readAhead`.
+/// `@unchecked Sendable`: the store's lock protects all mutable properties.
 package final class OpenFile: @unchecked Sendable {
     let inode: Inode
     let isUserWriter: Bool
     /// Whether the kernel may keep the pages that it cached while the file was open before.
     package let keepsPages: Bool
     var readAhead = ReadAhead()
+    var lastWrite: Instant?
+    /// Whether a user has called `fsync` on the file since it was opened.
+    var wasSynced = false
 
     init(_ inode: Inode, isUserWriter: Bool) {
         (self.inode, self.isUserWriter) = (inode, isUserWriter)
@@ -24,11 +27,18 @@ extension MountStore {
         try locked {
             let inode = try visibleInode(number)
             _ = try data(of: inode)
-            if flags & O_TRUNC != 0 {
+            let isWriter = flags & O_ACCMODE != O_RDONLY
+            if isWriter || flags & O_TRUNC != 0 { try checkWritable(inode) }
+            let handle = open(inode, isUserWriter: isWriter)
+            guard flags & O_TRUNC != 0 else { return handle }
+            do {
                 try truncate(inode, to: 0) { false }
-                report(inode.name, in: inode.parent)
+            } catch {
+                release(handle)
+                throw error
             }
-            return open(inode, isUserWriter: flags & O_ACCMODE != O_RDONLY)
+            report(inode.name, in: inode.parent)
+            return handle
         }
     }
 
@@ -73,16 +83,27 @@ extension MountStore {
     ) throws -> Int {
         try locked {
             let inode = handle.inode
+            if handle.isUserWriter { try checkWritable(inode) }
             let data = try makeDirty(inode, isAbandoned)
             let file = try descriptor(of: data)
             markWritten(inode)
+            // The engine uploads an open file that has been quiet, and must hear when that ends.
+            let now = clock.now()
+            if handle.lastWrite.map({ now - $0 >= .seconds(1) }) ?? true {
+                report(inode.name, in: inode.parent)
+            }
+            handle.lastWrite = now
             data.activeWriteCount += 1
             defer {
                 data.activeWriteCount -= 1
                 markWritten(inode)
             }
+            let growth = min(bytes.count, offset + bytes.count - data.byteCount)
             let count = try retryingAfterEviction {
-                try monitor.unlocked { try unsafe file.writeSome(bytes, at: offset) }
+                try monitor.unlocked {
+                    if handle.isUserWriter { try cache.checkSpace(for: growth) }
+                    return try unsafe file.writeSome(bytes, at: offset)
+                }
             }
             if count > 0 { data.byteCount = max(data.byteCount, offset + count) }
             return count
@@ -108,9 +129,10 @@ extension MountStore {
             if inode.data?.isDirty == true { save(inode) }
             report(inode.name, in: inode.parent)
         }
+        if !inode.handles.contains(where: \.isUserWriter) { finishSave(of: inode) }
+        applyKeepMode(inode)
         guard inode.handles.isEmpty else { return }
         inode.data?.descriptor = nil
-        applyKeepMode(inode)
         freeIfUnused(inode)
     }
 
@@ -118,6 +140,7 @@ extension MountStore {
     func truncate(_ inode: Inode, to byteCount: Int, isAbandoned: () -> Bool) throws {
         let old = try data(of: inode)
         guard byteCount != old.byteCount else {
+            if byteCount == 0 { beginSave(of: inode) }
             inode.modified = clock.wallTime()
             return markChanged(inode)
         }
@@ -162,6 +185,7 @@ extension MountStore {
     }
 
     private func startEmpty(_ inode: Inode) {
+        beginSave(of: inode)
         let data = FileData(number: tick().nanosecondsSince1970, replacing: inode.data?.source)
         replaceData(of: inode, with: data)
         markWritten(inode)
@@ -184,6 +208,14 @@ extension MountStore {
                 startEmpty(inode)
                 continue
             }
+            guard try fitsOnDisk(inode) else {
+                guard !usage.garbage.isEmpty else {
+                    warn("cannot change \"\(inode.path)\": the whole file doesn't fit on the disk")
+                    throw Errno(ENOSPC)
+                }
+                try collectGarbage()
+                continue
+            }
             let all = data.all
             data.pins.append(all)
             defer { data.unpin(all) }
@@ -192,6 +224,7 @@ extension MountStore {
                 try monitor.unlocked { try cache.sync([data.number]) }
             }
             guard inode.data === data, !data.isDirty else { continue }
+            beginSave(of: inode)
             markDirty(inode, data)
         }
     }

@@ -29,9 +29,19 @@ extension MountStore {
         return inode
     }
 
+    /// Gives a new, empty file the content of a version on the server.
+    func makePlaceholder(_ inode: Inode, of source: FileVersion, modified: WallTime) {
+        inode.modified = modified
+        inode.data = FileData(number: tick().nanosecondsSince1970, of: source)
+        indexSource(of: inode)
+        applyKeepMode(inode)
+    }
+
     func remove(_ name: [UInt8], in folder: Inode, isFolder: Bool, by author: Author) throws {
         let inode = try child(name, of: folder)
         try checkRemovable(inode, isFolder: isFolder)
+        onRemoval?(inode, author)
+        if author == .user { rememberPredecessor(inode) }
         folder.entries?.remove(name)
         entryChanged(name, in: folder, by: author)
         unlink(inode, by: author)
@@ -59,7 +69,10 @@ extension MountStore {
                 try checkRemovable(other, isFolder: inode.entries != nil)
                 inode.ownKeepMode = inode.ownKeepMode ?? other.ownKeepMode
                 unlink(other, by: author)
+                finishSave(of: inode)
             }
+            if newFolder.isHidden { onRemoval?(inode, author) }
+            if author == .user { rememberPredecessor(inode) }
             folder.entries?.remove(name)
             entryChanged(name, in: folder, by: author)
         }
@@ -75,12 +88,12 @@ extension MountStore {
         if let modified { inode.modified = modified }
         markChanged(inode)
         report(inode.name, in: inode.parent)
-        if author == .engine, inode.entries != nil, let parent = inode.parent {
-            onEngineChange?(inode.name, parent)
-        }
-        if author == .engine, inode.isRoot || inode.lookupCount > 0 {
-            invalidations.add(.attributes(inode.number))
-        }
+        if author == .engine { invalidateAttributes(of: inode) }
+    }
+
+    func invalidateAttributes(of inode: Inode) {
+        if inode.entries != nil, let parent = inode.parent { onEngineChange?(inode.name, parent) }
+        if inode.isRoot || inode.lookupCount > 0 { invalidations.add(.attributes(inode.number)) }
     }
 
     /// Keeps the files that a vault's listings need, so that its folders can be listed offline.
@@ -100,6 +113,9 @@ extension MountStore {
     private func link(_ inode: Inode, as name: [UInt8], in folder: Inode, by author: Author) {
         (inode.parent, inode.name) = (folder, name)
         folder.entries?.insert(inode)
+        if author == .user, inode.ownKeepMode == nil {
+            inode.ownKeepMode = predecessor(of: inode)?.keepMode
+        }
         noteName(of: inode)
         markChanged(inode)
         entryChanged(name, in: folder, by: author)

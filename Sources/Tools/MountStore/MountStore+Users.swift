@@ -80,6 +80,7 @@ extension MountStore {
             }
             let inode = try createForUser(name, in: folder, mode: S_IFREG | mode & 0o7777)
             let handle = open(inode, isUserWriter: flags & O_ACCMODE != O_RDONLY)
+            beginSave(of: inode)
             return (reference(inode), handle)
         }
     }
@@ -88,6 +89,7 @@ extension MountStore {
         try locked {
             let folder = try visibleInode(folder)
             guard !isPrivate(name, in: folder) else { throw Errno(ENOENT) }
+            try checkWritable(child(name, of: folder), folder)
             try remove(name, in: folder, isFolder: isFolder, by: .user)
         }
     }
@@ -107,6 +109,8 @@ extension MountStore {
             let (folder, newFolder) = (try visibleInode(folder), try visibleInode(newFolder))
             guard !isPrivate(name, in: folder) else { throw Errno(ENOENT) }
             try checkAllowed(newName, in: newFolder)
+            let other = newFolder.entries?[newName]
+            try checkWritable(child(name, of: folder), folder, newFolder, other)
             try rename(name, in: folder, to: newName, in: newFolder, mode: mode, by: .user)
             // The kernel may have moved the entry of an item that the engine had just replaced.
             for (folder, name) in [(folder, name), (newFolder, newName)]
@@ -124,6 +128,7 @@ extension MountStore {
         try locked {
             let inode = try inode(number)
             guard inode.hasWriter || !inode.isHidden else { throw Errno(ESTALE) }
+            try checkWritable(inode)
             if let byteCount {
                 // The handle tells the engine that the file is being written.
                 let handle = open(inode, isUserWriter: true)
@@ -137,13 +142,19 @@ extension MountStore {
 
     /// Makes an item's content and attributes durable, along with all names.
     package func sync(_ number: UInt64) throws {
-        try locked { try sync(inode(number)) }
+        try locked {
+            let inode = try inode(number)
+            for handle in inode.handles { handle.wasSynced = true }
+            finishSave(of: inode)
+            try sync(inode)
+        }
     }
 
     /// The local disk's size, and the space that writes can use after evictions.
     package func space() throws -> DiskSpace {
         var space = try cache.space()
-        space.freeByteCount += try locked { usage.byteCount }
+        let evictable = try locked { usage.byteCount }
+        space.freeByteCount = max(0, space.freeByteCount + evictable - cache.floorByteCount)
         return space
     }
 
@@ -160,6 +171,11 @@ extension MountStore {
         return inode
     }
 
+    /// Refuses a change that the server would refuse. The kernel's own check lets root pass.
+    func checkWritable(_ inodes: Inode?...) throws {
+        guard inodes.allSatisfy({ $0?.isWritable != false }) else { throw Errno(EACCES) }
+    }
+
     private func reference(_ inode: Inode) -> Attributes {
         inode.lookupCount += 1
         return inode.attributes
@@ -171,6 +187,7 @@ extension MountStore {
             throw Errno(EPERM)
         }
         try checkAllowed(name, in: folder)
+        try checkWritable(folder)
         return try create(name, in: folder, mode: mode, by: .user)
     }
 

@@ -51,7 +51,7 @@ package final class MountStore: @unchecked Sendable {
 
     private(set) var inodes: [UInt64: Inode]
     let root: Inode
-    private var lastNumber: UInt64
+    private(set) var lastNumber: UInt64
     private var lastTick: Int64
     private(set) var isClosed = false
 
@@ -65,6 +65,8 @@ package final class MountStore: @unchecked Sendable {
     /// The cache files with writes of users or of the engine that may not be durable.
     var unflushed: Set<Int64> = []
 
+    /// The files that users have just taken from their paths.
+    var predecessors: [String: Predecessor] = [:]
     var usage = CacheUsage()
     var fetches = Fetches()
     var events = FolderEvents()
@@ -72,6 +74,8 @@ package final class MountStore: @unchecked Sendable {
     private var hasNewEvents = false
     /// Runs under the lock when the engine changes an entry, or the attributes of a subfolder.
     var onEngineChange: ((_ name: [UInt8], _ folder: Inode) -> Void)?
+    /// Runs under the lock before an item is removed, or is moved into the engine's folder.
+    var onRemoval: ((Inode, Author) -> Void)?
     /// The messages that are logged when the current call ends.
     private var warnings: [String] = []
 
@@ -81,6 +85,7 @@ package final class MountStore: @unchecked Sendable {
     {
         (self.server, self.clock, self.settings) = (server, clock, settings)
         cache = try CacheFolder(path: folder + "/cache")
+        if try cache.spareByteCount() < -cache.floorByteCount / 2 { cache.releaseReserve() }
         table = try InodeTable(path: folder + "/inodes.db")
         inodes = try table.load()
         try Self.rollBack(inodes.values, table, cache)

@@ -21,6 +21,8 @@ extension MountStore {
     /// Frees space, makes changes durable and retries downloads. Call it about once a second.
     package func maintain() throws {
         try locked {
+            let now = clock.now()
+            predecessors = predecessors.filter { $1.expiry > now }
             retryFailedPrefetches()
             prefetch()
             try finishRescues()
@@ -33,7 +35,16 @@ extension MountStore {
             // Syncing a file that is being read would slow its download down.
             try recordCachedRanges { $0.handles.isEmpty || $0.keepMode == .always }
             try syncTable()
+            try monitor.unlocked(cache.makeReserve)
         }
+    }
+
+    /// Whether the rest of a file fits on the disk, if all other files are evicted.
+    func fitsOnDisk(_ inode: Inode) throws -> Bool {
+        guard let data = inode.data else { return true }
+        let missing = data.byteCount - data.cached.byteCount - data.download.ranges.byteCount
+        return try missing <= 0
+            || missing <= cache.spareByteCount() + usage.byteCount - inode.chargedByteCount
     }
 
     /// Updates the cache's accounts after a file's data, use or mode has changed. It also starts
@@ -45,7 +56,10 @@ extension MountStore {
             case .always: if !data.isComplete { usage.prefetch.add(inode) }
             case .online where inode.handles.isEmpty && !data.isInUse && !data.cached.isEmpty:
                 return evict(inode)
-            case .online, .auto: charge = data.cached.byteCount
+            case .online, .auto:
+                // The next write to an uploaded file that is still open must work offline.
+                let isBeingWritten = inode.handles.contains { $0.lastWrite != nil }
+                charge = isBeingWritten ? 0 : data.cached.byteCount
             }
         }
         usage.byteCount += charge - inode.chargedByteCount
@@ -121,7 +135,7 @@ extension MountStore {
         data.generation += 1
         save(inode)
         applyKeepMode(inode)
-        try syncTable(keepingLock: true)
+        try syncTableToFreeSpace(keepingLock: true)
         let file = try cache.open(data.number, creating: false)
         for hole in holes.ranges { try file.punchHole(hole) }
     }
@@ -132,12 +146,17 @@ extension MountStore {
         guard !numbers.isEmpty else { return }
         usage.garbage = []
         do {
-            try syncTable()
+            try syncTableToFreeSpace()
         } catch {
             usage.garbage += numbers
             throw error
         }
         monitor.unlocked { numbers.forEach(cache.remove) }
+    }
+
+    private func syncTableToFreeSpace(keepingLock: Bool = false) throws {
+        if (try? commit()) == nil { cache.releaseReserve() }
+        try syncTable(keepingLock: keepingLock)
     }
 
     /// Makes cached ranges durable and then saves them. It releases the lock meanwhile.

@@ -54,8 +54,8 @@ extension MountStore {
         retryFailedPrefetches()
         prefetch()
         try evictIfOverLimit()
-        try syncTable()
         try collectGarbage()
+        try syncTable()
     }
 
     package func keepMode(of number: UInt64) throws -> KeepMode {
@@ -112,6 +112,7 @@ extension MountStore {
                 inode.isQueuedForPrefetch = false
                 continue
             }
+            if (try? fitsOnDisk(inode)) == false { noteFailure(Errno(ENOSPC), for: data) }
             if let failure = data.download.failure,
                 clock.now() - failure.time < Self.prefetchRetryDelay
             {

@@ -32,6 +32,7 @@ extension MountedVault {
                 name, in: folder, mode: S_IFREG | mode & 0o7777, target: [],
                 ifTaken: flags & O_EXCL == 0 ? ESTALE : EEXIST)
             let inode = try store.inode(attributes.number)
+            defer { store.beginSave(of: inode) }
             return (attributes, try open(file: inode, flags: flags, isNew: true).handle)
         }
     }
@@ -42,6 +43,7 @@ extension MountedVault {
             prepare(name, in: directory)
             try list(directory)
             guard let entry = directory.entries[name] else { throw Errno(ENOENT) }
+            try checkWritable(entry, in: directory)
             let storage = try checkRemovable(entry, isFolder: isFolder)
             try store.atomically {
                 if let storage { try removeStorage(storage) }
@@ -92,8 +94,24 @@ extension MountedVault {
         guard !new.directory.lineage.contains(where: { $0.anchor === payload }) else {
             throw Errno(EINVAL)
         }
+        try checkWritable(entry, in: directory)
+        try checkWritable(other, in: new.directory)
         let emptied = try other.flatMap { try checkRemovable($0, isFolder: entry.kind == .folder) }
+        // Moving a whole wrapper lets the engine merge two renames of it like those of a file.
+        let movesWrapper =
+            entry.kind != .file && other == nil && longName == nil && parent !== oldStorage
+            && parent.entries?.inodes.map(\.name) == [Array(entry.kind.payloadName.utf8)]
+            && storage.entries?[new.stored] == nil
         try store.atomically {
+            if entry.kind == .folder {
+                payload.isIDOfRenamedFolder = true
+                store.save(payload)
+            }
+            if movesWrapper {
+                return try store.rename(
+                    parent.name, in: oldStorage, to: new.stored, in: storage, mode: .noReplace,
+                    by: .user)
+            }
             if let emptied { try removeStorage(emptied) }
             let place: (folder: Inode, name: [UInt8])
             if let other, other.kind == entry.kind, let folder = other.payload.parent {
@@ -112,6 +130,39 @@ extension MountedVault {
         try noteChange(to: entry, of: new.spelling, in: new.directory)
         // The kernel may have moved the entry of an item that the engine had just replaced.
         if payload.lookupCount == 0 { invalidate(new.plain, in: new.directory) }
+    }
+
+    /// Stores a conflicted copy under the name that the mount shows, so that other programs can read
+    /// it and its original. All mounts make the same change. It releases the lock meanwhile.
+    func giveOwnEntry(to payload: Inode, in directory: VaultDirectory) throws {
+        prepare(directory)
+        try list(directory)
+        guard let (name, entry) = directory.entries.first(where: { $1.payload === payload }),
+            VaultLayout.Name(name) == nil  // A name that doesn't decrypt is shown as it is stored.
+        else { return }
+        let new = try newName(name, in: directory.number)
+        try store.withNewData(new.files, isDurable: true) { files in
+            let storage = try list(directory)
+            guard directory.entries[name]?.payload === payload, let wrapper = payload.parent else {
+                return
+            }
+            try checkWritable(entry, in: directory)
+            try store.atomically {
+                let place = try makePlace(for: entry.kind, named: new, files.first, in: storage)
+                try store.rename(
+                    payload.name, in: wrapper, to: place.name, in: place.folder, mode: .noReplace,
+                    by: .user)
+                try removeIfUnused(wrapper: wrapper)
+            }
+        }
+    }
+
+    /// Checks a folder, and all parts of one of its items.
+    private func checkWritable(_ entry: VaultEntry?, in directory: VaultDirectory) throws {
+        let inner = entry.flatMap { directories[$0.payload.number] }
+        try store.checkWritable(
+            list(directory), entry?.payload, entry?.payload.parent,
+            inner.flatMap { try? storage(of: $0) })
     }
 
     // MARK: Adding
@@ -141,6 +192,7 @@ extension MountedVault {
         return try store.withNewData(contents + new.files, isDurable: isDurable) { files in
             let storage = try list(new.directory)
             guard new.directory.entries[new.plain] == nil else { throw Errno(code) }
+            try checkWritable(nil, in: new.directory)
             let payload = try store.atomically {
                 if kind == .folder {
                     try makeStorage(for: id, mode: mode, backup: files[1], below: storage)

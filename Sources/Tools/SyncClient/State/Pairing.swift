@@ -21,7 +21,7 @@ package struct Pairing: Equatable, Sendable {
     /// Whether the folder also holds what is shared with the user.
     var hasShares = false
     var deviceID = ""
-    var deviceName = ""
+    package var deviceName = ""
     /// The options of the last run. Commands that sync briefly, such as `confirm`, use them too.
     var mergesText = true
     var upLimit: Int?
