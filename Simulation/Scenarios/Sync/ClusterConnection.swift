@@ -39,7 +39,7 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
                     of: item(id), page: page, limit: pageSize, for: caller)
                 return TreePage(
                     items: page.items.map(ServerItem.init), nextPage: page.nextPage,
-                    cursor: page.cursor)
+                    cursor: page.cursor, root: ServerItem(page.root))
             }
         } catch let error as ServerError where error.kind == .folderGone && id != root {
             throw ServerError(.notFound, error.description)
@@ -53,7 +53,7 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
             return Sync.ChangePage(
                 items: page.items.map(ServerItem.init), gone: page.gone.map { SyncID($0.number) },
                 relist: page.relist.map { SyncID($0.number) }, cursor: page.cursor,
-                hasMore: page.hasMore)
+                hasMore: page.hasMore, root: ServerItem(page.root))
         }
     }
 
@@ -121,6 +121,21 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
                     saved: $0.saved,
                     device: SyncDevice(id: "\($0.device?.id ?? 0)", name: $0.device?.name ?? ""))
             }
+        }
+    }
+
+    func deletedFiles(inDriveOf _: SyncID) async throws -> [Sync.DeletedFile] {
+        try await send { [self] gateway, caller in
+            var (files, cursor) = ([] as [Sync.DeletedFile], nil as String?)
+            repeat {
+                let page = try await gateway.files.deletedFiles(
+                    below: folder, PageRequest(limit: pageSize, cursor: cursor), for: caller)
+                files += page.elements.map {
+                    .init(byteCount: Int($0.byteCount), fingerprints: $0.fingerprints)
+                }
+                cursor = page.cursor
+            } while cursor != nil
+            return files
         }
     }
 

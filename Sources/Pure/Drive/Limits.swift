@@ -196,6 +196,8 @@ package struct Limits: Sendable {
     package var versionAgeMax: UInt64 = 365 * 24 * Limits.hour
     /// The maximum number of expired versions that one save of a file removes.
     package var prunedVersionCount = 4
+    /// A viewer may finish reading a replaced version for this many nanoseconds.
+    static let replacedReadTime = 6 * hour
     /// Saves of a file that are fewer nanoseconds apart form a run, which may be thinned out.
     package var runGap: UInt64 = Limits.hour / 6
     /// The maximum number of versions of one file that are marked to be kept forever. Exceeding the

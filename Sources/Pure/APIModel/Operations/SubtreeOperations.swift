@@ -169,11 +169,15 @@ extension API {
         package var version = 0
         package var offset = 0
         package var size = 0
+        package var digest: Digest?
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .required("id", \.id), .required("version", \.version), .defaulted("offset", \.offset),
             .required("size", \.size, "The range ends earlier if the file does."),
+            .optional(
+                "digest", \.digest,
+                "Lets a viewer read a large version for six hours after it was replaced."),
         ]
     }
 

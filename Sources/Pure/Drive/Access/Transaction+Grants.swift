@@ -40,10 +40,8 @@ extension Transaction {
         if let before, !isOver(before.expires), !isAppointment {
             try requireMayChange(before, on: walk)
         }
-        if before == nil || isOver(before?.expires) || before?.isEnded == true, !isAppointment {
-            try checkPolicy(forNew: grant, on: walk)
-        }
         let current = before.flatMap { isOver($0.expires) || $0.isEnded == true ? nil : $0 }
+        if current == nil, !isAppointment { try checkPolicy(forNew: grant, on: walk) }
         if current?.role != grant.role || current?.expires != grant.expires {
             try requireConfirmation(from: current?.role, to: grant.role)
         }

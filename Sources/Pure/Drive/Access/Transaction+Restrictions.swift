@@ -50,16 +50,9 @@ extension Transaction {
     }
 
     /// Stores a grant, with its row in the index.
-    func putGrant(_ grant: GrantRow, on number: UInt64, replacing before: GrantRow? = nil)
-        throws(Failure)
-    {
+    func putGrant(_ grant: GrantRow, on number: UInt64) throws(Failure) {
         try put(grant, at: keys.grant(number, grant.principal))
-        let key = keys.restriction(number, grant.principal)
-        if grant.mayRestrict {
-            try put(bytes: [], at: key)
-        } else if before?.mayRestrict == true {
-            try remove(key)
-        }
+        if grant.mayRestrict { try put(bytes: [], at: keys.restriction(number, grant.principal)) }
     }
 
     func removeGrant(_ grant: GrantRow, on number: UInt64) throws(Failure) {

@@ -370,7 +370,23 @@ extension Transaction {
         return answer
     }
 
-    func manifest(_ query: ManifestQuery) throws(Failure) -> ManifestAnswer {
+    /// Whether a viewer may finish reading a large version that was replaced a short while ago. Only
+    /// somebody who has seen it knows its digest.
+    private func isBeingRead(_ number: UInt64, of file: UInt64, knowing known: FixedBytes<32>?)
+        throws(Failure) -> Bool
+    {
+        guard let known, let version = try row(VersionRow.self, at: keys.version(file, number)),
+            version.byteCount > 256 << 10, try digest(of: version) == known,
+            let next = try versions(
+                of: file, beyond: number, descending: false, laterThan: number, countMax: 1
+            ).first
+        else { return false }
+        return time - min(time, next.row.created) < Limits.replacedReadTime
+    }
+
+    func manifest(_ query: ManifestQuery, knowing digest: FixedBytes<32>? = nil) throws(Failure)
+        -> ManifestAnswer
+    {
         if actor.isAuditor == true { return try heldManifest(query) }
         let walk = try visible(ItemReference(number: query.item, path: query.path))
         let entry = try entry(of: walk)
@@ -383,7 +399,9 @@ extension Transaction {
                 version: 0, byteCount: 0, chunks: [], pageCount: 0, page: 0, start: 0, info: info)
         }
         // Invariant 5: viewers see only the current version.
-        if number != entry.version { try require(.editor, on: walk) }
+        if number != entry.version, try !isBeingRead(number, of: walk.number, knowing: digest) {
+            try require(.editor, on: walk)
+        }
         let version =
             if let base = try versionForSavingEdits(number, of: walk.number) { base } else {
                 try readableVersion(number, of: walk.number)

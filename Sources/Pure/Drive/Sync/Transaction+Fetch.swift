@@ -29,7 +29,8 @@ extension Transaction {
             }
             page = try manifest(
                 ManifestQuery(
-                    item: range.item, version: range.version, page: 0, offset: range.offset))
+                    item: range.item, version: range.version, page: 0, offset: range.offset),
+                knowing: range.digest)
         } catch {
             // For a viewer, a version no longer exists once it is replaced.
             guard case .refused(let reason) = error, reason.code == .forbidden else { throw error }

@@ -144,7 +144,7 @@ extension RESTService {
         let ranges = try input.ranges.map {
             FileRange(
                 file: try call.item($0.id), version: UInt64($0.version),
-                range: UInt64($0.offset)..<(UInt64($0.offset) + UInt64($0.size)))
+                range: UInt64($0.offset)..<(UInt64($0.offset) + UInt64($0.size)), digest: $0.digest)
         }
         // The body's memory is released first, because requests that hold a part of a share while
         // they wait for more could block each other.

@@ -1,4 +1,4 @@
-internal import Crypto
+package import Crypto
 package import Identity
 internal import Schema
 internal import Storage
@@ -10,7 +10,11 @@ package struct FileRange: Sendable {
     package let version: UInt64
     package let range: Range<UInt64>
 
-    package init(file: ItemID, version: UInt64, range: Range<UInt64>) {
+    /// With the version's digest, a viewer can finish reading it after it was replaced.
+    package let digest: Digest?
+
+    package init(file: ItemID, version: UInt64, range: Range<UInt64>, digest: Digest? = nil) {
+        self.digest = digest
         self.file = file
         self.version = version
         self.range = range
@@ -59,7 +63,8 @@ extension Files {
                 ranges: waiting.map {
                     FetchRange(
                         item: ranges[$0].file.number, version: ranges[$0].version,
-                        offset: $1.lowerBound, byteCount: $1.upperBound - $1.lowerBound)
+                        offset: $1.lowerBound, byteCount: $1.upperBound - $1.lowerBound,
+                        digest: ranges[$0].digest?.fixed)
                 })
             let parts = try await parts(question, in: drive, caller)
             var (reads, unfinished) = ([] as [ChunkPart], Array(waiting.dropFirst(parts.count)))

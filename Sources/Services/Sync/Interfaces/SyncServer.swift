@@ -171,7 +171,11 @@ package struct VersionRange: Hashable, Sendable {
     package var version: UInt64
     package var range: Range<Int>
 
-    package init(id: SyncID, version: UInt64, range: Range<Int>) {
+    /// With the version's digest, a viewer can finish reading it after it was replaced.
+    package var digest: Digest?
+
+    package init(id: SyncID, version: UInt64, range: Range<Int>, digest: Digest? = nil) {
+        self.digest = digest
         self.id = id
         self.version = version
         self.range = range

@@ -162,7 +162,7 @@ package final class CombinedServer: SyncServer {
             let part = indices.map {
                 VersionRange(
                     id: ranges[$0].id.withoutDrive, version: ranges[$0].version,
-                    range: ranges[$0].range)
+                    range: ranges[$0].range, digest: ranges[$0].digest)
             }
             for (index, result) in zip(indices, try await call(drive) { try await $0.fetch(part) })
             { results[index] = result }

@@ -68,7 +68,7 @@ struct FileVersion: Equatable, Sendable {
     var content: SyncItem.Content
 
     func range(_ range: Range<Int>) -> VersionRange {
-        VersionRange(id: id, version: number, range: range)
+        VersionRange(id: id, version: number, range: range, digest: content.digest)
     }
 }
 

@@ -1,3 +1,4 @@
+internal import Sync
 internal import Vault
 
 /// Recognizes the parts of a vault among the inodes. None of this needs a key.
@@ -86,23 +87,12 @@ enum VaultLayout {
         folder.entries?[configurationFile] != nil && folder.entries?[dataFolder]?.entries != nil
     }
 
-    /// The vault that a new name would put plaintext into. The names that Cryptomator's apps use are
-    /// allowed, also with the additions of temporary files, so these apps work on top of a mount.
+    /// The vault that a new name would put plaintext into.
     static func vault(refusing name: String, in folder: Inode) -> Inode? {
         guard let vault = folder.lineage.first(where: isVault) else { return nil }
         let names =
             folder.lineage.prefix { $0 !== vault }.reversed()
             .map { String(decoding: $0.name, as: UTF8.self) } + [name]
-        // The apps test the disk in the folder `c`.
-        guard names[0] != "c" else { return nil }
-        let isAllowed =
-            switch names.count {
-            case 1: name == "d" || name.contains(".cryptomator") || name.contains("IMPORTANT.rtf")
-            case 2, 3:
-                name.utf8.count == (names.count == 2 ? 2 : 30)
-                    && name.allSatisfy { ("A"..."Z").contains($0) || ("2"..."7").contains($0) }
-            default: name.contains(".c9")
-            }
-        return isAllowed ? nil : vault
+        return VaultContents.isCiphertext(names) ? nil : vault
     }
 }

@@ -63,6 +63,8 @@ package struct SyncService {
     /// A token goes into this private file, because a unit's own variables aren't secret.
     private var secretsPath: String { state.path + "/service.env" }
 
+    var isInstalled: Bool { RealPath(resolved: unitPath).exists }
+
     private var savedToken: String? {
         let prefix = ServiceToken.variable + "="
         guard let text = try? SmallFile.text(at: secretsPath), text.hasPrefix(prefix) else {
@@ -74,7 +76,7 @@ package struct SyncService {
     private func install(_ settings: Settings, _ prepare: (String, Settings) throws -> [String])
         throws
     {
-        let isInstalled = RealPath(resolved: unitPath).exists
+        let isInstalled = isInstalled
         if isInstalled { _ = Self.systemctl("stop", name) }
         let tokenNote: String
         do {
@@ -133,7 +135,7 @@ package struct SyncService {
 
     /// Returns false if the unit isn't installed.
     @discardableResult func remove(_ settings: Settings) throws -> Bool {
-        guard RealPath(resolved: unitPath).exists else { return false }
+        guard isInstalled else { return false }
         _ = Self.systemctl("disable", "--now", name)
         if let savedToken, let pairing = try state.pairing() {
             ServiceToken(settings: settings).revoke(savedToken, of: pairing)

@@ -13,14 +13,20 @@ internal import World
 final class LoginFollowingServer: SyncServer {
     let root: SyncID
     private let pairing: Pairing
+    /// Set if the folder also holds the shares.
+    private let shares: ShareNumbers?
     private let readLogin: @Sendable () throws -> Login
     private let lane: EventLoop
-    private let current = Mutex<(server: RESTSyncServer, digest: String)?>(nil)
+    private let current = Mutex<
+        (server: any SyncServer, connections: ServerConnections, digest: String)?
+    >(nil)
     /// The digest of the login that the server has refused last.
     private let refused = Mutex("")
 
-    init(_ pairing: Pairing, login: @escaping @Sendable () throws -> Login) throws {
-        self.pairing = pairing
+    init(_ pairing: Pairing, shares: ShareNumbers?, login: @escaping @Sendable () throws -> Login)
+        throws
+    {
+        (self.pairing, self.shares) = (pairing, shares)
         readLogin = login
         lane = try EventLoop(name: "login", mayBlock: true)
         guard let folder = RemoteFolderID(pairing.remoteID) else {
@@ -32,10 +38,10 @@ final class LoginFollowingServer: SyncServer {
     }
 
     var inFlightByteCount: Int {
-        current.withLock { $0?.server }?.connections.inFlightByteCount ?? 0
+        current.withLock { $0?.connections }?.inFlightByteCount ?? 0
     }
 
-    private func use<Result>(_ body: (RESTSyncServer) async throws -> Result) async throws -> Result
+    private func use<Result>(_ body: (any SyncServer) async throws -> Result) async throws -> Result
     {
         let server =
             if let known = current.withLock({ $0?.server }) { known } else { try await reconnect() }
@@ -55,7 +61,7 @@ final class LoginFollowingServer: SyncServer {
         }
     }
 
-    private func reconnect() async throws -> RESTSyncServer {
+    private func reconnect() async throws -> any SyncServer {
         try await withCheckedThrowingContinuation { continuation in
             lane.run { continuation.resume(with: Result { try self.connect() }) }
         }
@@ -72,27 +78,32 @@ final class LoginFollowingServer: SyncServer {
         return refused.withLock { $0 } == lasting.digest ? session : lasting
     }
 
-    private func connect() throws -> RESTSyncServer {
+    private func connect() throws -> any SyncServer {
         let login: Login
         do { login = try chooseLogin() } catch { throw ServerError(.unauthenticated, "\(error)") }
-        var server = current.withLock { $0?.digest == login.digest ? $0?.server : nil }
+        if let known = current.withLock({ $0 }), known.digest == login.digest {
+            return known.server
+        }
+        let own: RESTSyncServer
         do {
-            if server == nil {
-                if login.digest != pairing.loginDigest { try pairing.verify(login) }
-                server = try RESTSyncServer(
-                    login, folder: pairing.remoteID,
-                    device: pairing.deviceID.isEmpty ? nil : pairing.deviceID,
-                    upLimit: pairing.upLimit, downLimit: pairing.downLimit)
-            }
+            if login.digest != pairing.loginDigest { try pairing.verify(login) }
+            own = try RESTSyncServer(
+                login, folder: pairing.remoteID,
+                device: pairing.deviceID.isEmpty ? nil : pairing.deviceID,
+                upLimit: pairing.upLimit, downLimit: pairing.downLimit)
         } catch {
             let isRefused = error is SyncClientError || (error as? APIClient.Refused)?.status == 401
             if isRefused { refused.withLock { $0 = login.digest } }
             throw ServerError(isRefused ? .unauthenticated : .unavailable, "\(error)")
         }
-        let previous = current.withLock { exchange(&$0, with: (server!, login.digest)) }?.server
+        let server: any SyncServer =
+            shares.map { CombinedServer(own: own, source: own, numbers: $0) } ?? own
+        let previous = current.withLock {
+            exchange(&$0, with: (server, own.connections, login.digest))
+        }?.server
         // Nothing could end the long poll of the previous login later.
-        if previous !== server { previous?.interruptWaiting() }
-        return server!
+        previous?.interruptWaiting()
+        return server
     }
 
     func tree(below folder: SyncID, page: String?) async throws -> TreePage {
@@ -123,6 +134,10 @@ final class LoginFollowingServer: SyncServer {
 
     func versions(of id: SyncID) async throws -> [ServerVersion] {
         try await use { try await $0.versions(of: id) }
+    }
+
+    func deletedFiles(inDriveOf item: SyncID) async throws -> [DeletedFile] {
+        try await use { try await $0.deletedFiles(inDriveOf: item) }
     }
 
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload {

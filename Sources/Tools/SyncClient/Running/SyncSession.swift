@@ -56,7 +56,10 @@ package final class SyncSession: Sendable {
         (self.state, self.settings, self.locks) = (state, settings, locks)
         server =
             pairing.remoteID.isEmpty
-            ? EmptyServer() : try LoginFollowingServer(pairing) { try FileCommands.login(settings) }
+            ? EmptyServer()
+            : try LoginFollowingServer(
+                pairing, shares: pairing.hasShares ? state.shareNumbers() : nil
+            ) { try FileCommands.login(settings) }
         store = SQLiteStateStore(path: state.databasePath)
         lane = try EventLoop(name: "sync", mayBlock: true, isPreferred: true)
         let output = SyncOutput(

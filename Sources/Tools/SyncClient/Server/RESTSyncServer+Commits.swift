@@ -45,7 +45,8 @@ extension RESTSyncServer {
         for (change, outcome) in zip(changes, outcomes) {
             switch outcome {
             case .applied(let item):
-                try ServerError.require(change.fits(item), "an outcome is about another item")
+                try ServerError.require(
+                    change.fits(item, in: root), "an outcome is about another item")
                 if let id = change.upload { uploads.withLock { _ = $0.running.remove(id) } }
             case .refused(let error): if error.kind == .noSpace { isOutOfSpace = true }
             }
@@ -96,6 +97,7 @@ extension RESTSyncServer {
         case .upload(let id): described.upload = id
         case .version(let id, let version):
             (described.source, described.sourceVersion) = (folder.text(id), Int(clamping: version))
+            described.sourceDigest = change.target?.content.digest
         case nil: break
         }
         return described
@@ -115,7 +117,9 @@ extension RESTSyncServer {
     }
 
     private func outcome(_ outcome: API.CommitOutcome) throws -> ChangeOutcome {
-        guard let error = outcome.error else { return .applied(try outcome.item.map(folder.item)) }
+        guard let error = outcome.error else {
+            return .applied(try outcome.item.map(folder.converted))
+        }
         var reason = ServerError(status: error.status, code: error.code, error.message)
         // The checksum was computed from the very bytes that were sent, so the network is at fault.
         if error.code == "checksum_mismatch" { reason.kind = .unavailable }
@@ -236,14 +240,22 @@ extension ServerChange {
         }
     }
 
+    fileprivate var target: SyncItem? {
+        switch action {
+        case .create(let item, _, _), .update(_, _, let item, _): item
+        case .trash: nil
+        }
+    }
+
     fileprivate var bytes: [UInt8]? { if case .bytes(let bytes) = source { bytes } else { nil } }
     fileprivate var upload: String? { if case .upload(let id) = source { id } else { nil } }
 
     /// Whether this change can have left this item.
-    fileprivate func fits(_ found: ServerItem?) -> Bool {
+    fileprivate func fits(_ found: ServerItem?, in root: SyncID) -> Bool {
         switch action {
         case .create(let item, _, _): found?.item.place == item.place
-        case .update(let id, _, let item, _): found?.id == id && found?.item.place == item.place
+        case .update(let id, _, let item, _):
+            found?.id == id && (id == root || found?.item.place == item.place)
         case .trash: found == nil
         }
     }

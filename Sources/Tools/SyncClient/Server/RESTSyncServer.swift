@@ -34,18 +34,22 @@ package final class RESTSyncServer: SyncServer {
     /// These limits keep a hostile server from filling the memory with endless lists.
     private static let chunkCountMax = 1 << 23
     private static let versionPageCountMax = 20
+    private static let deletedPageCountMax = 2_000
 
     /// Uses no network. The limits are in bytes per second, for all connections together.
-    package init(
+    package convenience init(
         _ login: Login, folder: String, device: String?, upLimit: Int? = nil, downLimit: Int? = nil
     ) throws {
+        try self.init(
+            ServerConnections(login, device: device, upLimit: upLimit, downLimit: downLimit),
+            folder: folder, device: device)
+    }
+
+    init(_ connections: ServerConnections, folder: String, device: String?) throws {
         guard let folder = RemoteFolderID(folder) else {
             throw ServerError(.invalid, "'\(folder)' is not a folder's id")
         }
-        self.folder = folder
-        self.device = device
-        connections = try ServerConnections(
-            login, device: device, upLimit: upLimit, downLimit: downLimit)
+        (self.connections, self.folder, self.device) = (connections, folder, device)
     }
 
     // MARK: Items
@@ -62,7 +66,7 @@ package final class RESTSyncServer: SyncServer {
         return TreePage(
             items: try answer.items.map(folder.item),
             nextPage: try answer.nextPage.map(Self.cursor),
-            cursor: try Self.cursor(answer.cursor))
+            cursor: try Self.cursor(answer.cursor), root: try answer.root.map(folder.rootItem))
     }
 
     package func changes(since cursor: String, wait: Duration) async throws -> ChangePage {
@@ -71,8 +75,19 @@ package final class RESTSyncServer: SyncServer {
         guard wait > .zero else {
             return try page(await connections.call(operation, .listing), after: cursor)
         }
-        let seconds = Int(min((wait / .seconds(1)).rounded(.up), Double(Self.waitSecondsMax)))
-        (operation.wait, operation.keepsAlive) = (seconds, true)
+        (operation.wait, operation.keepsAlive) = (Self.seconds(of: wait), true)
+        return try await poll(operation, for: wait).map { try page($0, after: cursor) }
+            ?? ChangePage(items: [], gone: [], cursor: cursor, hasMore: false)
+    }
+
+    static func seconds(of wait: Duration) -> Int {
+        Int(min((wait / .seconds(1)).rounded(.up), Double(waitSecondsMax)))
+    }
+
+    /// Sends a long poll. Returns nil if it was interrupted.
+    func poll<Operation: APIOperation>(_ operation: Operation, for wait: Duration) async throws
+        -> Operation.Output?
+    {
         let interruption = Interruption()
         polls.withLock { polls in
             if polls.isInterrupted { interruption.trigger() }
@@ -81,14 +96,14 @@ package final class RESTSyncServer: SyncServer {
         }
         defer { polls.withLock { $0.waiting.removeAll { $0 === interruption } } }
         do {
-            let answer = try await withTaskCancellationHandler {
-                try await connections.call(operation, .poll(.seconds(seconds), interruption))
+            return try await withTaskCancellationHandler {
+                try await connections.call(
+                    operation, .poll(.seconds(Self.seconds(of: wait)), interruption))
             } onCancel: {
                 interruption.trigger()
             }
-            return try page(answer, after: cursor)
         } catch  where interruption.isTriggered {
-            return ChangePage(items: [], gone: [], cursor: cursor, hasMore: false)
+            return nil
         }
     }
 
@@ -116,7 +131,8 @@ package final class RESTSyncServer: SyncServer {
         let page = ChangePage(
             items: try items.map(folder.item), gone: try gone.map(folder.id),
             relist: try (answer.relist ?? []).map(folder.id),
-            cursor: try Self.cursor(answer.cursor), hasMore: answer.hasMore)
+            cursor: try Self.cursor(answer.cursor), hasMore: answer.hasMore,
+            root: try answer.root.map(folder.rootItem))
         try ServerError.require(!page.gone.contains(root), "the folder has left itself")
         return page
     }
@@ -145,6 +161,7 @@ package final class RESTSyncServer: SyncServer {
                 API.FileRange {
                     ($0.id, $0.version) = (folder.text(wanted.id), Int(clamping: wanted.version))
                     ($0.offset, $0.size) = (wanted.range.lowerBound, wanted.range.count)
+                    $0.digest = wanted.digest
                 }
             }
         }
@@ -203,6 +220,22 @@ package final class RESTSyncServer: SyncServer {
                 "the chunks don't add up to the file")
             if isLast { return chunks }
         }
+    }
+
+    package func deletedFiles(inDriveOf item: SyncID) async throws -> [Sync.DeletedFile] {
+        var operation = API.ListDeletedFiles {
+            ($0.folder, $0.paging.limit) = (folder.text(root), 1_000)
+        }
+        var files: [Sync.DeletedFile] = []
+        for _ in 0..<Self.deletedPageCountMax {
+            let page = try await connections.call(operation, .listing)
+            files += page.items.prefix(1_000).map {
+                .init(byteCount: $0.size, fingerprints: Array($0.fingerprints.prefix(2)))
+            }
+            guard let cursor = page.cursor else { break }
+            operation.paging.cursor = cursor
+        }
+        return files
     }
 
     package func versions(of id: SyncID) async throws -> [ServerVersion] {

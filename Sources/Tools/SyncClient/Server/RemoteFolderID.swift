@@ -38,8 +38,18 @@ struct RemoteFolderID: Sendable {
 
     /// An impossible name or parent passes. The engine reports that item, and syncs the others.
     func item(_ found: API.SyncedItem) throws -> ServerItem {
+        try ServerError.require(id(found.id) != root, "the folder contains itself")
+        return try converted(found)
+    }
+
+    /// The synced folder itself, or a shared file in its place.
+    func rootItem(_ found: API.SyncedItem) throws -> ServerItem {
+        try ServerError.require(id(found.id) == root, "an answer is about another folder")
+        return try converted(found)
+    }
+
+    func converted(_ found: API.SyncedItem) throws -> ServerItem {
         let (id, parent, name) = (try id(found.id), try id(found.parent), found.name)
-        try ServerError.require(id != root, "the folder contains itself")
         var item = SyncItem(
             kind: .folder, place: SyncItem.Place(parent: parent, name: name), content: .empty,
             mode: UInt16(found.mode.bits & 0o777), modified: .zero)

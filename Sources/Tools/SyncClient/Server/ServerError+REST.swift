@@ -50,7 +50,9 @@ extension ServerError {
         case (410, "rewound"), (400, "cursor_invalid"): .rewound
         case (410, "resync"): .resync
         case (401, _): .unauthenticated
-        case (403, "forbidden"), (403, "access_kept"), (403, "read_only_token"): .forbidden
+        case (403, "forbidden"), (403, "access_kept"), (403, "read_only_token"),
+            (403, "too_many_shares"), (_, "root"):
+            .forbidden
         case (403, "quota_exceeded"), (403, "too_many_abandoned_uploads"), (507, "storage_full"):
             .noSpace
         case (404, "no_item"), (404, "no_drive"), (404, "no_version"), (404, "no_upload"),

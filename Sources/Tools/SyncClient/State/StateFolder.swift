@@ -1,5 +1,6 @@
 internal import Client
 internal import Crypto
+internal import Glibc
 internal import JSON
 internal import Platform
 internal import Sync
@@ -38,6 +39,14 @@ package struct StateFolder: Sendable {
         try SmallFile.write(pairing.json.indentedText + "\n", to: pairingPath)
     }
 
+    func shareNumbers() throws -> ShareNumbers {
+        let file = path + "/shares"
+        let text = try RealPath(resolved: file).exists ? SmallFile.text(at: file) : ""
+        return ShareNumbers(text.split(separator: "\n").map(String.init)) {
+            try SmallFile.write($0.joined(separator: "\n"), to: file)
+        }
+    }
+
     /// Creates the state folder if it is missing, and locks it. Nil if another process has the lock.
     func lock() throws -> FolderLock? {
         try RealPath(resolved: path).create(mode: 0o700)
@@ -68,7 +77,9 @@ package struct StateFolder: Sendable {
                     SQLiteStateStore(path: old.databasePath), of: LinuxFolder(path: path))
             }
             guard isState(of: folder.description), !isState(of: pairing.path) else { continue }
-            guard let lock = try old.lock(), !(try SyncService(pairing.folder).isInstalled) else {
+            guard let lock = try old.lock(),
+                !(try SyncService(pairing.folder, kind: .sync).isInstalled)
+            else {
                 throw SyncClientError(
                     "\(folder) was moved from \(pairing.path), where it is still in use; end that "
                         + "`cairn sync`, or run `cairn sync service remove \(pairing.folder.quoted)`"

@@ -7,8 +7,7 @@ internal import SyncDisk
 
 /// The `LocalItemFinder` for synced folders and mounts. It reads their saved state, so they needn't run.
 package func syncedItemID(at path: String, _ login: Login) throws -> String? {
-    // The folders are sorted by path, so the last one that contains the item is the nearest.
-    let folders = ((try? StateFolder.all()) ?? []).reversed()
+    let folders = (try? StateFolder.all()) ?? []
     for case let item? in [try? RealPath(ofItem: path), try? RealPath(path)] {
         for (state, pairing) in folders {
             guard let below = item.relative(to: pairing.folder) else { continue }
@@ -47,6 +46,11 @@ extension Pairing {
             throw SyncClientError(
                 "it isn't uploaded yet; `cairn sync status \(shellWord(item))` says why")
         }
-        return remote.text(id)
+        guard id.drive != 0 else { return remote.text(id) }
+        guard let share = try state.shareNumbers().id(of: id.drive).flatMap(RemoteFolderID.init)
+        else {
+            throw SyncClientError("it only lists your shares; name one of them")
+        }
+        return share.text(id.withoutDrive)
     }
 }

@@ -25,7 +25,7 @@ async function confirmLogin(api) {
             user.has_two_factor && codeField(),
         ];
         const dialog = openDialog("Confirm that it's you", [
-            h("p", {}, "You logged in a while ago, so this change needs you to log in again."),
+            h("p", {}, "This change needs you to log in again."),
             methods.has_password &&
             form(fields, "Confirm", (values) => api("POST", "me/confirm", values).then(done)),
             loginChoices([
