@@ -10,6 +10,8 @@ SIMULATOR = RELEASE / "cairn-sim"
 VARIANTS = ["shards --locks", "shards --holds", "shards --parts"]
 # The number of fixed seeds, where it isn't ten.
 SEED_COUNTS = {"raft": 100, "stores": 100, "devices": 100}
+# The multiples of the time for new seeds. The bugs of sync have shown once in a thousand seeds.
+NEW_SEED_WEIGHTS = {"devices": 10}
 
 
 def all_hunts(part):
@@ -75,8 +77,9 @@ def run_new_seeds(part, seconds):
     for hunt in all_hunts(part):
         # A seed takes longer than a microsecond, so no two runs share one.
         first, done, start, failures = time.time_ns() // 1000, 0, part.cpu_seconds, []
-        while (used := part.cpu_seconds - start) < seconds and len(failures) < 20:
-            count = max(2, min(4 * done, int(done * (seconds - used) / max(used, 0.01))))
+        budget = seconds * NEW_SEED_WEIGHTS.get(hunt, 1)
+        while (used := part.cpu_seconds - start) < budget and len(failures) < 20:
+            count = max(2, min(4 * done, int(done * (budget - used) / max(used, 0.01))))
             failures += run_seeds(part, hunt, first + done, count)[1]
             done += count
         # The known failures are rare. A frequent one with the same message is another bug.

@@ -1,0 +1,159 @@
+"""Several people in one folder: changing rights, hidden folders, and `--shared`."""
+
+import uuid
+
+import pytest
+
+from harness.cluster import User, create_team
+from harness.computers import MIB
+from harness.machine import needs
+from harness.waiting import eventually
+
+SHARED = "Shared with me"
+
+
+@pytest.fixture
+def owner(new_computer):
+    """The computer of a new user, which syncs the whole drive."""
+    return new_computer("owner", User(f"owner-{uuid.uuid4().hex[:8]}"), "/")
+
+
+@pytest.fixture
+def ben(new_computer, new_user):
+    computer = new_computer("ben", new_user, "/")
+    computer.environment["ME"] = new_user.name
+    return computer
+
+
+def share(owner, ben, path, permission):
+    owner.run(f"cairn share /{path} --with {ben.environment['ME']} --permission {permission}")
+
+
+def start_with(owner, ben, script, **shares):
+    owner.work(script)
+    owner.sync()
+    for path, permission in shares.items():
+        share(owner, ben, path, permission)
+    eventually(lambda: all(path in ben.run("cairn shared") for path in shares))
+
+
+@pytest.mark.smoke
+def test_a_viewers_changes_stay_on_his_computer_when_he_becomes_an_editor(owner, ben):
+    start_with(owner, ben, "mkdir -p p/videos; echo v > p/videos/v; echo notes > p/notes; echo plan > p/plan", p="read")
+    ben.drop_privileges()
+    ben.sync("--shared")
+    ben.work(f"cd '{SHARED}/p'; rm -r videos; echo scribble > notes; mv plan mine")
+    assert "p/videos was not deleted" in ben.sync(code=1)
+    files = owner.files()
+    share(owner, ben, "p", "write")
+    ben.sync(code=1)
+    owner.sync()
+    assert owner.files() == files
+    assert ben.files(ben.folder / SHARED) == {**files, "p/notes (ben)": "scribble"}
+    ben.work(f"cairn sync revert '{SHARED}/p'")
+    assert ben.files(ben.folder / SHARED) == files
+
+
+def test_a_hidden_folder_is_neither_deleted_nor_published_again(owner, ben):
+    start_with(owner, ben, "mkdir -p p/hr/salaries p/bonus; echo s > p/hr/salaries/s; echo f > p/hr/f; echo b > p/bonus/b", p="write")
+    share(owner, ben, "p/hr/salaries", "none")
+    ben.sync("--shared")
+    ben.work(f"cd '{SHARED}/p'; rm -r hr; mv bonus extra")
+    share(owner, ben, "p/bonus", "none")
+    files = owner.files()
+    ben.sync(code=1)
+    assert list(ben.problems()) == [f"{SHARED}/p/extra"]
+    assert ben.has(f"{SHARED}/p/hr/f", "f")
+    owner.sync()
+    assert owner.files() == files
+
+
+@pytest.mark.parametrize("loss", ["deletion", "move", "state"])
+def test_a_remedy_brings_back_nothing_that_others_removed(laptop, desktop, loss):
+    laptop.work("mkdir photos old project; for n in $(seq 60); do echo $n > photos/$n; done; echo o > old/o; echo x > project/x")
+    laptop.sync()
+    desktop.sync()
+    laptop.work("rm -r old; mv project archive")
+    laptop.sync()
+    files = laptop.files()
+    if loss == "deletion":
+        desktop.work("rm -r photos")
+        desktop.sync(code=1)
+        desktop.run("cairn sync rejoin Cairn")
+    elif loss == "move":
+        desktop.run("mv Cairn Moved; cairn sync Moved --once; mv Moved Cairn; cairn sync status Cairn/photos")
+    else:
+        desktop.run(f"rm -r {desktop.state}")
+        desktop.sync(code=1)
+        assert list(desktop.problems()) == ["old", "project"]
+        desktop.run("cairn sync revert Cairn")
+    laptop.sync()
+    assert laptop.files() == desktop.files() == files
+
+
+@pytest.mark.parametrize("kind", ["sync", pytest.param("mount", marks=needs("FUSE"))])
+def test_shares_come_and_go_while_one_process_runs(anna, new_user, owner, ben, kind):
+    ben.watch("--shared") if kind == "sync" else ben.mount("--shared")
+    top = ben.home / ben.synced_path
+
+    def work(script):
+        return ben.run(script, folder=top)
+
+    start_with(owner, ben, f"mkdir p; echo a > p/a; head -c {3 * MIB} /dev/urandom > p/large; echo list > list", p="write", list="write")
+    team = create_team(anna, anna, write=new_user)[0]
+    eventually(lambda: ben.files(top / SHARED) == {**owner.files(), f"{team}/": ""})
+    large = owner.files()["p/large"]
+
+    work(f"cd '{SHARED}'; echo more >> list; mv p/large {team}/; mkdir ../d; echo own > ../d/own")
+    ben.settle()
+    work(f"mv d '{SHARED}/p/'")
+    ben.settle()
+    owner.sync()
+    assert owner.files() == {"p/a": "a", "p/d/own": "own", "list": "list\nmore"}
+    assert ben.run(f"cairn cat team:{team}/large | sha256sum").startswith(large)
+    assert len(work(f"cairn versions './{SHARED}/list' --json").splitlines()) == 2
+
+    work(f"cairn sync pause .; echo unsynced > '{SHARED}/p/new'")
+    owner.run(f"cairn unshare /p --with {new_user.name}")
+    work("cairn sync resume .")
+    eventually(lambda: [item["path"] for item in ben.status(path=ben.synced_path)["problems"]] == [f"{SHARED}/p"])
+    assert ben.files(top / SHARED / "p") == {"new": "unsynced"}
+    work(f"mv '{SHARED}/p' rescued")
+    ben.settle()
+    assert ben.run("cairn cat /rescued/new") == "unsynced"
+
+
+def test_a_file_is_published_only_when_its_writer_closes_it(laptop, desktop):
+    laptop.work("echo old > f")
+    laptop.watch()
+    with open(laptop.folder / "f", "w") as file:
+        file.write("half")
+        file.flush()
+        eventually(lambda: "open for writing" in laptop.problems().get("f", ""))
+        desktop.sync()
+        assert desktop.has("f", "old")
+        file.write(" and the rest")
+    laptop.settle()
+    desktop.sync()
+    assert desktop.has("f", "half and the rest")
+
+
+def test_the_status_names_what_is_skipped(laptop):
+    laptop.work("echo 1 > thesis.tex; mkfifo pipe")
+    laptop.sync()
+    laptop.work("echo '*.tex' > .cairnignore")
+    assert "thesis.tex no longer syncs" in laptop.sync()
+    assert "Skipped: 2 items" in laptop.run("cairn sync status Cairn")
+    assert "pipe is a mount or a special file" in laptop.run("cairn sync status Cairn/pipe")
+
+
+@needs("FUSE")
+def test_a_viewer_finishes_reading_a_file_that_the_owner_saves(owner, ben):
+    start_with(owner, ben, f"mkdir p; head -c {80 * MIB} /dev/urandom > p/film", p="read")
+    before = (owner.folder / "p/film").read_bytes()
+    ben.mount("--shared", "--cache", "8MB")
+    with open(ben.home / "m" / SHARED / "p/film", "rb") as film:
+        start = film.read(1000)
+        owner.work("echo cut > p/film")
+        owner.sync()
+        assert start + film.read() == before
