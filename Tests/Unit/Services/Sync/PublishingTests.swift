@@ -89,6 +89,8 @@ import World
         story.a.user.write("f", "second")
         story.sync(story.a, story.b)
         let backup = story.server.state
+        story.b.user.write("lost", "lost")
+        story.sync(story.b)
         story.b.user.write("f", "first")
         story.server.rewind(to: backup)
         story.sync(story.b)
