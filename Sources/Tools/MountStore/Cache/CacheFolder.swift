@@ -2,6 +2,7 @@ internal import Descriptors
 internal import CLinux
 internal import CLinuxFiles
 internal import Glibc
+internal import Sync
 
 /// The folder on the local disk that holds content, in sparse files that are named by number.
 final class CacheFolder: Sendable {
@@ -18,7 +19,7 @@ final class CacheFolder: Sendable {
         if unsafe mkdir(path, 0o700) != 0, errno != EEXIST { throw Errno(errno) }
         self.path = path
         folder = try Descriptor(path, flags: O_RDONLY | O_DIRECTORY)
-        floorByteCount = min(64 << 20, try Self.space(of: folder).byteCount / 20)
+        floorByteCount = try SyncLimits.floorByteCount(ofDisk: Self.space(of: folder).byteCount)
     }
 
     func open(_ number: Int64, creating: Bool) throws -> Descriptor {

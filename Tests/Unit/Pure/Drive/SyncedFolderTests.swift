@@ -300,4 +300,26 @@ import Testing
         shard.actor = Self.guest
         #expect(try parts().map(\.refused?.code) == [nil, .noVersion, .noItem, .noItem])
     }
+
+    @Test func `a viewer may finish reading a replaced version that it has seen`() throws {
+        var shard = try Shard()
+        let content = ContentTests.content(ContentTests.chunk(1, byteCount: 300_000))
+        let file = try #require(try shard.done(ContentTests.make("a", content)).item)
+        let seen = try #require(try shard.info("a")?.digest)
+        let next = ContentTests.content(ContentTests.chunk(2))
+        _ = try shard.done(ContentTests.save(file, base: 1, next), Self.grant(.viewer, on: file))
+        let other = try shard.info("a")?.digest
+        func refusals() throws -> [DriveErrorCode?] {
+            let ranges = [seen, other, nil].map {
+                FetchRange(item: file, version: 1, offset: 0, byteCount: 1, digest: $0)
+            }
+            guard case .fetch(let answer) = try shard.ask(.fetch(FetchQuery(ranges: ranges)))
+            else { return [] }
+            return answer.parts.map(\.refused?.code)
+        }
+        shard.actor = Self.guest
+        #expect(try refusals() == [nil, .noVersion, .noVersion])
+        shard.time += 6 * 3600 * Shard.second
+        #expect(try refusals() == [.noVersion, .noVersion, .noVersion])
+    }
 }
