@@ -29,6 +29,8 @@ package final class SyncHunt: @unchecked Sendable {
     var restrictions: [() -> Void] = []
     var backups: [String: Device.Backup] = [:]
     var serverBackup: ModelServer.State?
+    /// The held folders that users have uploaded as they were, each followed by a slash.
+    private var confirmedFolders: Set<String> = []
     private let users: [RandomUser]
     private let lane: VirtualLane
     /// The lines that the folder had when the devices last converged, and all that it ever had then.
@@ -228,6 +230,9 @@ package final class SyncHunt: @unchecked Sendable {
     /// Follows the advice for held items. Those that no drive can take are moved to the top.
     private func releaseHeldItems() async {
         await round()
+        for device in world.devices {
+            confirmedFolders.formUnion(device.status?.problems.map { $0.path + "/" } ?? [])
+        }
         await runEach(after: [.confirm])
         await round()
         for device in world.devices {
@@ -343,7 +348,7 @@ package final class SyncHunt: @unchecked Sendable {
                     String(original.trimmingPrefix(SyncWorld.teamPath + "/")),
                     after: String(path.trimmingPrefix(SyncWorld.teamPath + "/"))) != true,
                 // What a user has moved to that name is no copy that an engine made.
-                !world.moveTargets.contains(path)
+                !world.moveTargets.contains(path), !confirmedFolders.contains(where: path.hasPrefix)
             else { continue }
             world.fail(3, "\(path) is equal to its original")
         }

@@ -36,6 +36,8 @@ package struct PlanOptions: Sendable {
     package var held: Set<SyncID>
     /// The operations of earlier plans that have neither failed nor completed.
     package var running: [SyncOperation]
+    /// The places of local items that the trees don't have. No conflicted copy gets one of them.
+    package var takenPlaces: Set<SyncItem.Place> = []
 
     package init(
         deviceID: String, deviceName: String, now: WallTime, limit: Int = 256,
@@ -103,7 +105,7 @@ extension SyncTrees {
         let name = Names.conflictedCopy(of: place.name, device: options.deviceName, date: date)
         var copy = SyncItem.Place(parent: place.parent, name: name)
         var number: UInt64 = 1
-        while !isFreeOnBothSides(copy) || !isAvailable(copy) {
+        while !isFreeOnBothSides(copy) || options.takenPlaces.contains(copy) || !isAvailable(copy) {
             number += 1
             copy.name = Names.numbered(name, number)
         }

@@ -179,6 +179,7 @@ extension SyncEngine {
         for number in UInt64(1)...1000 {
             let name = number == 1 ? first : Names.numbered(first, number)
             if trees.child(named: name, in: place.parent, on: .remote) == nil,
+                !isHeld(.init(parent: place.parent, name: name), at: "\(parent.appending(name))"),
                 try folder.status(of: parent.appending(name)) == nil
             {
                 return name

@@ -70,6 +70,12 @@ extension SyncEngine {
             && saved.holds.contains(path, named: place.name, in: identity(of: place.parent))
     }
 
+    func place(of hold: Holds.Hold) -> SyncItem.Place? {
+        folderID(with: hold.folder).map {
+            SyncItem.Place(parent: $0, name: Names.normalized(hold.names.last ?? ""))
+        }
+    }
+
     // MARK: Holding
 
     /// Holds the ignored items that a local operation could bring out from under the rules.

@@ -228,7 +228,9 @@ extension SyncEngine {
         guard !contents.isEmpty || !names.isEmpty else { return [] }
         let moved = Set(saved.confirmedDeletions)
         return Set(scanner.missing.entries.keys).filter { id in
-            guard trees[id].local == nil, let item = trees[id].synced, item.kind != .folder else {
+            guard trees[id].local == nil, trees[id].remote != nil, let item = trees[id].synced,
+                item.kind != .folder
+            else {
                 return false
             }
             return

@@ -49,9 +49,11 @@ extension SyncEngine {
     static let passByteCountMax = 32 << 20
 
     var planOptions: PlanOptions {
-        PlanOptions(
+        var options = PlanOptions(
             deviceID: settings.device.id, deviceName: settings.device.name,
             now: lane.clock.wallTime(), limit: 8 * settings.batchCountMax)
+        options.takenPlaces = Set(saved.holds.all.compactMap(place))
+        return options
     }
 
     /// Plans one batch and carries it out. Returns false if there is a stop.

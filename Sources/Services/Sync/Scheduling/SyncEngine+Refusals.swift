@@ -26,6 +26,11 @@ extension SyncEngine {
             return
                 "the folder is a vault, and sync doesn't encrypt; use `cairn put` or `cairn mount`"
         }
+        if operation.action == .updateRemote, operation.target.kind == .folder,
+            place.parent.drive != id.drive
+        {
+            return "a shared folder keeps its mode"
+        }
         let isRemoved = operation.action == .deleteRemote || operation.action == .moveRemote
         // A move to another drive is a copy, followed by a deletion that may be refused by itself.
         let isAllowed = isRemoved ? mayRemove(id) || leavesDrive(operation) : isWritable(id)
@@ -194,14 +199,25 @@ extension SyncEngine {
         return name
     }
 
-    /// Frees the names of held items for the items that the server has there now.
+    /// Keeps held items from standing in the way of the items that the server has.
     func makeWayForRemoteItems() throws {
+        lazy var outOfScope = Set(trees.outOfScope)
         for hold in saved.holds.all where hold.cause != .ignored && !isReadOnly {
-            guard let parent = folderID(with: hold.folder), let name = hold.names.last,
-                let id = trees.child(named: name, in: parent, on: .remote), trees[id].local == nil
-            else { continue }
+            guard let place = place(of: hold) else { continue }
+            let (parent, name) = (place.parent, place.name)
+            if let id = trees.child(named: name, in: parent, on: .local) { trees.forgetLocal(id) }
+            // A folder that is gone from the server, and stays only for its held items, is held too.
+            if parent != trees.root, trees[parent].remote == nil, trees[parent].synced != nil,
+                outOfScope.contains(parent)
+            {
+                releaseHolds { $0.folder == hold.folder && $0.cause != .ignored }
+                self.hold([(parent, hold.reason)], hold.cause)
+                expectWork(at: now)
+                continue
+            }
+            guard let id = trees.child(named: name, in: parent, on: .remote) else { continue }
             do {
-                if hold.cause == .refused { try moveAside(hold, in: parent) }
+                if hold.cause == .refused { try moveAside(hold, from: place) }
                 releaseHolds { $0 == hold }
                 expectWork(at: now)
             } catch let error where error is FolderError || error is ItemFailure {
@@ -210,17 +226,15 @@ extension SyncEngine {
         }
     }
 
-    private func moveAside(_ hold: Holds.Hold, in parent: SyncID) throws {
+    private func moveAside(_ hold: Holds.Hold, from place: SyncItem.Place) throws {
+        let (parent, name) = (place.parent, hold.names.last ?? "")
         let folderPath = try verifiedPath(ofFolder: parent)
-        let name = hold.names.last ?? ""
         guard try folder.status(of: folderPath.appending(name)) != nil else { return }
-        let copy = try holdCopyName(
-            of: SyncItem.Place(parent: parent, name: Names.normalized(name)), reason: hold.reason)
+        let copy = try holdCopyName(of: place, reason: hold.reason)
         try save(isDurable: true)
         try whileWritable(parent) {
             try folder.rename(folderPath.appending(name), to: folderPath.appending(copy))
         }
-        if let old = trees.child(named: name, in: parent, on: .local) { trees.forgetLocal(old) }
         try flush([parent])
     }
 

@@ -34,9 +34,9 @@ extension SyncEngine {
         let found = unpaired.local.flatMap { top in
             removedItems(at: top.id) { local in
                 guard sizes.contains(local.item.content.byteCount) else { return false }
-                if DeletedFile(local.item).fingerprints.contains(where: fingerprints.contains) {
-                    return true
-                }
+                // The digest of a large file depends on how it was cut, so its time counts too.
+                let own = DeletedFile(local.item).fingerprints.suffix(isLarge(local.item) ? 2 : 1)
+                if own.contains(where: fingerprints.contains) { return true }
                 if scanner.hashing.contains(local.identity) { isDecided = false }
                 return renamed.contains(local.item.anonymous)
             } ?? []
