@@ -32,6 +32,7 @@ struct ScannerState {
     var streaks: [SyncID: (count: Int, uploaded: Instant)] = [:]
     /// The folders whose entries are unknown. Everything below them stays as it is.
     var unreadable: Set<FileIdentity> = []
+    var hasReadErrors = false
     /// The entries that can't sync, by folder and name. The empty name is the folder itself.
     var problems: [FileIdentity: [[UInt8]: ItemFailure]] = [:]
     var missing = MissingItems()

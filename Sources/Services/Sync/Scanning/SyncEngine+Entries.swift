@@ -134,6 +134,7 @@ extension SyncEngine {
                 if let known { unknown.append(known) }
                 guard !isIgnored(place, isFolder: false) else { continue }
                 scanner.problems[listing.identity, default: [:]][rawName] = ItemFailure(error)
+                if error is FolderError || known != nil { noteReadError() }
                 if let local = known.flatMap({ trees[$0].local }), local.item.kind == .folder {
                     scanner.unreadable.insert(local.identity)
                 }

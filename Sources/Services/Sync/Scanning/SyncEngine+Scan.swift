@@ -79,7 +79,7 @@ extension SyncEngine {
             saved.unlockedFolders.removeAll { folderID(with: $0.identity) == nil }
         }
         if isWatching {
-            let isOften = scanner.isPolling || !scanner.unreadable.isEmpty
+            let isOften = scanner.isPolling || scanner.hasReadErrors
             let often = max(.seconds(scanner.isPolling ? 10 : 60), (now - start) * 10)
             let interval = settings.fullScanInterval
             scanner.nextFullScan = now + (isOften ? min(often, interval) : interval)
@@ -92,6 +92,7 @@ extension SyncEngine {
         scanner.problems = [:]
         scanner.skipped = [:]
         scanner.unreadable = []
+        scanner.hasReadErrors = false
         scanner.watched = []
         scanner.isPolling = false
         trees.reconsiderScope()
@@ -180,10 +181,14 @@ extension SyncEngine {
     func markUnreadable(_ identity: FileIdentity, _ failure: ItemFailure) {
         scanner.problems[identity] = [[]: failure]
         if scanner.unreadable.insert(identity).inserted { trees.reconsiderScope() }
-        if isWatching {
-            scanner.nextFullScan = min(
-                scanner.nextFullScan ?? now + .seconds(60), now + .seconds(60))
-        }
+        noteReadError()
+    }
+
+    /// No event tells when an item can be read again, so full scans come more often.
+    func noteReadError() {
+        scanner.hasReadErrors = true
+        guard isWatching else { return }
+        scanner.nextFullScan = min(scanner.nextFullScan ?? now + .seconds(60), now + .seconds(60))
     }
 
     private func startWatching(_ path: FolderPath, _ identity: FileIdentity) {
