@@ -31,6 +31,8 @@ package final class SyncWorld: @unchecked Sendable {
     var ledger = Ledger()
     /// The paths to which users have moved items.
     var moveTargets: Set<String> = []
+    /// Whether a device has joined with a file that can't be told from a deleted or moved one.
+    var hasLookalikes = false
 
     /// Without `connect`, the devices use a model server.
     package init(

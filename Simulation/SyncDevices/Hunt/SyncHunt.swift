@@ -29,8 +29,8 @@ package final class SyncHunt: @unchecked Sendable {
     var restrictions: [() -> Void] = []
     var backups: [String: Device.Backup] = [:]
     var serverBackup: ModelServer.State?
-    /// The held folders that users have uploaded as they were, each followed by a slash.
-    private var confirmedFolders: Set<String> = []
+    /// The held items that users have uploaded as they were, each followed by a slash.
+    private var confirmedPaths: Set<String> = []
     private let users: [RandomUser]
     private let lane: VirtualLane
     /// The lines that the folder had when the devices last converged, and all that it ever had then.
@@ -171,7 +171,7 @@ package final class SyncHunt: @unchecked Sendable {
         for _ in 0..<3 where needsUndoing { await undoCommands() }
         await round()
         if !restrictions.isEmpty { await liftRestrictions() }
-        if plan.mayHold { await releaseHeldItems() }
+        if plan.mayHold || world.hasLookalikes { await releaseHeldItems() }
         await round()
         guard world.flaw == nil else { return }
         world.checkConverged()
@@ -209,9 +209,12 @@ package final class SyncHunt: @unchecked Sendable {
             world.devices.forEach(world.checkReceivesOnly)
         }
         let counts = world.drives.map(\.commitCount)
+        let hadTemporaryNames =
+            world.serverSnapshot?.keys.contains { $0.contains("(moving ") } == true
         while let lift = restrictions.popLast() { lift() }
         await round()
-        if isSettled, counts != world.drives.map(\.commitCount) {
+        // A device gives an item its true name back as soon as it can.
+        if isSettled, !hadTemporaryNames, counts != world.drives.map(\.commitCount) {
             world.fail(10, "a refused change was sent when rights arrived")
         }
     }
@@ -231,7 +234,7 @@ package final class SyncHunt: @unchecked Sendable {
     private func releaseHeldItems() async {
         await round()
         for device in world.devices {
-            confirmedFolders.formUnion(device.status?.problems.map { $0.path + "/" } ?? [])
+            confirmedPaths.formUnion(device.status?.problems.map { $0.path + "/" } ?? [])
         }
         await runEach(after: [.confirm])
         await round()
@@ -348,7 +351,8 @@ package final class SyncHunt: @unchecked Sendable {
                     String(original.trimmingPrefix(SyncWorld.teamPath + "/")),
                     after: String(path.trimmingPrefix(SyncWorld.teamPath + "/"))) != true,
                 // What a user has moved to that name is no copy that an engine made.
-                !world.moveTargets.contains(path), !confirmedFolders.contains(where: path.hasPrefix)
+                !world.moveTargets.contains(path),
+                !confirmedPaths.contains(where: (path + "/").hasPrefix)
             else { continue }
             world.fail(3, "\(path) is equal to its original")
         }

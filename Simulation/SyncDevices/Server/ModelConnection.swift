@@ -46,7 +46,10 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     }
 
     func deletedFiles(inDriveOf item: SyncID) async throws -> [DeletedFile] {
-        try await send { $0.deletedFiles() }
+        try await send { [device] server in
+            if server.hasLookalike(in: device.snapshot) { device.world.hasLookalikes = true }
+            return server.deletedFiles()
+        }
     }
 
     func commit(_ changes: [ServerChange], key: String, cursor: String) async throws

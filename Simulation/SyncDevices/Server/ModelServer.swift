@@ -39,7 +39,8 @@ package final class ModelServer {
     package struct State {
         var items: [SyncID: Item] = [:]
         var log: [LogEntry] = []
-        var nextID: UInt64 = 3
+        /// A cluster's numbers are as large as this.
+        var nextID: UInt64 = 1_800_000_000_000_003
         /// Nil outcomes mark a key that is used up.
         var keys: [String: (outcomes: [ChangeOutcome]?, time: Instant)] = [:]
     }
@@ -210,6 +211,18 @@ package final class ModelServer {
         state.items.sorted { $0.key < $1.key }
             .filter { $1.state.kind != .folder && isInTrash($0) && role(on: $0) != .hidden }
             .map { DeletedFile($1.state) }
+    }
+
+    /// Whether a file at another path has the name and size of one of these, and its time or bytes.
+    func hasLookalike(in files: FolderSnapshot) -> Bool {
+        state.items.contains { id, item in
+            guard let bytes = item.versions.last?.bytes else { return false }
+            return files.contains { path, file in
+                path.parentAndName.name == item.state.place.name && file.bytes.count == bytes.count
+                    && (file.modified == item.state.modified || file.bytes == bytes)
+                    && (path != self.path(of: id) || isInTrash(id))
+            }
+        }
     }
 
     /// Whether the feed would answer anything but an empty page.

@@ -33,6 +33,7 @@ extension SyncEngine {
         status.problems = problems().sorted { ($0.path, $0.reason) < ($1.path, $1.reason) }
         addSkippedItems(to: &status)
         status.warnings += repositories.warnings + undone.filter { $0.until > now }.map(\.text)
+        if let warning = server.warning { status.warnings.append(warning) }
         if scanner.isPolling {
             status.warnings.append(
                 "Not every folder can be watched, so changes are found by scanning. "

@@ -52,9 +52,13 @@ package protocol SyncServer: AnyObject, Sendable {
     func reportSynced(cursor: String) async throws
     /// Makes a waiting call of `changes` return or fail soon.
     func interruptWaiting()
+    /// What the user must know about items that the tree leaves out.
+    var warning: String? { get }
 }
 
 extension SyncServer {
+    package var warning: String? { nil }
+
     package func unconfirmedChunks(of upload: String) async throws -> [Int] { [] }
 
     package func uploadChunks(

@@ -92,6 +92,7 @@ extension CombinedServer {
             error as ServerError
             where error.kind == .forbidden && old.fingerprint != nil
         {
+            lacksShares.withLock { $0 = true }
             if wait > .zero, let cursor = old.feeds[0].cursor {
                 _ = try await own.changes(since: cursor, wait: wait)
             }
@@ -137,8 +138,10 @@ extension CombinedServer {
     }
 
     private func feeds(of list: ShareList) throws -> [Feed] {
-        zip(try numbers.numbers(of: list.shares.map(\.id)), list.shares).map {
-            Feed(drive: $0, id: $1.id, name: $1.name)
+        let numbers = try numbers.numbers(of: list.shares.map(\.id))
+        if numbers.contains(nil) { lacksShares.withLock { $0 = true } }
+        return zip(numbers, list.shares).compactMap { number, share in
+            number.map { Feed(drive: $0, id: share.id, name: share.name) }
         }
     }
 

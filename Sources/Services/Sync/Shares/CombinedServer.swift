@@ -19,6 +19,7 @@ package final class CombinedServer: SyncServer {
     let numbers: ShareNumbers
     /// Whether the shares that couldn't be opened have had another try since this process began.
     let hasRetried = Mutex(false)
+    let lacksShares = Mutex(false)
     private let servers = Mutex<[UInt64: any SyncServer]>([:])
 
     static let sharesFolder = SyncID(1, in: SyncID.driveMax)
@@ -52,8 +53,11 @@ package final class CombinedServer: SyncServer {
     // MARK: Ids
 
     func id(_ id: SyncID, in drive: UInt64) throws -> SyncID {
-        guard id == id.withoutDrive else { throw ServerError(.unavailable, "an id is too large") }
-        return SyncID(id.rawValue, in: drive)
+        let combined = SyncID(id.rawValue, in: drive)
+        guard combined.withoutDrive == id else {
+            throw ServerError(.unavailable, "an id is too large")
+        }
+        return combined
     }
 
     /// An item of a drive, as the combined tree has it.
@@ -228,6 +232,12 @@ package final class CombinedServer: SyncServer {
     }
 
     package func interruptWaiting() { own.interruptWaiting() }
+
+    package var warning: String? {
+        guard lacksShares.withLock({ $0 }) else { return nil }
+        return "New shares are missing, because this folder has had too many. Leave those that you "
+            + "don't need, run `cairn sync forget`, and sync it again."
+    }
 }
 
 extension ServerError {

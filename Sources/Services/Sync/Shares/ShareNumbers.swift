@@ -17,22 +17,20 @@ package final class ShareNumbers: Sendable {
         ids.withLock { drive > 0 && drive <= $0.count ? $0[Int(drive) - 1] : nil }
     }
 
-    func numbers(of wanted: [String]) throws -> [UInt64] {
+    /// Nil stands for a share for which no number is left.
+    func numbers(of wanted: [String]) throws -> [UInt64?] {
         try ids.withLock { ids in
             var numbers = Dictionary(ids.enumerated().map { ($1, UInt64($0 + 1)) }) { first, _ in
                 first
             }
             var all = ids
-            for id in wanted where numbers[id] == nil {
+            for id in wanted where numbers[id] == nil && all.count + 1 < SyncID.driveMax {
                 all.append(id)
                 numbers[id] = UInt64(all.count)
             }
-            guard all.count < SyncID.driveMax else {
-                throw ServerError(.invalid, "there are too many shares")
-            }
             if all.count > ids.count { try save(all) }
             ids = all
-            return wanted.compactMap { numbers[$0] }
+            return wanted.map { numbers[$0] }
         }
     }
 }

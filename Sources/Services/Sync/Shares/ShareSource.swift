@@ -28,14 +28,24 @@ package struct ShareList: Sendable {
     }
 }
 
-/// An id has the number of its drive above the item's own number. The user's own drive is zero.
+/// An id has the number of its drive above the item's own number, which is at most the microseconds
+/// since 1970. Those fit 52 bits until the year 2112. The user's own drive is zero, and its ids have
+/// three more bits, which no clock can exceed.
 extension SyncID {
-    private static let itemBitCount: UInt64 = 40
-    static let driveMax: UInt64 = 1 << (63 - itemBitCount) - 1
+    private static let itemBitCount: UInt64 = 52
+    private static let ownMax: UInt64 = 7
+    static let driveMax: UInt64 = 1 << (63 - itemBitCount) - 1 - ownMax
 
-    init(_ item: UInt64, in drive: UInt64) { self.init(drive << Self.itemBitCount | item) }
+    init(_ item: UInt64, in drive: UInt64) {
+        self.init(drive == 0 ? item : (drive + Self.ownMax) << Self.itemBitCount | item)
+    }
 
-    package var drive: UInt64 { isProvisional ? 0 : rawValue >> Self.itemBitCount }
+    package var drive: UInt64 {
+        isProvisional ? 0 : max(rawValue >> Self.itemBitCount, Self.ownMax) - Self.ownMax
+    }
+
     /// The id that the item has in its own drive.
-    package var withoutDrive: SyncID { SyncID(rawValue & (1 << Self.itemBitCount - 1)) }
+    package var withoutDrive: SyncID {
+        drive == 0 ? self : SyncID(rawValue & (1 << Self.itemBitCount - 1))
+    }
 }

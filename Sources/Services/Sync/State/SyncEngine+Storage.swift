@@ -188,7 +188,10 @@ extension SyncEngine {
             }
         }
         // A displaced file is compared with its expected content before it is removed.
-        guard let displaced = try? folder.list(.privateFolder).entries else { return }
+        // A power cut could bring back one whose removal isn't durable.
+        guard unused.isEmpty || (try? folder.sync(.privateFolder)) != nil,
+            let displaced = try? folder.list(.privateFolder).entries
+        else { return }
         for (name, _) in displaced { unused.subtract(SwapName(name)?.expendable ?? []) }
         storage.writes += unused.sorted().map { StateWrite(.chunks, key: $0.array, value: nil) }
         storage.hasNewChunkLists = false

@@ -168,5 +168,7 @@ final class LoginFollowingServer: SyncServer {
         try await use { try await $0.reportSynced(cursor: cursor) }
     }
 
+    var warning: String? { current.withLock { $0?.server }?.warning }
+
     func interruptWaiting() { current.withLock { $0?.server }?.interruptWaiting() }
 }
