@@ -81,6 +81,7 @@ import Testing
         _ = try shard.apply(.setRetention(set))
         try save(70, as: 8)
         try shard.sweep()
+        shard.actor = Actor(user: Shard.owner)
         let retention = try #require(try shard.row()?.retention)
         #expect(retention.lost == nil)
         #expect(try (shard.referencedChunks().count == 70) == isOnHold)
