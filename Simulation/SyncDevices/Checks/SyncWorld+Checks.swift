@@ -64,6 +64,8 @@ extension Device {
 
     func checkIsWhole(_ inode: Inode) {
         guard inode.kind == .file || inode.kind == .symlink, inode.isVisible,
+            // The engine has only put back a file that its user is saving.
+            inode.writerCount == 0,
             !world.ledger.isWhole(inode.bytes)
         else { return }
         fail(4, "\(inode.path) shows \(summary(of: inode.bytes)), which nobody wrote")

@@ -40,6 +40,7 @@ extension SyncEngine {
         case .confirm:
             // A user who confirms deletions may not know about the held items.
             let confirmed = Set(saved.confirmedDeletions)
+            forgetSettledItems()
             try await confirmDeletions()
             if saved.confirmedDeletions.allSatisfy(confirmed.contains) {
                 releaseHolds { _ in true }

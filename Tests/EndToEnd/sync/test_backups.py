@@ -9,23 +9,24 @@ from harness.waiting import eventually
 BEFORE = "echo old | tee edited deleted kept; touch -d '1 hour ago' edited"
 AFTER = "echo new | tee edited created; rm deleted"
 NEWER = {"edited": "new", "created": "new", "kept": "old"}
-# A rejoin deletes nothing, so a deleted file returns if a backup has it.
+# The restored cluster gets no deletions.
 REJOINED = NEWER | {"deleted": "old"}
 
+# Each restore has the files that stay on the computer, because they were deleted meanwhile.
 RESTORES = {
-    "the folder": ("rm -r Cairn; cp -a backup/Cairn .", REJOINED),
-    "the folder, in place": ("find Cairn -name created -delete; cp -a backup/Cairn .", REJOINED),
-    "the state": ("rm -r .local; cp -a backup/.local .", NEWER),
-    "folder and state": ("rm -r Cairn .local; cp -a backup/{Cairn,.local} .", NEWER),
-    "the folder, without any state": ("rm -r Cairn .local; cp -a backup/Cairn .", REJOINED),
-    "no state": ("rm -r .local", NEWER),
-    "a damaged state": ("find .local -name '*.db*' -o -name '*.sqlite*' | grep . | xargs shred -n 1", NEWER),
+    "the folder": ("rm -r Cairn; cp -a backup/Cairn .", ["deleted"]),
+    "the folder, in place": ("find Cairn -name created -delete; cp -a backup/Cairn .", ["deleted"]),
+    "the state": ("rm -r .local; cp -a backup/.local .", []),
+    "folder and state": ("rm -r Cairn .local; cp -a backup/{Cairn,.local} .", []),
+    "the folder, without any state": ("rm -r Cairn .local; cp -a backup/Cairn .", ["deleted"]),
+    "no state": ("rm -r .local", []),
+    "a damaged state": ("find .local -name '*.db*' -o -name '*.sqlite*' | grep . | xargs shred -n 1", []),
 }
 
 
 @pytest.mark.parametrize("name", RESTORES)
 def test_a_restored_computer_undoes_no_change(laptop, desktop, name):
-    script, outcome = RESTORES[name]
+    script, held = RESTORES[name]
     laptop.work(BEFORE)
     converge(laptop, desktop)
     laptop.run("mkdir backup; cp -a Cairn .local backup")
@@ -33,7 +34,11 @@ def test_a_restored_computer_undoes_no_change(laptop, desktop, name):
     converge(laptop, desktop)
     laptop.run(script)
     laptop.work("echo later > later")
-    assert converge(laptop, desktop) == outcome | {"later": "later"}
+    laptop.sync(code=len(held))
+    assert list(laptop.problems()) == held
+    for path in held:
+        laptop.work(f"cairn sync revert {path}")
+    assert converge(laptop, desktop) == NEWER | {"later": "later"}
 
 
 def test_a_folder_that_is_restored_under_a_watching_client_undoes_no_change(laptop, desktop):
@@ -44,9 +49,9 @@ def test_a_folder_that_is_restored_under_a_watching_client_undoes_no_change(lapt
     laptop.settle()
     laptop.run("mv Cairn broken; mv backup Cairn")
     eventually(lambda: laptop.has("created", "new"))
-    laptop.settle()
+    assert "not synced: deleted" in laptop.run("! cairn sync status --wait Cairn")
     desktop.sync()
-    assert desktop.files() == laptop.files() == REJOINED
+    assert (desktop.files(), laptop.files()) == (NEWER, REJOINED)
 
 
 @pytest.fixture
@@ -89,8 +94,8 @@ def test_a_mount_uploads_what_a_restored_cluster_lacks(small_cluster, new_comput
     small_cluster.restore(tmp_path / "backups")
     for computer in laptop, desktop:
         computer.log_in(small_cluster.user("anna"))
-    assert "not synced: unread" in laptop.run("! cairn sync status --wait m")
-    assert "Input/output error" in laptop.run("! cat m/unread")
+    assert "unread is gone" in laptop.run("cairn sync status --wait m")
+    assert "No such file" in laptop.run("! cat m/unread")
     desktop.sync()
     assert desktop.files() == REJOINED | {"unread": "elsewhere"}
     laptop.settle()

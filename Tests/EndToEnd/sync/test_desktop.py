@@ -162,7 +162,7 @@ def test_link_and_versions_take_local_paths(new_computer, new_user, laptop, remo
     versions = laptop.run("cairn versions $REMOTE/d/a --json")
     for path in "$PWD/d/a", "d/a", "./d/a", "../Cairn/d/a":
         assert laptop.work(f"cairn versions {path} --json") == laptop.work("cairn versions $REMOTE/d/a --json") == versions
-    assert "version" in guest.work("cairn versions d/a")
+    assert "VERSION" in guest.work("cairn versions d/a")
     assert laptop.work("cd d; cairn cat $(cairn link .)/a") == "old"
 
     guest.run("echo other > a; cairn put a")

@@ -88,13 +88,13 @@ def test_changes_without_write_access_stay_local(laptop, guest, new_user):
     guest.work("echo x > edited; rm deleted; mv moved there; echo new > new")
     laptop.work("echo other > other")
     laptop.sync()
-    owned, expected = laptop.files(), guest.files() | {"other": "other"}
-    assert "Ask the folder's owner for access" in guest.sync(code=1)
-    assert guest.problems().keys() == {"edited", "deleted", "there", "new"}
+    owned, held = laptop.files(), {"edited (guest)": "x", "new": "new"}
+    assert "read-only for you" in guest.sync(code=1)
     laptop.sync()
-    assert (laptop.files(), guest.files()) == (owned, expected)
+    assert (laptop.files(), guest.files()) == (owned, owned | held)
     laptop.run(f"cairn share $REMOTE --with {new_user.name} --permission write")
-    assert converge(guest, laptop) == expected
+    guest.work("cairn sync confirm .")
+    assert converge(guest, laptop) == owned | held
 
 
 def test_the_end_of_a_share_keeps_the_local_files(laptop, guest, new_user):

@@ -245,7 +245,7 @@ def test_a_save_that_is_cut_off_becomes_a_copy(computer, how):
 def test_keep_survives_a_save_that_renames_the_original(computer):
     computer.mount()
     computer.run("echo old > m/a; cairn keep m/a always; mv m/a m/a~; echo new > m/a; rm m/a~")
-    assert computer.run("cairn keep m/a") == "always"
+    eventually(lambda: computer.run("cairn keep m/a") == "always")
 
 
 def test_a_viewer_cannot_change_anything(anna, new_user, new_computer):

@@ -1,5 +1,6 @@
 """Several people in one folder: changing rights, hidden folders, and `--shared`."""
 
+import json
 import uuid
 
 import pytest
@@ -111,7 +112,7 @@ def test_shares_come_and_go_while_one_process_runs(anna, new_user, owner, ben, k
     owner.sync()
     assert owner.files() == {"p/a": "a", "p/d/own": "own", "list": "list\nmore"}
     assert ben.run(f"cairn cat team:{team}/large | sha256sum").startswith(large)
-    assert len(work(f"cairn versions './{SHARED}/list' --json").splitlines()) == 2
+    assert len(json.loads(work(f"cairn versions './{SHARED}/list' --json"))["versions"]) == 2
 
     work(f"cairn sync pause .; echo unsynced > '{SHARED}/p/new'")
     owner.run(f"cairn unshare /p --with {new_user.name}")

@@ -166,6 +166,9 @@ extension SyncEngine {
                     work.largeFiles[operation.target.content.digest] = nil
                 }
                 if isLostPlaceholder(operation, error) {
+                    announce(
+                        "\(displayPath(of: operation.id)) is gone: neither this computer nor the server has its content."
+                    )
                     trees.revert(operation.id)
                     continue
                 }

@@ -228,11 +228,9 @@ extension SyncEngine {
         guard !contents.isEmpty || !names.isEmpty else { return [] }
         let moved = Set(saved.confirmedDeletions)
         return Set(scanner.missing.entries.keys).filter { id in
-            guard trees[id].local == nil, trees[id].remote != nil, let item = trees[id].synced,
+            guard trees.expectedAction(for: id) == .deleteRemote, let item = trees[id].synced,
                 item.kind != .folder
-            else {
-                return false
-            }
+            else { return false }
             return
                 (contents.contains(item.content) || stems.contains(stem(item.place))
                 || moved.contains(id) && names.contains(item.place.name)) && !isInTheWay(id)

@@ -153,7 +153,7 @@ extension SyncEngine {
         scanner.missing.remove(id)
     }
 
-    private func announce(_ text: String) {
+    func announce(_ text: String) {
         undone = undone.filter { $0.text != text }.suffix(19) + [(text, now + .seconds(3600))]
     }
 

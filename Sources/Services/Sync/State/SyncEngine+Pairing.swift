@@ -109,7 +109,9 @@ extension SyncEngine {
 
     /// Writes a missing marker again, if the folder still has items that no copy of it could have.
     func restoreMarkerIfDeleted() throws {
-        guard saved.marker.pairing != 0, work.localIntents.isEmpty, try readMarker() == nil else {
+        guard saved.marker.pairing != 0, work.localIntents.isEmpty, try topIdentity() != nil,
+            try readMarker() == nil
+        else {
             return
         }
         let isSameFolder = trees.children(of: trees.root, on: .local).contains { id in

@@ -66,7 +66,8 @@ package final class RESTSyncServer: SyncServer {
         return TreePage(
             items: try answer.items.map(folder.item),
             nextPage: try answer.nextPage.map(Self.cursor),
-            cursor: try Self.cursor(answer.cursor), root: try answer.root.map(folder.rootItem))
+            cursor: try Self.cursor(answer.cursor),
+            root: id == root ? try answer.root.map(folder.rootItem) : nil)
     }
 
     package func changes(since cursor: String, wait: Duration) async throws -> ChangePage {
