@@ -107,6 +107,46 @@ import World
         story.converge(to: photos.merging(["archive/x": "x"]) { $1 })
     }
 
+    @Test func aDeletionIsUndoneEvenIfRightsOnItsFolderArriveBeforeTheNextRun() throws {
+        let story = Story(Self.tree)
+        let videos = try #require(story.server.id(at: "videos"))
+        story.server.setRole(.viewer, of: story.b, on: videos)
+        story.sync(story.b)
+        story.b.user.delete("videos/v")
+        story.server.setRole(nil, of: story.b, on: videos)
+        story.converge(to: Self.tree)
+    }
+
+    @Test func aFileStaysIfItsSuccessorIsHeld() throws {
+        let story = Story(Self.tree)
+        story.server.setRole(.viewer, of: story.b, on: try #require(story.server.id(at: "videos")))
+        story.b.user.write("videos/plan", "plan")
+        story.b.user.write("videos/copy", "plan")
+        story.b.user.delete("plan")
+        story.sync(story.b)
+        story.expect(story.server.snapshot.tree, Self.tree)
+    }
+
+    @Test func aCommandCoversNoPathThatMerelyBeginsLikeItsOwn() {
+        let story = Story(["doc": "1", "docs/a": "2"])
+        story.b.user.write("docs/a", "edited")
+        story.run(story.b, after: .revert(path: "doc"))
+        story.converge(to: ["doc": "1", "docs/a": "edited"])
+    }
+
+    @Test func anInterruptedRejoinHoldsOnlyWhatOthersRemoved() {
+        let story = Story(["old/z": "z"])
+        story.a.user.delete("old")
+        story.sync(story.a)
+        story.b.user.write("old/a", "new")
+        story.b.user.write("old/zz", "newer")
+        story.b.user.move("old/z", to: "old/zzz/z")
+        story.b.database.erase()
+        story.before("deletedFiles", on: story.b) { story.b.kill() }
+        story.sync(story.b, story.b)
+        story.expect(story.server.snapshot.tree, ["old/a": "new", "old/zz": "newer"])
+    }
+
     // MARK: Shares
 
     private static let team = SyncWorld.teamPath
@@ -162,5 +202,56 @@ import World
         story.expect(
             story.run(story.b)?.state, .stopped(.massDeletion(deletedCount: 2, totalCount: 2)))
         story.expect(team.trash, [])
+    }
+
+    @Test func aSharesOutageRemovesNothing() {
+        let (story, team) = storyWithTeam()
+        let tree = story.b.snapshot.tree
+        team.plant(.folder, named: "news")
+        team.refusal = .unavailable
+        story.expect(story.run(story.b)?.isUpToDate, false)
+        story.expect(story.b, has: tree)
+    }
+
+    @Test func aRejoinAsksTheTrashOfEachDrive() {
+        let (story, team) = storyWithTeam()
+        story.a.user.delete("\(Self.team)/t")
+        story.sync(story.a)
+        story.b.database.erase()
+        story.expect(story.run(story.b)?.problems.map(\.path), ["\(Self.team)/t"])
+        story.expect(team.snapshot.tree, ["u": "u"])
+    }
+
+    @Test func anEditInAShareSurvivesADeletionWithItsVersions() {
+        let (story, team) = storyWithTeam()
+        story.a.user.delete("\(Self.team)/t")
+        story.b.user.write("\(Self.team)/t", "edited")
+        story.converge()
+        story.expect(team.history(of: "t"), ["t", "edited"])
+    }
+
+    @Test func aMoveOutOfAReadOnlyShareIsACopy() {
+        let (story, team) = storyWithTeam()
+        team.setRole(.viewer, of: story.b)
+        story.sync(story.b)
+        story.b.user.move("\(Self.team)/t", to: "t")
+        story.converge()
+        story.expect([story.server.history(of: "t"), team.history(of: "t")], [["t"], ["t"]])
+    }
+
+    @Test func aShareThatIsEmptiedSlowlyStopsAWatchingDevice() {
+        let (story, team) = storyWithTeam()
+        story.watch(story.b)
+        for name in ["t", "u"] {
+            story.b.user.delete("\(Self.team)/\(name)")
+            story.wait(20)
+        }
+        story.expect(team.trash, ["t"])
+    }
+
+    @Test func aSharedFolderKeepsItsMode() {
+        let (story, _) = storyWithTeam()
+        story.b.user.setMode(Self.team, 0o700)
+        story.converge()
     }
 }

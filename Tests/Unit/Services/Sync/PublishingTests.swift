@@ -96,4 +96,13 @@ import World
         story.sync(story.b)
         story.check(story.b.snapshot.tree.values.contains("first"), "the change is gone")
     }
+
+    @Test func aWatchingDeviceForgetsASkippedItemThatIsGone() {
+        let story = Story()
+        story.a.user.makeFIFO("pipe")
+        story.watch(story.a)
+        story.a.user.delete("pipe")
+        story.wait(3)
+        story.expect(story.settle(story.a)?.skippedCount, 0)
+    }
 }
