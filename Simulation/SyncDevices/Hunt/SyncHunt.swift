@@ -350,6 +350,8 @@ package final class SyncHunt: @unchecked Sendable {
                 world.team?.wasSaved(
                     String(original.trimmingPrefix(SyncWorld.teamPath + "/")),
                     after: String(path.trimmingPrefix(SyncWorld.teamPath + "/"))) != true,
+                // A move out of a read-only share copies folders, which may then meet.
+                !plan.has(.shares) || !path[close...].contains("/"),
                 // What a user has moved to that name is no copy that an engine made.
                 !world.moveTargets.contains(path),
                 !confirmedPaths.contains(where: (path + "/").hasPrefix)

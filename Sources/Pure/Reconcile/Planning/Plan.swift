@@ -38,6 +38,8 @@ package struct PlanOptions: Sendable {
     package var running: [SyncOperation]
     /// The places of local items that the trees don't have. No conflicted copy gets one of them.
     package var takenPlaces: Set<SyncItem.Place> = []
+    /// The remote items that the planner may not rename, although they look writable.
+    package var immovable: Set<SyncID> = []
 
     package init(
         deviceID: String, deviceName: String, now: WallTime, limit: Int = 256,

@@ -124,7 +124,7 @@ extension Planner {
             }
             remoteYields = isNew && localItem.modified > remoteItem.modified
         }
-        if remoteYields, theirs.remote?.isWritable == true,
+        if remoteYields, theirs.remote?.isWritable == true, !options.immovable.contains(remote),
             trees[place.parent].remote?.isWritable != false
         {
             move(remote, to: copyPlace(for: place), on: .remote, isSynced: false)

@@ -53,7 +53,7 @@ extension Planner {
         guard let name = intendedName(of: id, merged.place.name) else { return false }
         var place = Place(parent: merged.place.parent, name: name)
         let side: Side = trees[id][.remote]?.place == merged.place ? .remote : .local
-        if side == .remote, trees[id].remote?.isWritable == false { return false }
+        if side == .remote, options.immovable.contains(id) { return false }
         let holder = trees.occupant(of: place, on: side)
         // The deletion of a file waits for nothing, so waiting for it can't form a cycle.
         if let holder, trees[holder].remainingSide == side, trees[holder][side]?.kind != .folder,

@@ -14,6 +14,8 @@ struct WorkState {
     var blocked: [(id: SyncID, reason: Plan.Obstacle)] = []
     /// The items whose local change the server has refused for lack of rights, with its reason.
     var forbidden: [SyncID: String] = [:]
+    /// The items that the engine wanted to rename by itself, but may not.
+    var immovable: Set<SyncID> = []
     /// What a rejoin has learned about the trash of each drive.
     var deletedFiles: [UInt64: [DeletedFile]] = [:]
     /// The items that have a transfer running or queued.
@@ -53,6 +55,7 @@ extension SyncEngine {
             deviceID: settings.device.id, deviceName: settings.device.name,
             now: lane.clock.wallTime(), limit: 8 * settings.batchCountMax)
         options.takenPlaces = Set(saved.holds.all.compactMap(place))
+        options.immovable = work.immovable
         return options
     }
 

@@ -102,7 +102,7 @@ extension SyncEngine {
 
     // MARK: Undoing
 
-    /// Returns false if the operation came from no local change, like the rename in a conflict.
+    /// Returns false if the next plan would have the same operation.
     private func undo(_ operation: SyncOperation, because reason: String) -> Bool {
         let (id, before) = (operation.id, trees[operation.id])
         work.forbidden[id] = nil
@@ -112,6 +112,7 @@ extension SyncEngine {
         default: trees.revert(id, [.mode, .modified])
         }
         guard trees[id] == before else { return true }
+        if operation.action == .moveRemote, work.immovable.insert(id).inserted { return true }
         work.failures[id] = backoff(
             after: work.failures[id], for: ItemFailure(ServerError(.forbidden, reason)))
         return false
