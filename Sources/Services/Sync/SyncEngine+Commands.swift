@@ -39,12 +39,7 @@ extension SyncEngine {
             schedule.state = .scanning
         case .confirm:
             // A user who confirms deletions may not know about the held items.
-            let confirmed = Set(saved.confirmedDeletions)
-            forgetSettledItems()
-            try await confirmDeletions()
-            if saved.confirmedDeletions.allSatisfy(confirmed.contains) {
-                releaseHolds { _ in true }
-            }
+            if try await !confirmDeletions() { releaseHolds { _ in true } }
         case .upload(let path):
             let path = normalized(path)
             releaseHolds { Self.isPath($0.path, within: path) }
@@ -71,11 +66,15 @@ extension SyncEngine {
         if work.commits.isEmpty { try await scan() }
     }
 
-    private func confirmDeletions() async throws {
+    /// Returns whether there were enough new deletions for a stop.
+    private func confirmDeletions() async throws -> Bool {
+        forgetSettledItems()
         // The user has seen the deletions that the state knows. Later ones need a confirmation too.
         if scanner.missing.entries.isEmpty { try await scanForCommand() }
+        let count = Set(scanner.missing.entries.keys).subtracting(saved.confirmedDeletions).count
         saved.confirmedDeletions = scanner.missing.entries.keys.sorted()
-        endMassDeletion()
+        defer { endMassDeletion() }
+        return mayBeMassDeletion(count)
     }
 
     private func endMassDeletion() {

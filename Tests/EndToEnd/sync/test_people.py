@@ -100,28 +100,36 @@ def test_shares_come_and_go_while_one_process_runs(anna, new_user, owner, ben, k
     def work(script):
         return ben.run(script, folder=top)
 
-    start_with(owner, ben, f"mkdir p; echo a > p/a; head -c {3 * MIB} /dev/urandom > p/large; echo list > list", p="write", list="write")
+    start_with(owner, ben, f"mkdir p; echo a > p/a; head -c {3 * MIB} /dev/urandom > p/large; echo list > list.txt", p="write", **{"list.txt": "write"})
     team = create_team(anna, anna, write=new_user)[0]
     eventually(lambda: ben.files(top / SHARED) == {**owner.files(), f"{team}/": ""})
     large = owner.files()["p/large"]
 
-    work(f"cd '{SHARED}'; echo more >> list; mv p/large {team}/; mkdir ../d; echo own > ../d/own")
+    work(f"cd '{SHARED}'; echo more >> list.txt; mv p/large {team}/; mkdir ../d; echo own > ../d/own")
     ben.settle()
     work(f"mv d '{SHARED}/p/'")
     ben.settle()
     owner.sync()
-    assert owner.files() == {"p/a": "a", "p/d/own": "own", "list": "list\nmore"}
+    assert owner.files() == {"p/a": "a", "p/d/own": "own", "list.txt": "list\nmore"}
     assert ben.run(f"cairn cat team:{team}/large | sha256sum").startswith(large)
-    assert len(json.loads(work(f"cairn versions './{SHARED}/list' --json"))["versions"]) == 2
+    assert len(json.loads(work(f"cairn versions './{SHARED}/list.txt' --json"))["versions"]) == 2
 
     work(f"cairn sync pause .; echo unsynced > '{SHARED}/p/new'")
-    owner.run(f"cairn unshare /p --with {new_user.name}")
+    owner.run(f"cairn share /p --revoke {new_user.name}")
     work("cairn sync resume .")
     eventually(lambda: [item["path"] for item in ben.status(path=ben.synced_path)["problems"]] == [f"{SHARED}/p"])
     assert ben.files(top / SHARED / "p") == {"new": "unsynced"}
     work(f"mv '{SHARED}/p' rescued")
     ben.settle()
     assert ben.run("cairn cat /rescued/new") == "unsynced"
+
+
+def test_a_share_cannot_configure_the_programs_that_run_in_other_shares(owner, ben):
+    names = [".git", "conftest.py", "vault.cryptomator", "d", "plan.odt"]
+    start_with(owner, ben, "mkdir .git d; touch conftest.py vault.cryptomator plan.odt", **dict.fromkeys(names, "read"))
+    ben.sync("--shared")
+    assert {path.name for path in (ben.folder / SHARED).iterdir()} & set(names) == {"d", "plan.odt"}
+    assert len(ben.files(ben.folder / SHARED)) == len(names)
 
 
 def test_a_file_is_published_only_when_its_writer_closes_it(laptop, desktop):

@@ -84,8 +84,8 @@ extension API {
             .required(
                 "fingerprints", \.fingerprints,
                 "The SHA-256 of `NAME/SIZE/NANOSECONDS`, with the modification time since 1970. "
-                    + "Also that of `NAME/SIZE/DIGEST`, if the file isn't empty and its digest is "
-                    + "stored."),
+                    + "For the drive's owner, also that of `NAME/SIZE/DIGEST`, if the file isn't "
+                    + "empty and its digest is stored."),
         ]
     }
 

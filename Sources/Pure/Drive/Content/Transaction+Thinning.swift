@@ -4,9 +4,10 @@ internal import Schema
 // Thinning out the versions of a file that keeps changing, so that they don't fill the quota.
 //
 // 1. A **run** is a series of saves of one file that are less than `runGap` apart. A restore or a
-//    rewind begins a new run. Only runs of more than `shortRunCount` saves are thinned out.
+//    rewind begins a new run. Only a user with more than `shortRunCount` saves in it thins it out.
 // 2. A save removes only versions of its own user and device, which that device has followed with
-//    another in the same run. So nobody can push out another user's work, and a guest removes nothing.
+//    another in the same run, and no other user has replaced. So nobody can push out another user's
+//    work, and a guest removes nothing.
 // 3. The first and the last version of a run stay. So content that was current for `runGap` survives
 //    any number of overwrites. The latest versions, kept versions, the base of unsaved edits and
 //    the versions of a merge stay too.
@@ -32,7 +33,7 @@ extension Transaction {
     /// Removes up to two spare versions after a save, so that a history that is too large shrinks.
     /// The caller persists the changed entry.
     func thin(_ entry: inout EntryRow, inRun run: UInt64) throws(Failure) {
-        guard !isGuest, let current = entry.version, Self.isLong(run, endingAt: current) else {
+        guard !isGuest, let current = entry.version, current >= run + Self.shortRunCount else {
             return
         }
         for _ in 0..<2 {
@@ -49,10 +50,6 @@ extension Transaction {
             entry.replacedCount = (entry.replacedCount ?? 0) + 1
             try setAging(agingVersions(of: entry, countMax: 0).next, of: &entry)
         }
-    }
-
-    private static func isLong(_ run: UInt64, endingAt last: UInt64) -> Bool {
-        last - min(last, run) >= shortRunCount
     }
 
     /// The spare version that leaves the shortest gap for its age, if one has to go (invariant 4).
@@ -89,13 +86,19 @@ extension Transaction {
         }
         var spare: [Int] = []
         var (run, isLong, isFollowed) = (nil as UInt64?, false, false)
+        let ownCounts = Dictionary(
+            versions.filter { $0.row.user == actor.user }.map { ($0.row.run, 1) },
+            uniquingKeysWith: +)
         for (place, (number, version)) in versions.enumerated().dropLast() {
             guard let first = version.run else { continue }
             if first != run {
-                (run, isLong, isFollowed) = (first, Self.isLong(first, endingAt: number), false)
+                (run, isLong, isFollowed) = (
+                    first, ownCounts[first] ?? 0 >= Self.shortRunCount, false
+                )
             }
             guard version.user == actor.user, version.device == actor.device else { continue }
             if isLong, isFollowed, place >= Self.stayingCount, !kept.contains(number),
+                versions[place - 1].row.user == actor.user,
                 !(place - 2...place).contains(where: isMergeResult)
             {
                 spare.append(place)

@@ -112,7 +112,8 @@ extension Files {
             case .deletedFiles(let answer) = try await query(
                 .deletedFiles(question), on: folder, caller)
         else { throw ServiceError.unexpectedAnswer }
-        var result = ResultPage(elements: answer.files.map { DeletedFile($0) })
+        var result = ResultPage(
+            elements: answer.files.map { DeletedFile($0, isOwn: folder.drive == caller.drive) })
         if let position = answer.position { result.cursor = try await sealed(position, in: scope) }
         return result
     }

@@ -45,13 +45,16 @@ package struct SyncedItem: Hashable, Sendable {
 /// A file in the trash. A device that has the same file can recognize it, without learning any name.
 package struct DeletedFile: Sendable {
     package let byteCount: UInt64
-    /// Hashes of the name and size: with the modification time, and with the digest if it is stored.
+    /// Hashes of the name and size: with the modification time, and for the drive's owner with the
+    /// digest. Others could guess a short content from that, which they may never have seen.
     package let fingerprints: [Digest]
 
-    init(_ info: SyncedItemInfo) {
+    init(_ info: SyncedItemInfo, isOwn: Bool) {
         let size = info.byteCount ?? 0
         var details = ["\(WallTime(stored: info.modified).nanosecondsSince1970)"]
-        if size > 0, let digest = info.digest { details.append(Digest(bytes: digest.bytes).hex) }
+        if isOwn, size > 0, let digest = info.digest {
+            details.append(Digest(bytes: digest.bytes).hex)
+        }
         byteCount = size
         fingerprints = details.map {
             let text = Array("\(info.name)/\(size)/\($0)".utf8)

@@ -64,6 +64,16 @@ struct ShareFolder: Sendable {
         }
     }
 
+    /// Whether programs such as git might take the share for their settings. They look for those in
+    /// all folders above a project, and so also beside the user's other shares.
+    fileprivate static func mayConfigureTools(_ share: IncomingShare) -> Bool {
+        let name = Names.folded(share.name)
+        guard !name.hasPrefix(".") else { return true }
+        guard !share.isFolder else { return name == "node_modules" }
+        return MediaType.of(name) == nil
+            || [".js", ".json", ".md", ".xml", ".yaml", ".yml"].contains(where: name.hasSuffix)
+    }
+
     /// Describes the folder itself. `children` are the shares that their drives have confirmed.
     func entry(with children: [TreeEntry], in drive: DriveID) -> TreeEntry {
         var bytes = Array(name.utf8)
@@ -189,7 +199,7 @@ extension Files {
             separator: "(", omittingEmptySubsequences: false
         ).dropFirst().suffix(4)
             .map { String($0.prefix { $0 != ")" }) }
-        var isReserved = claimed.contains("team")
+        var isReserved = claimed.contains("team") || ShareFolder.mayConfigureTools(share)
         for name in [TeamMark.prefix + share.name] + claimed
         where !share.isTeam && name.utf8.count < 64 {
             if case .account = try await directory.ask(.account(AccountQuery(name: name))) {

@@ -205,7 +205,7 @@ package struct ServerVersion: Hashable, Sendable {
 /// A file in the trash. Only a device that has the file can tell which one it is.
 package struct DeletedFile: Sendable {
     package var byteCount: Int
-    /// One fingerprint is of the modification time, and one of the content, unless that is empty.
+    /// The first is of the modification time. A second one, of the content, may follow.
     package var fingerprints: [Digest]
 
     package init(byteCount: Int, fingerprints: [Digest]) {

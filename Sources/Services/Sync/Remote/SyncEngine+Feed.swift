@@ -41,6 +41,16 @@ extension SyncEngine {
     private enum FeedStep {
         case page(ChangePage)
         case listing(of: SyncID, [ServerItem])
+
+        func without(_ drives: Set<UInt64>) -> FeedStep? {
+            switch self {
+            case .listing(let folder, _): return drives.contains(folder.drive) ? nil : self
+            case .page(var page):
+                page.items.removeAll { drives.contains($0.id.drive) }
+                page.gone.removeAll { drives.contains($0.drive) }
+                return .page(page)
+            }
+        }
     }
 
     /// Brings the remote tree up to date, if it may be out of date.
@@ -81,6 +91,7 @@ extension SyncEngine {
         } else {
             cursor = try await listRoot(&lastSaved)
         }
+        let start = cursor
         var steps: [FeedStep] = []
         var relist: [SyncID] = []
         var relistCount = 0
@@ -106,6 +117,16 @@ extension SyncEngine {
             relist += page.relist
             if page.hasMore { continue }
             if relist.isEmpty { break }
+            // A share that never comes to rest mustn't hold up the other drives.
+            if relistCount >= 3, case let restless = Set(relist.map(\.drive)), !restless.contains(0)
+            {
+                steps = steps.compactMap { $0.without(restless) }
+                cursor = try CombinedPosition(cursor).resetting(
+                    restless, to: CombinedPosition(start)
+                ).text
+                announce("A share is being reorganized, and will be synced when that has ended.")
+                break
+            }
             // A listing isn't a snapshot, so the feed is read again after it.
             guard relistCount < 100 else { throw ServerError.endlessPages }
             steps += try await listings(of: relist)
@@ -137,7 +158,7 @@ extension SyncEngine {
     /// Replaces the remote tree page by page. Nothing is planned until that has succeeded.
     private func listRoot(_ lastSaved: inout WallTime) async throws -> String {
         var listed: Set<SyncID> = []
-        let cursor = try await list(trees.root) { items in
+        let cursor = try await list(trees.root, replacing: saved.cursor) { items in
             for item in items {
                 accept(item, &lastSaved)
                 listed.insert(item.id)
@@ -147,7 +168,9 @@ extension SyncEngine {
         return cursor
     }
 
-    private func list(_ folder: SyncID, _ body: ([ServerItem]) -> Void) async throws -> String {
+    private func list(
+        _ folder: SyncID, replacing expired: String? = nil, _ body: ([ServerItem]) -> Void
+    ) async throws -> String {
         var token: String?
         var failureCount = 0
         var budget = PageBudget()
@@ -155,6 +178,7 @@ extension SyncEngine {
             try checkNotStopping()
             do {
                 let page = try await server.tree(below: folder, page: token)
+                if token == nil, let expired { try await checkNotRewound(since: expired) }
                 body(page.items)
                 guard let next = page.nextPage else { return page.cursor }
                 guard next != token, budget.admits(page.items.map(\.id)) else {
@@ -169,6 +193,14 @@ extension SyncEngine {
                 failureCount += 1
             }
         }
+    }
+
+    /// The server may have been restored since it called a cursor too old.
+    private func checkNotRewound(since cursor: String) async throws {
+        do { _ = try await server.changes(since: cursor, wait: .zero) } catch let error
+            as ServerError
+            where error.kind == .resync
+        {}
     }
 
     private func apply(_ step: FeedStep, _ lastSaved: inout WallTime) {

@@ -4,11 +4,8 @@ internal import World
 extension SyncEngine {
     /// The stop that the local deletions call for, if any. Each drive counts by itself.
     func massDeletion() -> SyncStop? {
-        let missingCount = scanner.missing.entries.count
+        guard mayBeMassDeletion(scanner.missing.entries.count) else { return nil }
         let recent = recentlyDeletedCounts
-        guard missingCount > 0,
-            missingCount + (recent.values.max() ?? 0) >= settings.massDeletionCountMin
-        else { return nil }
         let confirmed = Set(saved.confirmedDeletions)
         let pending = Dictionary(
             grouping: pendingDeletions().filter { !confirmed.contains($0) }, by: \.drive)
@@ -25,6 +22,11 @@ extension SyncEngine {
             }
         }
         return nil
+    }
+
+    func mayBeMassDeletion(_ count: Int) -> Bool {
+        count > 0
+            && count + (recentlyDeletedCounts.values.max() ?? 0) >= settings.massDeletionCountMin
     }
 
     private func top(ofDriveOf id: SyncID) -> SyncID {

@@ -46,7 +46,9 @@ extension SyncEngine {
         while !VaultContents.marks.allSatisfy({ name in
             Side.allCases.contains { trees.child(named: name, in: next, on: $0) != nil }
         }) {
-            guard let above = trees[next].local?.item.place, names.count < 2048 else {
+            guard let above = trees[next].local?.item.place, names.count < 2048,
+                above.parent != CombinedServer.sharesFolder
+            else {
                 return false
             }
             names.append(above.name)

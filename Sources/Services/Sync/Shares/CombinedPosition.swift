@@ -35,6 +35,16 @@ extension CombinedPosition {
         self = position
     }
 
+    /// This position, but with some drives as they were earlier.
+    func resetting(_ drives: Set<UInt64>, to earlier: CombinedPosition) -> CombinedPosition {
+        var position = self
+        position.feeds.removeAll { drives.contains($0.drive) }
+        position.feeds += earlier.feeds.filter { drives.contains($0.drive) }
+        // No list has this fingerprint, so a share that is left out counts as new.
+        position.fingerprint = ""
+        return position
+    }
+
     var text: String {
         "+"
             + String(

@@ -25,19 +25,31 @@ extension CombinedServer {
         var position = try CombinedPosition(token ?? "")
         var page = TreePage(items: [], nextPage: nil, cursor: "")
         if token == nil {
-            let list = try await source.watch([], known: nil, wait: .zero)
-            position.feeds = try [Feed(drive: 0, id: "", name: "")] + feeds(of: list)
+            let none = CombinedPosition(
+                feeds: [Feed(drive: 0, id: "", name: "")], folderName: "Shared with me")
+            let list = try await list(after: none, wait: .zero)
+            position.feeds = try none.feeds + feeds(of: list)
             (position.folderName, position.fingerprint) = (list.name, list.fingerprint)
             page.items = [sharesFolder(named: list.name)]
         }
+        // Shares that can't be opened get no pages, of which the engine takes only so many.
+        repeat {
+            page.items += try await nextItems(at: &position)
+        } while page.items.isEmpty && position.page == nil && position.index < position.feeds.count
+        if position.index < position.feeds.count { page.nextPage = position.text }
+        (position.index, position.page) = (0, nil)
+        page.cursor = position.text
+        return page
+    }
+
+    private func nextItems(at position: inout CombinedPosition) async throws -> [ServerItem] {
         let feed = position.feeds[position.index]
+        var items: [ServerItem] = []
         do {
             let server = try server(of: feed.drive)
             let answer = try await server.tree(below: server.root, page: position.page)
             let top = feed.drive == 0 ? nil : answer.root
-            page.items += try ((top.map { [$0] } ?? []) + answer.items).map {
-                try item($0, of: feed)
-            }
+            items = try ((top.map { [$0] } ?? []) + answer.items).map { try item($0, of: feed) }
             position.feeds[position.index].cursor = feed.cursor ?? answer.cursor
             position.page = answer.nextPage
         } catch let error as ServerError where error.endsShare && feed.drive != 0 {
@@ -45,10 +57,7 @@ extension CombinedServer {
             position.page = nil
         }
         if position.page == nil { position.index += 1 }
-        if position.index < position.feeds.count { page.nextPage = position.text }
-        (position.index, position.page) = (0, nil)
-        page.cursor = position.text
-        return page
+        return items
     }
 
     package func changes(since cursor: String, wait: Duration) async throws -> ChangePage {
@@ -90,7 +99,7 @@ extension CombinedServer {
         let cursors = old.feeds.compactMap { feed in feed.cursor.map { (feed.id, $0) } }
         do { return try await source.watch(cursors, known: old.fingerprint, wait: wait) } catch let
             error as ServerError
-            where error.kind == .forbidden && old.fingerprint != nil
+            where error.kind == .forbidden
         {
             lacksShares.withLock { $0 = true }
             if wait > .zero, let cursor = old.feeds[0].cursor {

@@ -25,8 +25,10 @@ extension SyncEngine {
             return true
         }
         let removed = work.deletedFiles.values.joined() + unpaired.remote.map(DeletedFile.init)
-        let (sizes, fingerprints) = (
-            Set(removed.map(\.byteCount)), Set(removed.flatMap(\.fingerprints))
+        let sizes = Set(removed.map(\.byteCount))
+        let (times, best) = (
+            Set(removed.compactMap(\.fingerprints.first)),
+            Set(removed.compactMap(\.fingerprints.last))
         )
         // A renamed file keeps its content and its modification time.
         let renamed = Set(unpaired.remote.filter { $0.content.byteCount > 0 }.map(\.anonymous))
@@ -34,9 +36,13 @@ extension SyncEngine {
         let found = unpaired.local.flatMap { top in
             removedItems(at: top.id) { local in
                 guard sizes.contains(local.item.content.byteCount) else { return false }
+                let own = DeletedFile(local.item).fingerprints
                 // The digest of a large file depends on how it was cut, so its time counts too.
-                let own = DeletedFile(local.item).fingerprints.suffix(isLarge(local.item) ? 2 : 1)
-                if own.contains(where: fingerprints.contains) { return true }
+                if own.contains(where: best.contains)
+                    || isLarge(local.item) && times.contains(own[0])
+                {
+                    return true
+                }
                 if scanner.hashing.contains(local.identity) { isDecided = false }
                 return renamed.contains(local.item.anonymous)
             } ?? []

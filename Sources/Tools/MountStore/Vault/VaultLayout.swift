@@ -84,7 +84,8 @@ enum VaultLayout {
     }
 
     static func isVault(_ folder: Inode) -> Bool {
-        folder.entries?[configurationFile] != nil && folder.entries?[dataFolder]?.entries != nil
+        folder.entries?[configurationFile]?.data != nil
+            && folder.entries?[dataFolder]?.entries != nil
     }
 
     /// The vault that a new name would put plaintext into.

@@ -65,6 +65,18 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
+    @Test mutating func `another user's saves don't make a run long`() throws {
+        try save(8, as: 8)
+        try save(25, as: 9)
+        try save(2, as: 8)
+        #expect(try numbers().isSuperset(of: 1...8))
+    }
+
+    @Test mutating func `a version that another user has replaced stays`() throws {
+        for turn in 0..<UInt64(40) { try save(1, as: 8 + turn % 2) }
+        #expect(try numbers().count == 40)
+    }
+
     @Test mutating func `a drive with enough space keeps every version`() throws {
         _ = try shard.apply(.setQuota(SetQuota(drive: Shard.drive, byteCountMax: 1 << 30)))
         try save(30, as: 8)

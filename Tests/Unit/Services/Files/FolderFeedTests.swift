@@ -105,14 +105,14 @@ import World
         node.simulator.run(for: .seconds(1))
         let root = try #require(try call.result?.get().root)
         try node.run { try await $0.trash(file, for: anna) }
-        let deleted = try node.run {
-            try await $0.deletedFiles(below: team, PageRequest(), for: bob)
+        let deleted = try [anna, bob].map { caller in
+            try node.run { try await $0.deletedFiles(below: team, PageRequest(), for: caller) }
         }
         let expected = ["\(root.modified.nanosecondsSince1970)", root.digest?.hex ?? ""].map {
             let text = Array("f/5/\($0)".utf8)
             return unsafe SHA256.digest(of: text.span.bytes)
         }
-        #expect(deleted.elements.map(\.fingerprints) == [expected])
+        #expect(deleted.map { $0.elements.map(\.fingerprints) } == [[expected], [[expected[0]]]])
     }
 
     @Test(arguments: ["nothing", "change", "trash", "share", "stall"])

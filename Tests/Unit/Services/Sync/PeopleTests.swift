@@ -117,16 +117,6 @@ import World
         story.converge(to: Self.tree)
     }
 
-    @Test func aFileStaysIfItsSuccessorIsHeld() throws {
-        let story = Story(Self.tree)
-        story.server.setRole(.viewer, of: story.b, on: try #require(story.server.id(at: "videos")))
-        story.b.user.write("videos/plan", "plan")
-        story.b.user.write("videos/copy", "plan")
-        story.b.user.delete("plan")
-        story.sync(story.b)
-        story.expect(story.server.snapshot.tree, Self.tree)
-    }
-
     @Test func aCommandCoversNoPathThatMerelyBeginsLikeItsOwn() {
         let story = Story(["doc": "1", "docs/a": "2"])
         story.b.user.write("docs/a", "edited")
@@ -134,13 +124,13 @@ import World
         story.converge(to: ["doc": "1", "docs/a": "edited"])
     }
 
-    @Test func anInterruptedRejoinHoldsOnlyWhatOthersRemoved() {
-        let story = Story(["old/z": "z"])
+    @Test(arguments: ["0", "zzz"])
+    func anInterruptedRejoinHoldsOnlyWhatOthersRemoved(name: String) {
+        let story = Story(["old/\(name)": "z"])
         story.a.user.delete("old")
         story.sync(story.a)
         story.b.user.write("old/a", "new")
         story.b.user.write("old/zz", "newer")
-        story.b.user.move("old/z", to: "old/zzz/z")
         story.b.database.erase()
         story.before("deletedFiles", on: story.b) { story.b.kill() }
         story.sync(story.b, story.b)
@@ -196,6 +186,7 @@ import World
 
     @Test func aShareIsNeitherDeletedNorEmptiedWithoutAStop() {
         let (story, team) = storyWithTeam()
+        for name in ["x", "y", "z"] { story.b.user.write(name, name) }
         story.b.user.delete(Self.team)
         story.expect(story.run(story.b)?.isUpToDate, true)
         for name in ["t", "u"] { story.b.user.delete("\(Self.team)/\(name)") }
@@ -252,6 +243,25 @@ import World
     @Test func aSharedFolderKeepsItsMode() {
         let (story, _) = storyWithTeam()
         story.b.user.setMode(Self.team, 0o700)
+        story.converge()
+    }
+
+    @Test func aMoveThatTheOtherDriveRefusesDeletesNothing() {
+        let (story, team) = storyWithTeam()
+        story.b.user.move("d/f", to: "\(Self.team)/f")
+        story.before("commit", on: story.b) { team.setRole(.viewer, of: story.b) }
+        story.expect(story.run(story.b)?.problems.map(\.path), ["\(Self.team)/f"])
+        story.expect(story.server.trash, [])
+    }
+
+    @Test func aShareThatNeverRestsHoldsUpNoOtherDrive() {
+        let (story, team) = storyWithTeam()
+        team.plant(.folder, named: "news")
+        story.b.user.write("mine", "mine")
+        story.b.beforeCall = { if $0 == "changes" { team.setRole(nil, of: story.b) } }
+        story.sync(story.b)
+        story.expect(story.server.history(of: "mine"), ["mine"])
+        story.b.beforeCall = nil
         story.converge()
     }
 }
