@@ -124,7 +124,7 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
         }
     }
 
-    func deletedFiles(inDriveOf _: SyncID) async throws -> [Sync.DeletedFile] {
+    func deletedFiles() async throws -> [Sync.DeletedFile] {
         try await send { [self] gateway, caller in
             var (files, cursor) = ([] as [Sync.DeletedFile], nil as String?)
             repeat {

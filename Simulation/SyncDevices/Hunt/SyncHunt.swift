@@ -198,7 +198,7 @@ package final class SyncHunt: @unchecked Sendable {
     private func liftRestrictions() async {
         await round()
         await runEach()
-        // A name that a hidden item has is refused like any taken name, until the item is visible.
+        // A move to a name that a hidden item has is refused until that item is visible.
         let isSettled =
             !plan.has(.ignoreRules)
             && world.devices.allSatisfy {

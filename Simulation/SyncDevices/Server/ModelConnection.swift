@@ -45,15 +45,10 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
         }
     }
 
-    func deletedFiles(inDriveOf item: SyncID) async throws -> [DeletedFile] {
+    func deletedFiles() async throws -> [DeletedFile] {
         try await send { [device] server in
             if server.hasLookalike(in: device.snapshot) { device.world.hasLookalikes = true }
-            // Only a drive's owner gets the fingerprints of contents.
-            let countMax = server === device.world.team ? 1 : 2
-            return server.deletedFiles().map {
-                DeletedFile(
-                    byteCount: $0.byteCount, fingerprints: Array($0.fingerprints.prefix(countMax)))
-            }
+            return server.deletedFiles()
         }
     }
 

@@ -52,9 +52,9 @@ final class ObservedServer: SyncServer {
         return try await server.versions(of: id)
     }
 
-    func deletedFiles(inDriveOf item: SyncID) async throws -> [DeletedFile] {
+    func deletedFiles() async throws -> [DeletedFile] {
         try enter("deletedFiles")
-        return try await server.deletedFiles(inDriveOf: item)
+        return try await server.deletedFiles()
     }
 
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload {

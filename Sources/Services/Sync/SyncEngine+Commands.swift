@@ -113,6 +113,8 @@ extension SyncEngine {
                 }
         }
         for id in ids { try await hashNow(id) }
+        // The originals of the discarded items stay, as after a move to another drive.
+        for id in deletions(replacedBy: ids).sorted() { cancelDeletion(of: id) }
         for id in ids {
             trees.revert(id)
             work.failures[id] = nil

@@ -119,6 +119,8 @@ package enum SyncCommand: Hashable, Sendable {
 package struct SyncSettings: Sendable {
     package var device: SyncDevice
     package var mergesText = true
+    /// Whether the remote folder is in another drive than the user's.
+    package var isShare = false
     /// A changed file is uploaded after this time without events, and after `uploadDelayMax` at
     /// the latest.
     package var uploadDelay = Duration.milliseconds(100)

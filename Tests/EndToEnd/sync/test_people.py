@@ -124,6 +124,17 @@ def test_shares_come_and_go_while_one_process_runs(anna, new_user, owner, ben, k
     assert ben.run("cairn cat /rescued/new") == "unsynced"
 
 
+def test_a_folder_that_loses_its_state_still_holds_the_shares(owner, ben):
+    start_with(owner, ben, "mkdir p; echo a > p/a; echo b > p/b", p="write")
+    ben.sync("--shared")
+    owner.run("cairn mv /p/b /private")
+    ben.run(f"rm -r {ben.state}")
+    ben.sync(code=1)
+    assert list(ben.problems()) == [f"{SHARED}/p/b"]
+    assert ben.run("cairn ls /") == ""
+    assert "--shared" in ben.run("cairn sync forget Cairn")
+
+
 def test_a_share_cannot_configure_the_programs_that_run_in_other_shares(owner, ben):
     names = [".git", "conftest.py", "vault.cryptomator", "d", "plan.odt"]
     start_with(owner, ben, "mkdir .git d; touch conftest.py vault.cryptomator plan.odt", **dict.fromkeys(names, "read"))

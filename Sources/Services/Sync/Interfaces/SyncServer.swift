@@ -33,7 +33,7 @@ package protocol SyncServer: AnyObject, Sendable {
 
     /// The files that were deleted from the synced folder and are still in the trash. `item` says
     /// which drive is meant.
-    func deletedFiles(inDriveOf item: SyncID) async throws -> [DeletedFile]
+    func deletedFiles() async throws -> [DeletedFile]
     /// Reserves space for content that a later commit saves. The file `replacing` is the likely
     /// target, which lets the server skip the chunks that it has.
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload

@@ -14,10 +14,12 @@ struct WorkState {
     var blocked: [(id: SyncID, reason: Plan.Obstacle)] = []
     /// The items whose local change the server has refused for lack of rights, with its reason.
     var forbidden: [SyncID: String] = [:]
+    /// The folders that the user has lost access to, and that still have unchanged items.
+    var lostFolders: Set<SyncID> = []
     /// The items that the engine wanted to rename by itself, but may not.
     var immovable: Set<SyncID> = []
-    /// What a rejoin has learned about the trash of each drive.
-    var deletedFiles: [UInt64: [DeletedFile]] = [:]
+    /// What a rejoin has learned about the trash.
+    var deletedFiles: [DeletedFile]?
     /// The items that have a transfer running or queued.
     var transferring: Set<SyncID> = []
     var progress: [SyncID: TransferProgress] = [:]
@@ -64,6 +66,7 @@ extension SyncEngine {
         guard try await holdRemovedFiles() else { return true }
         try makeWayForRemoteItems()
         matchByContent()
+        if !isReadOnly { undoForbiddenDeletions() }
         var plan = makePlan()
         if !isReadOnly, screen(&plan.operations) {
             expectWork(at: now)
@@ -164,6 +167,8 @@ extension SyncEngine {
     private func heldItems() -> Set<SyncID> {
         var held = work.transferring
         held.formUnion(heldDeletions())
+        work.lostFolders = work.lostFolders.filter(hasItemsToDelete)
+        held.formUnion(work.lostFolders)
         for identity in scanner.unhashed.keys { held.formUnion(trees.ids(with: identity)) }
         work.failures = work.failures.filter { trees[$0.key].differs || $0.value.retryAt > now }
         for (id, backoff) in work.failures where isWaiting(backoff) { held.insert(id) }
@@ -239,9 +244,12 @@ extension SyncEngine {
     func fail(_ id: SyncID, _ error: any Error) {
         if case Interruption.cancelled = error { return }
         let failure = ItemFailure(error)
-        if (error as? ServerError)?.kind == .forbidden,
-            trees.expectedAction(for: id)?.side == .remote
-        {
+        let (kind, action) = ((error as? ServerError)?.kind, trees.expectedAction(for: id))
+        // If the feed doesn't show the item that has the name, that item is hidden from the user.
+        let hasHiddenTwin =
+            kind == .conflict && action == .createRemote
+            && work.failures[id].map { $0.failure == failure && $0.count >= 3 } == true
+        if kind == .forbidden && action?.side == .remote || hasHiddenTwin {
             work.forbidden[id] = failure.reason
             work.attemptCount += 1
             return expectWork(at: now)

@@ -20,6 +20,10 @@ extension SyncEngine {
         let (id, place) = (operation.id, operation.target.place)
         if let reason = work.forbidden[id] { return reason }
         let isPlaced = operation.action == .createRemote || operation.action == .moveRemote
+        if operation.action == .createRemote, place.parent == CombinedServer.sharesFolder {
+            return id.isProvisional
+                ? "only shares can be in this folder" : "it is no longer shared with you"
+        }
         if isPlaced, !isWritable(place.parent) { return "the folder is read-only for you" }
         if isPlaced, operation.remote?.item.place.parent != place.parent, isPlaintextInVault(place)
         {
@@ -34,11 +38,21 @@ extension SyncEngine {
         let isRemoved = operation.action == .deleteRemote || operation.action == .moveRemote
         // A move to another drive is a copy, followed by a deletion that may be refused by itself.
         let isAllowed = isRemoved ? mayRemove(id) || leavesDrive(operation) : isWritable(id)
-        return isAllowed ? nil : "it is read-only for you"
+        return isAllowed ? nil : isRemoved ? reasonToStay(id) : "it is read-only for you"
+    }
+
+    private func reasonToStay(_ id: SyncID) -> String {
+        isShare(id) ? "a share stays in its place until you decline it" : "it is read-only for you"
+    }
+
+    /// Whether an item is the top of a share, or the folder that holds those.
+    private func isShare(_ id: SyncID) -> Bool {
+        [id, trees[id].remote?.item.place.parent].contains(CombinedServer.sharesFolder)
     }
 
     private func leavesDrive(_ operation: SyncOperation) -> Bool {
         operation.action == .moveRemote && operation.target.place.parent.drive != operation.id.drive
+            && !isShare(operation.id)
     }
 
     private func isPlaintextInVault(_ place: SyncItem.Place) -> Bool {
@@ -63,8 +77,6 @@ extension SyncEngine {
         work.forbidden = work.forbidden.filter {
             trees.expectedAction(for: $0.key)?.side == .remote
         }
-        // The unchanged items of a folder that is lost leave the disk before the rest is held.
-        let isDeleting = operations.contains { $0.action == .deleteLocal }
         var refused: [(id: SyncID, reason: String)] = []
         var hasChanged = false
         operations.removeAll { operation in
@@ -79,7 +91,13 @@ extension SyncEngine {
                 return true
             }
             if operation.action == .createRemote {
-                if id.isProvisional || !isDeleting { refused.append((id, reason)) }
+                // The unchanged items of a folder that is lost leave the disk before the rest is held.
+                if !id.isProvisional, hasItemsToDelete(id) {
+                    work.lostFolders.insert(id)
+                    hasChanged = true
+                } else {
+                    refused.append((id, reason))
+                }
             } else if operation.action == .updateRemote, operation.changesContent {
                 return false
             } else if undo(operation, because: reason) {
@@ -92,6 +110,16 @@ extension SyncEngine {
         work.attemptCount += 1
         storage.advancesPass = true
         return true
+    }
+
+    /// Whether the planner is about to delete a local item below a folder.
+    func hasItemsToDelete(_ folder: SyncID) -> Bool {
+        let outOfScope = Set(trees.outOfScope)
+        return trees.descendants(of: folder, on: .local).contains {
+            trees.expectedAction(for: $0) == .deleteLocal && !outOfScope.contains($0)
+                && work.failures[$0]?.isProblem != true
+                && trees.children(of: $0, on: .local).isEmpty
+        }
     }
 
     /// No drive can take an item from another. So the item is uploaded anew, and then deleted.
@@ -131,6 +159,21 @@ extension SyncEngine {
             } else if trees[id].local?.item.place != synced.place {
                 undoMove(of: id, because: "it was read-only for you")
             }
+        }
+    }
+
+    /// Call it before planning, which may split the deletion of a folder into allowed ones.
+    func undoForbiddenDeletions() {
+        let forbidden = scanner.missing.entries.keys.filter {
+            trees[$0].local == nil && trees[$0].synced != nil && trees[$0].remote != nil
+                && !mayRemove($0)
+        }
+        guard !forbidden.isEmpty else { return }
+        let held = heldDeletions()
+        for id in forbidden.sorted() where !held.contains(id) && scanner.missing.entries[id] != nil
+        {
+            let top = deletedLineage(of: id).last ?? id
+            if !held.contains(top) { undoDeletion(of: top, because: reasonToStay(id)) }
         }
     }
 

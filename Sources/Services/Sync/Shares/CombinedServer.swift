@@ -182,12 +182,8 @@ package final class CombinedServer: SyncServer {
         try await call(id.drive) { try await $0.versions(of: id.withoutDrive) }
     }
 
-    package func deletedFiles(inDriveOf item: SyncID) async throws -> [DeletedFile] {
-        guard item != Self.sharesFolder else { return [] }
-        return try await call(item.drive) {
-            try await $0.deletedFiles(inDriveOf: item.withoutDrive)
-        }
-    }
+    /// Only the own drive's. A rejoin holds all unknown items of a share.
+    package func deletedFiles() async throws -> [DeletedFile] { try await own.deletedFiles() }
 
     /// An id whose item number is zero names only the drive.
     package func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws

@@ -67,6 +67,8 @@ struct SavedState: Equatable {
     var isRootWritable = true
     /// Whether the local files of a rejoin are still to be compared with what the server has removed.
     var isJoining = false
+    /// Whether the folder had been synced before it joined.
+    var wasSynced = false
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone]
 }
@@ -89,6 +91,7 @@ extension SavedState: StateValue {
         receipts = try reader.take()
         isRootWritable = try reader.takeNumber() != 0
         isJoining = try reader.takeNumber() != 0
+        wasSynced = try reader.takeNumber() != 0
     }
 
     func write(to writer: inout StateWriter) {
@@ -114,6 +117,7 @@ extension SavedState: StateValue {
         writer.put(receipts)
         writer.put(number: isRootWritable ? 1 : 0)
         writer.put(number: isJoining ? 1 : 0)
+        writer.put(number: wasSynced ? 1 : 0)
     }
 }
 

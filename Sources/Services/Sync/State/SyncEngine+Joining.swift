@@ -17,14 +17,22 @@ extension SyncEngine {
         guard saved.isJoining, mode != .inspecting else { return true }
         var unpaired = Unpaired()
         findUnpaired(trees.root, trees.root, &unpaired)
-        for (_, parent) in unpaired.local where work.deletedFiles[parent.drive] == nil {
-            work.deletedFiles[parent.drive] = try await server.deletedFiles(inDriveOf: parent)
+        // Nothing tells what the owner of a share has moved out of it, or has hidden.
+        let isDoubtful = { [isShare = settings.isShare && saved.wasSynced] (parent: SyncID) in
+            isShare || parent.drive != 0
         }
+        let doubtful = unpaired.local.filter { isDoubtful($0.parent) }
+        hold(
+            doubtful.map {
+                ($0.id, "the share doesn't have it, and its owner may have removed it")
+            }, .removed)
+        unpaired.local.removeAll { isDoubtful($0.parent) }
         guard !unpaired.local.isEmpty else {
             saved.isJoining = false
             return true
         }
-        let removed = work.deletedFiles.values.joined() + unpaired.remote.map(DeletedFile.init)
+        if work.deletedFiles == nil { work.deletedFiles = try await server.deletedFiles() }
+        let removed = (work.deletedFiles ?? []) + unpaired.remote.map(DeletedFile.init)
         let sizes = Set(removed.map(\.byteCount))
         let (times, best) = (
             Set(removed.compactMap(\.fingerprints.first)),
@@ -49,7 +57,7 @@ extension SyncEngine {
         }
         guard isDecided else { return false }
         hold(found.map { ($0, "it was deleted or moved on the server") }, .removed)
-        (saved.isJoining, work.deletedFiles) = (false, [:])
+        (saved.isJoining, work.deletedFiles) = (false, nil)
         return true
     }
 

@@ -81,6 +81,7 @@ extension SyncEngine {
             rewind: old.marker.pairing == 0 ? old.rewind : nil,
             unlockedFolders: old.unlockedFolders, attributes: old.attributes, holds: old.holds)
         saved.isJoining = saved.rewind == nil
+        saved.wasSynced = old.wasSynced || old.marker.pairing != 0 || (try? readMarker()) != nil
         guard !isReadOnly else {
             saved.marker.pairing = 1
             storage.isMarkerUnwritten = true

@@ -122,15 +122,26 @@ extension APIClient {
     /// Checks the current gateway's health over a second connection (2). Any answer shows life.
     private func isGatewayFrozen() -> Bool {
         useKnownGateways()
-        guard !gateways.dropFirst().allSatisfy(UnreachableNodes.contains) else { return false }
-        var request = HTTPConnection.Request("GET", "\(gateways[0])/health/live")
-        request.supervision.silenceMax = Self.probeTime
-        do { _ = try probeConnection?.send(request) } catch {
-            guard error.kind == .timedOut else { return false }
-            UnreachableNodes.insert(gateways[0])
-            return true
+        guard let other = UnreachableNodes.movedToEnd(of: Array(gateways.dropFirst())).first else {
+            return false
         }
-        return false
+        if UnreachableNodes.contains(other) {
+            guard checkHealth(of: other) == nil else {
+                UnreachableNodes.insert(other)
+                return false
+            }
+            UnreachableNodes.remove(other)
+        }
+        guard checkHealth(of: gateways[0])?.kind == .timedOut else { return false }
+        UnreachableNodes.insert(gateways[0])
+        return true
+    }
+
+    private func checkHealth(of gateway: String) -> HTTPConnection.Failure? {
+        var request = HTTPConnection.Request("GET", "\(gateway)/health/live")
+        request.supervision.silenceMax = Self.probeTime
+        do { _ = try probeConnection?.send(request) } catch { return error }
+        return nil
     }
 
     private static func code(of response: HTTPConnection.Response) -> String? {

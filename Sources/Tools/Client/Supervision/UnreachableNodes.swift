@@ -12,12 +12,16 @@ enum UnreachableNodes {
         }
     }
 
+    static func remove(_ url: String) { expiries.withLock { $0[url] = nil } }
+
     static func contains(_ url: String) -> Bool {
         expiries.withLock { $0[url].map { $0 > .now } ?? false }
     }
 
+    /// The node that has failed most recently comes last.
     static func movedToEnd(of urls: [String]) -> [String] {
-        let last = urls.filter(contains)
+        let times = expiries.withLock { $0.filter { $0.value > .now } }
+        let last = times.sorted { $0.value < $1.value }.map(\.key).filter(urls.contains)
         return urls.filter { !last.contains($0) } + last
     }
 }

@@ -165,7 +165,7 @@ struct FolderCommands {
         let target = try wholeFolder()
         if target.pairing.kind == .sync {
             try target.pairing.folder.create(mode: 0o777)
-            ControlFolder(in: target.pairing.folder).remember(remoteID: target.pairing.remoteID)
+            ControlFolder(in: target.pairing.folder).remember(target.pairing)
         }
         try await settle(.rejoin, on: target)
     }
@@ -224,10 +224,10 @@ struct FolderCommands {
             pairing.locateRemote(login)
         }
         let place = pairing.kind == .sync ? "both sides" : "the server"
+        let option = pairing.hasShares ? "--shared" : "--remote \(shellWord(pairing.currentRemote))"
         done(
             "\(pairing.path) is no longer synced. Its files stay on \(place). To pair it again, run "
-                + "`cairn \(pairing.kind) \(pairing.folder.quoted) --remote "
-                + "\(shellWord(pairing.currentRemote))`.")
+                + "`cairn \(pairing.kind) \(pairing.folder.quoted) \(option)`.")
     }
 
     /// Returns false if the server can't be reached, or doesn't list the device for this login.

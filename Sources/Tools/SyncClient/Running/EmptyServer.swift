@@ -22,7 +22,7 @@ final class EmptyServer: SyncServer {
     func fetch(_: [VersionRange]) throws -> [Result<[UInt8], ServerError>] { throw refusal }
     func chunks(of id: SyncID, version: UInt64) throws -> [ChunkInfo] { throw refusal }
     func versions(of id: SyncID) throws -> [ServerVersion] { throw refusal }
-    func deletedFiles(inDriveOf item: SyncID) -> [DeletedFile] { [] }
+    func deletedFiles() -> [DeletedFile] { [] }
     func beginUpload(of: [ChunkInfo], replacing: SyncID?) throws -> PendingUpload { throw refusal }
     func uploadChunk(_: [UInt8], _: ChunkInfo, at: Int, of: String) throws { throw refusal }
     func cancelUpload(_ upload: String) {}

@@ -136,8 +136,8 @@ final class LoginFollowingServer: SyncServer {
         try await use { try await $0.versions(of: id) }
     }
 
-    func deletedFiles(inDriveOf item: SyncID) async throws -> [DeletedFile] {
-        try await use { try await $0.deletedFiles(inDriveOf: item) }
+    func deletedFiles() async throws -> [DeletedFile] {
+        try await use { try await $0.deletedFiles() }
     }
 
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload {

@@ -69,6 +69,7 @@ package final class SyncSession: Sendable {
         var engine = SyncSettings(
             device: SyncDevice(id: pairing.deviceID, name: pairing.deviceName))
         engine.mergesText = pairing.mergesText
+        engine.isShare = RemotePath(pairing.currentRemote).root != .drive
         if !output.isQuiet { engine.onChange = { output.add($0) } }
         if hasTimers { SyncOptions.setTimers(of: &engine, from: settings) }
         engineSettings = engine

@@ -223,7 +223,7 @@ package final class RESTSyncServer: SyncServer {
         }
     }
 
-    package func deletedFiles(inDriveOf item: SyncID) async throws -> [Sync.DeletedFile] {
+    package func deletedFiles() async throws -> [Sync.DeletedFile] {
         var operation = API.ListDeletedFiles {
             ($0.folder, $0.paging.limit) = (folder.text(root), 1_000)
         }

@@ -8,20 +8,25 @@ internal import Glibc
 struct ControlFolder {
     private let path: String
     private static let attribute = "user.cairn.remote"
+    private static let sharesMark = " --shared"
 
     init(in folder: RealPath) { path = "\(folder)/.cairn" }
 
     var hasMarker: Bool { unsafe access(path + "/marker", F_OK) == 0 }
 
-    var remote: String? {
+    var remote: String? { value.map { $0.replacing(Self.sharesMark, with: "") } }
+
+    func hasShares(beside remoteID: String) -> Bool { value == "id:" + remoteID + Self.sharesMark }
+
+    private var value: String? {
         var buffer = [UInt8](repeating: 0, count: 4096)
         let count = unsafe lgetxattr(path, Self.attribute, &buffer, 4096)
         return count > 0 ? String(decoding: buffer[..<count], as: UTF8.self) : nil
     }
 
     /// Does nothing on file systems without extended attributes.
-    func remember(remoteID: String) {
-        let remote = "id:" + remoteID
+    func remember(_ pairing: Pairing) {
+        let remote = "id:" + pairing.remoteID + (pairing.hasShares ? Self.sharesMark : "")
         _ = unsafe mkdir(path, 0o700)
         _ = unsafe lsetxattr(path, Self.attribute, remote, remote.utf8.count, 0)
     }

@@ -42,12 +42,14 @@ extension Pairing {
             return
         }
         if isRemembered { locateRemote(login) }
+        // Otherwise the shares' files would be uploaded to the user's own drive.
+        hasShares = ControlFolder(in: folder).hasShares(beside: remoteID)
         if kind == .sync { try refusePlaintext(in: folder, FileCommands.client(settings)) }
         guard !isDryRun else { return }
         try folder.create(mode: 0o777)
         deviceID = try RESTSyncServer.registerDevice(
             named: deviceName, of: folder.names.last, login)
-        if kind == .sync { ControlFolder(in: folder).remember(remoteID: remoteID) }
+        if kind == .sync { ControlFolder(in: folder).remember(self) }
     }
 
     /// A vault is synced as it is stored, so other local files would reach it unencrypted.
@@ -148,6 +150,7 @@ extension Pairing {
                 )
             }
             hasShares = true
+            if kind == .sync, !isDryRun { ControlFolder(in: folder).remember(self) }
         }
         mergesText = settings[SyncOptions.merge]
         (upLimit, downLimit) = (settings[SyncOptions.upLimit], settings[SyncOptions.downLimit])

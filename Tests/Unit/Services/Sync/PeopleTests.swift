@@ -204,10 +204,9 @@ import World
         story.expect(story.b, has: tree)
     }
 
-    @Test func aRejoinAsksTheTrashOfEachDrive() {
+    @Test func aRejoinHoldsWhatHasLeftAShare() {
         let (story, team) = storyWithTeam()
-        story.a.user.delete("\(Self.team)/t")
-        story.sync(story.a)
+        team.move(team.id(at: "t")!, into: ModelServer.outside)
         story.b.database.erase()
         story.expect(story.run(story.b)?.problems.map(\.path), ["\(Self.team)/t"])
         story.expect(team.snapshot.tree, ["u": "u"])
@@ -263,5 +262,54 @@ import World
         story.expect(story.server.history(of: "mine"), ["mine"])
         story.b.beforeCall = nil
         story.converge()
+    }
+
+    @Test func aDeletedShareReturnsWholeAlthoughItHasNews() {
+        let (story, team) = storyWithTeam()
+        story.b.settings.massDeletionCountMin = 50
+        story.b.user.delete(Self.team)
+        team.plant(.folder, named: "news")
+        story.converge()
+        story.expect(team.trash, [])
+    }
+
+    @Test func aRenamedListOfSharesIsNotUploaded() {
+        let (story, _) = storyWithTeam()
+        let tree = story.b.snapshot.tree
+        story.b.user.move(SyncWorld.sharesFolder, to: "others")
+        story.converge(to: tree)
+    }
+
+    @Test func revertUndoesAMoveToAFullDrive() {
+        let (story, team) = storyWithTeam()
+        let tree = story.b.snapshot.tree
+        team.quota = 0
+        story.b.user.move("d/f", to: "\(Self.team)/f")
+        story.sync(story.b)
+        story.run(story.b, after: .revert(path: Self.team))
+        story.converge(to: tree)
+    }
+
+    @Test func anEndedShareWithANewFileLeavesOnlyThat() {
+        let (story, team) = storyWithTeam()
+        story.watch(story.b)
+        story.settle(story.b, after: .pause)
+        story.b.user.write("\(Self.team)/new", "new")
+        story.wait(3)
+        team.setRole(.hidden, of: story.b)
+        story.settle(story.b, after: .resume)
+        story.expect(story.b, has: ["d/f": "f", "d/e/g": "g", "\(Self.team)/new": "new"])
+    }
+
+    @Test func anItemWithTheNameOfAHiddenOneIsHeld() throws {
+        let story = Story(["secret": "theirs"])
+        let secret = try #require(story.server.id(at: "secret"))
+        story.server.setRole(.hidden, of: story.b, on: secret)
+        story.sync(story.b)
+        story.b.user.write("secret", "mine")
+        story.sync(story.b)
+        story.server.setRole(nil, of: story.b, on: secret)
+        story.sync(story.b)
+        story.expect(story.server.snapshot.tree, ["secret": "theirs"])
     }
 }

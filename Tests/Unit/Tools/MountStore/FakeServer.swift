@@ -87,7 +87,7 @@ final class FakeServer: SyncServer {
     func commit(_ changes: [ServerChange], key: String, cursor: String) -> [ChangeOutcome] { [] }
     func outcomes(ofCommit key: String, cursor: String) -> [ChangeOutcome]? { nil }
     func versions(of id: SyncID) -> [ServerVersion] { [] }
-    func deletedFiles(inDriveOf item: SyncID) -> [DeletedFile] { [] }
+    func deletedFiles() -> [DeletedFile] { [] }
     func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) throws -> PendingUpload {
         throw unsupported
     }
