@@ -151,6 +151,20 @@ def test_a_frozen_gateway_delays_changes_and_commands_by_seconds(laptop, desktop
     assert settle(laptop, desktop).keys() == {"before", "big", "small", "put"}
 
 
+@pytest.mark.timing
+def test_gateways_that_freeze_in_turn_each_delay_a_change_by_seconds(laptop, desktop):
+    laptop.watch()
+    desktop.watch()
+    for index, node in enumerate("1231"):
+        cluster.run("pause", node)
+        try:
+            laptop.work(f"echo new > {index}")
+            eventually(lambda: desktop.has(str(index), "new"), seconds=15, pause_max=0.1)
+        finally:
+            cluster.run("resume", node)
+        time.sleep(3)
+
+
 def test_an_idle_watcher_needs_no_health_checks(laptop):
     def health_checks():
         return [line for line in cluster.metrics().splitlines() if 'path="health"' in line]

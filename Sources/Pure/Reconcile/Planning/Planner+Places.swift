@@ -154,6 +154,7 @@ extension Planner {
         for child in children where isAvailable(child) && !isFull {
             guard let childItem = trees[child][.local] else { continue }
             var place = Place(parent: folder, name: childItem.place.name)
+            if options.takenPlaces.contains(place) { place = copyPlace(for: place) }
             if reserved[place] != nil { continue }
             if let twin = trees.occupant(of: place, on: .local) {
                 let isNew = trees[child].remote == nil && trees[child].synced == nil

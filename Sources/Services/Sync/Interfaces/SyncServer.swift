@@ -31,8 +31,7 @@ package protocol SyncServer: AnyObject, Sendable {
     /// The versions of a file that the server still has, newest first.
     func versions(of id: SyncID) async throws -> [ServerVersion]
 
-    /// The files that were deleted from the synced folder and are still in the trash. `item` says
-    /// which drive is meant.
+    /// The files that were deleted from the synced folder and are still in the trash.
     func deletedFiles() async throws -> [DeletedFile]
     /// Reserves space for content that a later commit saves. The file `replacing` is the likely
     /// target, which lets the server skip the chunks that it has.

@@ -157,6 +157,8 @@ extension SyncEngine {
 
     /// Replaces the remote tree page by page. Nothing is planned until that has succeeded.
     private func listRoot(_ lastSaved: inout WallTime) async throws -> String {
+        // The server may have been restored since a first listing was interrupted.
+        if saved.cursor == nil { trees.removeRemote(below: trees.root, except: []) }
         var listed: Set<SyncID> = []
         let cursor = try await list(trees.root, replacing: saved.cursor) { items in
             for item in items {
