@@ -254,6 +254,7 @@ extension SyncEngine {
             work.attemptCount += 1
             return expectWork(at: now)
         }
+        if kind == .forbidden, work.immovable.insert(id).inserted { return expectWork(at: now) }
         work.failures[id] = backoff(after: work.failures[id], for: failure)
         work.hasPartialFiles = true
         if failure.kind != .lasting { work.attemptCount += 1 }

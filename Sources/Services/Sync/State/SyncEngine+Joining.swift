@@ -25,7 +25,7 @@ extension SyncEngine {
         hold(
             doubtful.map {
                 ($0.id, "the share doesn't have it, and its owner may have removed it")
-            }, .removed)
+            }, .refused)
         unpaired.local.removeAll { isDoubtful($0.parent) }
         guard !unpaired.local.isEmpty else {
             saved.isJoining = false
