@@ -117,7 +117,7 @@ extension SyncEngine {
         let outOfScope = Set(trees.outOfScope)
         return trees.descendants(of: folder, on: .local).contains {
             trees.expectedAction(for: $0) == .deleteLocal && !outOfScope.contains($0)
-                && work.failures[$0]?.isProblem != true
+                && work.failures[$0]?.isProblem != true && work.waitingForObjects[$0] == nil
                 && trees.children(of: $0, on: .local).isEmpty
         }
     }
