@@ -35,7 +35,7 @@ def start_with(owner, ben, script, **shares):
     owner.sync()
     for path, permission in shares.items():
         share(owner, ben, path, permission)
-    eventually(lambda: all(path in ben.run("cairn shared") for path in shares))
+    eventually(lambda: all(path.split("/")[-1] in ben.run("cairn shared") for path in shares))
 
 
 @pytest.mark.smoke
@@ -119,8 +119,9 @@ def test_shares_come_and_go_while_one_process_runs(anna, new_user, owner, ben, k
     work("cairn sync resume .")
     eventually(lambda: [item["path"] for item in ben.status(path=ben.synced_path)["problems"]] == [f"{SHARED}/p"])
     assert ben.files(top / SHARED / "p") == {"new": "unsynced"}
-    work(f"mv '{SHARED}/p' rescued")
+    work(f"cp -r '{SHARED}/p' rescued; cairn sync revert '{SHARED}/p'")
     ben.settle()
+    assert not (top / SHARED / "p").exists()
     assert ben.run("cairn cat /rescued/new") == "unsynced"
 
 
@@ -136,11 +137,12 @@ def test_a_folder_that_loses_its_state_still_holds_the_shares(owner, ben):
 
 
 def test_a_share_cannot_configure_the_programs_that_run_in_other_shares(owner, ben):
-    names = [".git", "conftest.py", "vault.cryptomator", "d", "plan.odt"]
-    start_with(owner, ben, "mkdir .git d; touch conftest.py vault.cryptomator plan.odt", **dict.fromkeys(names, "read"))
+    names = [".git", "conftest.py", "v/vault.cryptomator", "d", "plan.odt"]
+    start_with(owner, ben, "mkdir .git d v; touch conftest.py v/vault.cryptomator plan.odt", **dict.fromkeys(names, "read"))
     ben.sync("--shared")
-    assert {path.name for path in (ben.folder / SHARED).iterdir()} & set(names) == {"d", "plan.odt"}
-    assert len(ben.files(ben.folder / SHARED)) == len(names)
+    mark = f"({owner.run('cairn whoami').split()[0]})"
+    assert ben.files(ben.folder / SHARED).keys() == {
+        f".git {mark}/", f"conftest {mark}.py", f"vault {mark}.cryptomator", "d/", "plan.odt"}
 
 
 def test_a_file_is_published_only_when_its_writer_closes_it(laptop, desktop):

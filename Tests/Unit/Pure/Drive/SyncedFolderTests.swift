@@ -305,10 +305,10 @@ import Testing
         var shard = try Shard()
         let content = ContentTests.content(ContentTests.chunk(1, byteCount: 300_000))
         let file = try #require(try shard.done(ContentTests.make("a", content)).item)
-        let seen = try #require(try shard.info("a")?.digest)
+        let seen = try #require(try shard.info("a")?.entry.digest)
         let next = ContentTests.content(ContentTests.chunk(2))
         _ = try shard.done(ContentTests.save(file, base: 1, next), Self.grant(.viewer, on: file))
-        let other = try shard.info("a")?.digest
+        let other = try shard.info("a")?.entry.digest
         func refusals() throws -> [DriveErrorCode?] {
             let ranges = [seen, other, nil].map {
                 FetchRange(item: file, version: 1, offset: 0, byteCount: 1, digest: $0)
