@@ -140,7 +140,7 @@ def test_a_share_cannot_configure_the_programs_that_run_in_other_shares(owner, b
     names = [".git", "conftest.py", "v/vault.cryptomator", "d", "plan.odt"]
     start_with(owner, ben, "mkdir .git d v; touch conftest.py v/vault.cryptomator plan.odt", **dict.fromkeys(names, "read"))
     ben.sync("--shared")
-    mark = f"({owner.run('cairn whoami').split()[0]})"
+    mark = f"({owner.run('cairn whoami').split(':')[0]})"
     assert ben.files(ben.folder / SHARED).keys() == {
         f".git {mark}/", f"conftest {mark}.py", f"vault {mark}.cryptomator", "d/", "plan.odt"}
 
