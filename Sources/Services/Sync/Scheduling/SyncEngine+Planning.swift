@@ -189,7 +189,9 @@ extension SyncEngine {
         if let rules { return [rules] }
         var busy: Set<String>?
         return operations.filter { operation in
-            guard waitsForObjects(operation.id, operation.action),
+            // A duplicate object that is merged away would wait for its own upload.
+            guard !(operation.id.isProvisional && operation.action == .deleteLocal),
+                waitsForObjects(operation.id, operation.action),
                 let git = gitLocation(of: operation.id)
             else { return true }
             busy = busy ?? repositoriesWithPendingObjects()
