@@ -79,11 +79,13 @@ import World
         let delta = try await server.beginUpload(of: chunks, replacing: big.id)
         #expect(delta.missing == [2])
         try await server.uploadChunk(parts[2], chunks[2], at: 2, of: delta.id)
+        var copy = big.item
+        copy.place.name = "copy"
         let pair = [
             ServerChange(
                 .update(big.id, revision: big.revision, to: big.item, source: .upload(delta.id))),
             ServerChange(
-                .create(file("copy", server), source: .version(of: big.id, 1), restoring: nil),
+                .create(copy, source: .version(of: big.id, 1), restoring: nil),
                 isJoined: true),
         ]
         let kept = try await server.commit(pair, key: "5", cursor: cursor)

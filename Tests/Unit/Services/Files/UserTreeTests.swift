@@ -192,12 +192,14 @@ extension Files {
     }
 
     @Test func `a file that is itself a share can be saved and replaced`() throws {
-        let id = try put("note", "one", by: anna)
+        let id = try put("note.txt", "one", by: anna)
         try share(id, .editor)
-        #expect(try put("\(shared)/note", "two", by: bob) == id)
+        #expect(try put("\(shared)/note.txt", "two", by: bob) == id)
         try put("draft", "three", by: bob)
-        try node.run { [bob] in try await $0.move(from: ["draft"], to: [shared, "note"], for: bob) }
-        #expect(try text("\(shared)/note", for: bob) == "three")
+        try node.run { [bob] in
+            try await $0.move(from: ["draft"], to: [shared, "note.txt"], for: bob)
+        }
+        #expect(try text("\(shared)/note.txt", for: bob) == "three")
         #expect(try names("") == [shared])
     }
 
