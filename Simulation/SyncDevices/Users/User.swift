@@ -133,7 +133,8 @@ package struct User {
         act("moves \(path) to \(target)\(old.map { " over " + summary(of: $0.bytes) } ?? "")") {
             let (parent, name) = target.parentAndName
             guard let folder = folder(at: parent) else { return }
-            if let old { unlink(old, for: inode.bytes) }
+            // A move over an equal file leaves one of two copies, just as a deletion would.
+            if let old { unlink(old, for: old.bytes == inode.bytes ? nil : inode.bytes) }
             device.world.moveTargets.insert(target)
             disk.apply(
                 [.unlink(inode), .link(inode, in: folder, as: name.utf8)], isDurable: isDurable)

@@ -31,12 +31,12 @@ def test_a_change_in_place_obeys_each_condition(anna):
 
 
 @pytest.mark.parametrize("method", ["MOVE", "COPY"])
-@pytest.mark.parametrize("target", ["target", f"{SHARE}/target", "Shared with me/note"])
+@pytest.mark.parametrize("target", ["target", f"{SHARE}/target", "Shared with me/note.txt"])
 def test_a_move_or_copy_obeys_the_conditions_on_both_of_its_ends(anna, ben, method, target):
     """The targets are in the same drive, in another drive, and a file that is itself a share."""
     share_plans(ben, anna)
-    assert ben.dav("PUT", "note", "note").status == 201
-    ben.cairn("share", "/note", "--with", anna.name, "--permission", "editor")
+    assert ben.dav("PUT", "note.txt", "note").status == 201
+    ben.cairn("share", "/note.txt", "--with", anna.name, "--permission", "editor")
     eventually(lambda: len(anna.api("GET", "shared-with-me")["items"]) >= 2)
     (stale, current), (stale_target, current_target) = put_twice(anna, "source"), put_twice(anna, target)
     on_target = f"</dav/{target.replace(' ', '%20')}> ([{{}}])".format
