@@ -14,6 +14,7 @@ from pycryptomator.cryptomator import Vault, aes_siv_encrypt, init_vault
 
 from harness.machine import CAIRN, needs
 from harness.proxy import Proxy, Response
+from harness.waiting import eventually
 
 MARKER = "zebrafinch"
 PASSPHRASE = f"five random {MARKER} words here"
@@ -365,6 +366,7 @@ def test_a_vault_stays_known_when_it_is_moved_and_opens_when_it_is_shared(anna, 
     ben = Computer(single_node.user(f"ben{time.monotonic_ns()}"), anna.proxy, tmp_path / "ben")
     anna.run("share", "/above/v", "--with", ben.user.name, "--permission", "write")
     shared = f"{anna.user.name}:v"
+    eventually(lambda: anna.user.name.encode() in ben.run("shared"))  # A share reaches this list asynchronously.
     ben.vault("unlock", shared)
     ben.run("put", "-", f"{shared}/{LONG}/{LONG}", input=marked(64))
     assert anna.names("/above") == ["v/", "v/file", f"v/{LONG}/", f"v/{LONG}/{LONG}"]

@@ -365,7 +365,9 @@ def test_a_locked_vault_gets_no_plaintext(laptop, outsider):
 def test_a_vault_that_was_replaced_is_not_mounted(laptop, outsider):
     laptop.stop()
     outsider.sync()
-    outsider.work("rm -r vault.cryptomator masterkey.cryptomator; echo bait > notes")
+    outsider.work("rm -r vault.cryptomator masterkey.cryptomator")
+    outsider.sync()
+    outsider.work("echo bait > notes")
     outsider.sync()
     laptop.mount()  # It starts from its cache, and never shows the plain file.
     laptop.settle()
