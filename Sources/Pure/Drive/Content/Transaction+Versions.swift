@@ -370,8 +370,8 @@ extension Transaction {
         return answer
     }
 
-    /// Whether a viewer may finish reading a large version that was replaced a short while ago. Only
-    /// somebody who has seen it knows its digest.
+    /// Whether a viewer may finish reading a large version that was replaced a short while ago. The
+    /// digest proves that the viewer has seen that version.
     private func isBeingRead(_ number: UInt64, of file: UInt64, knowing known: FixedBytes<32>?)
         throws(Failure) -> Bool
     {

@@ -46,7 +46,7 @@ package struct SyncedItem: Hashable, Sendable {
 package struct DeletedFile: Sendable {
     package let byteCount: UInt64
     /// Hashes of the name and size: with the modification time, and for the drive's owner with the
-    /// digest. Others could guess a short content from that, which they may never have seen.
+    /// digest. Other users could use the digest to guess the content of a short file.
     package let fingerprints: [Digest]
 
     init(_ info: SyncedItemInfo, isOwn: Bool) {

@@ -4,7 +4,8 @@ import World
 
 // Without a merge base, a file that only this device has may be new, or others may have deleted or
 // moved it. The trash and the files that only the server has tell which. A file that the server
-// has removed is held, because uploading it would bring it back for everybody.
+// has removed is held, because uploading it would bring it back for everybody. In a share, a rejoin
+// holds all items that the server lacks.
 extension SyncEngine {
     private struct Unpaired {
         /// The topmost items that only this device has, each with its folder on the server.

@@ -153,7 +153,7 @@ extension APIClient {
         useGateways(gateways + folder.gateways(knownTo: login.gateway).list)
     }
 
-    /// Asks for the cluster's gateways after a failover, because one may be gone for good and others
+    /// Asks for the cluster's gateways after a failover, because one may have been removed and others
     /// may be new. A client with brief retries runs for a long time, so it also asks now and then.
     private func checkGateways(hasFailedOver: Bool) {
         guard !isLearning else { return }

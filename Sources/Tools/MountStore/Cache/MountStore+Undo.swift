@@ -24,7 +24,7 @@ enum UndoRecord {
 //
 // As in SQLite's rollback journal, old bytes are recorded before they are overwritten, and the next
 // start restores them unless the writes were committed. The rollback needs no key. The engine takes
-// a file with uncommitted writes for open. If it uploads the file all the same, that commits them.
+// a file with uncommitted writes for open. Uploading such a file commits its writes.
 //
 // These calls take the lock. The caller must make only one at a time for each file.
 extension MountStore {

@@ -5,7 +5,7 @@ internal import Reconcile
 internal import Sync
 internal import SyncDisk
 
-/// The `LocalItemFinder` for synced folders and mounts. It reads their saved state, so they needn't run.
+/// The `LocalItemFinder` for synced folders and mounts. It reads the saved state, so no client has to run.
 package func syncedItemID(at path: String, _ login: Login) throws -> String? {
     let folders = (try? StateFolder.all()) ?? []
     for case let item? in [try? RealPath(ofItem: path), try? RealPath(path)] {
