@@ -170,6 +170,7 @@ package final class SyncHunt: @unchecked Sendable {
         // An excluded folder may move before it is included, so that takes several attempts.
         for _ in 0..<3 where needsUndoing { await undoCommands() }
         await round()
+        if plan.has(.ignoreRules), plan.has(.lostRights) { await removeReturnedRules() }
         if !restrictions.isEmpty { await liftRestrictions() }
         if plan.mayHold || world.hasLookalikes { await releaseHeldItems() }
         await round()
@@ -193,6 +194,13 @@ package final class SyncHunt: @unchecked Sendable {
     }
 
     private var needsUndoing: Bool { plan.has(.pauses) || plan.has(.exclusions) }
+
+    /// The rules return if they were deleted while the folder was read-only.
+    private func removeReturnedRules() async {
+        guard world.devices[0].disk.inode(at: ".cairnignore") != nil else { return }
+        world.devices[0].user.delete(".cairnignore")
+        await round()
+    }
 
     /// Checks that the devices have settled with limited rights, and that new rights send nothing.
     private func liftRestrictions() async {
@@ -353,10 +361,23 @@ package final class SyncHunt: @unchecked Sendable {
                 // A move out of a read-only share copies folders, which may then meet.
                 !plan.has(.shares) || !path[close...].contains("/"),
                 // What a user has moved to that name is no copy that an engine made.
-                !world.moveTargets.contains(path),
+                !world.moveTargets.contains(path), !mayHoldMovedContent(original),
                 !confirmedPaths.contains(where: (path + "/").hasPrefix)
             else { continue }
             world.fail(3, "\(path) is equal to its original")
         }
+    }
+
+    /// A move that is refused or crosses drives ends as a copy. Its content may then reach the target
+    /// twice, with a real conflict in between.
+    private func mayHoldMovedContent(_ path: String) -> Bool {
+        func unmarked(_ path: String) -> String {
+            guard let open = path.firstIndex(of: "("), let close = path.lastIndex(of: ")") else {
+                return path
+            }
+            return String(path[..<open].dropLast() + path[close...].dropFirst())
+        }
+        return [.shares, .people, .lostRights].contains(where: plan.has)
+            && world.moveTargets.contains { unmarked($0) == unmarked(path) }
     }
 }

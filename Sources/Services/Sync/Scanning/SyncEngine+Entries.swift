@@ -216,7 +216,15 @@ extension SyncEngine {
             }
             return
         }
-        guard !isHeld(entry.place, at: path) else { return }
+        guard !isHeld(entry.place, at: path) else {
+            // A scan could never find a folder that the held item has replaced.
+            if let known, known.local.item.kind == .folder,
+                known.local.identity != entry.status.identity
+            {
+                depart(known.id, &scan)
+            }
+            return
+        }
         if let known, known.local.item.kind == entry.kind {
             guard entry.kind == .folder else { return recordFile(entry, as: known.id, known.local) }
             if known.local.identity == entry.status.identity {

@@ -174,7 +174,10 @@ extension SyncEngine {
         for (id, backoff) in work.failures where isWaiting(backoff) { held.insert(id) }
         if !work.waitingForObjects.isEmpty {
             let busy = repositoriesWithPendingObjects()
-            work.waitingForObjects = work.waitingForObjects.filter { busy.contains($0.value) }
+            // An item that a move has made an object would wait for itself.
+            work.waitingForObjects = work.waitingForObjects.filter { id, repository in
+                busy.contains(repository) && waitsForObjects(id, trees.expectedAction(for: id))
+            }
             held.formUnion(work.waitingForObjects.keys)
         }
         return held

@@ -256,8 +256,12 @@ extension SyncEngine {
             if parent != trees.root, trees[parent].remote == nil, trees[parent].synced != nil,
                 outOfScope.contains(parent)
             {
+                // If the folder returns, only a refused hold keeps its contents from being uploaded.
+                let strictest =
+                    saved.holds.all.first { $0.folder == hold.folder && $0.cause == .refused }
+                    ?? hold
                 releaseHolds { $0.folder == hold.folder && $0.cause != .ignored }
-                self.hold([(parent, hold.reason)], hold.cause)
+                self.hold([(parent, strictest.reason)], strictest.cause)
                 expectWork(at: now)
                 continue
             }
