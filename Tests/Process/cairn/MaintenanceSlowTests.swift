@@ -107,6 +107,23 @@ import World
         }
     }
 
+    /// Neither knows the other's new address, so only the third node can connect them.
+    @Test func `a node and the leader find each other if both have new addresses`() throws {
+        try withFolder { folder in
+            let cluster = try RunningCluster(3, in: folder)
+            try #require(try cluster.status().code == 0)
+            for node in [0, 2] { cluster.kill(node) }
+            try cluster.move(2)
+            let isLeader = try eventually {
+                try cluster.cairn("admin", "group", "transfer-leader", "0", "--to", "3").code == 0
+            }
+            try #require(isLeader)
+            try cluster.move(0)
+            let status = try cluster.status()
+            #expect(status.code == 0, "\(status.output)")
+        }
+    }
+
     @Test func `a node that was down catches up from a leader that joined meanwhile`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)

@@ -40,8 +40,13 @@ struct RequestRelay {
 extension ReplicaHost: ResponseReceiver {
     /// Sends a request to this node's replica of the group, or to a peer if there is none here.
     /// Queries are linearizable. Operations must be safe to repeat.
+    ///
+    /// A replica without a leader asks a peer too. If this node and the leader both have new
+    /// addresses, only a peer can tell them of each other.
     package func ask(_ request: GroupRequest, ticket: UInt64, client: any ResponseReceiver) {
-        if let slot = groups[request.group], !slot.core.isWitness {
+        if let slot = groups[request.group], !slot.core.isWitness,
+            leader(of: request.group) != nil || relayPeer(for: request.group) == nil
+        {
             return carryOut(request, ticket: ticket, client: client)
         }
         guard let node = relayPeer(for: request.group) else {
