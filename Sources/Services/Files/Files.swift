@@ -120,6 +120,9 @@ package struct Files: Sendable {
         request: IdempotencyKey? = nil, checked: UInt64? = nil, isIndependent: Bool = false
     ) async throws -> DriveAnswer {
         if caller.isReadOnly { throw ServiceError.readOnly }
+        if caller.isDevice, operations.contains(where: \.givesAccess) {
+            throw ServiceError.deviceToken
+        }
         let caller = try await authenticator.rechecked(caller)
         // A later query of this request must see the change, so it needs a new barrier.
         _ = caller.takeReadPoint(for: drive)
@@ -172,5 +175,14 @@ package struct Files: Sendable {
             drive: drive.rawValue, .createDrive(create), until: deadline)
         if let refused = answer.refused, refused.code != .driveExists { throw refused }
         return true
+    }
+}
+
+extension DriveOperation {
+    fileprivate var givesAccess: Bool {
+        switch action {
+        case .grantAccess, .updateGrant, .putLink, .updateLink: true
+        default: false
+        }
     }
 }

@@ -139,6 +139,13 @@ def test_the_service_of_a_mount_outlasts_its_session_and_a_crash_until_it_is_unl
 
     [device] = new_user.api("GET", "devices")["items"]
     path = f"devices/{device['device_id']}"
+    stolen = {"Authorization": "Bearer " + laptop.run("sed -n 's/.*_TOKEN=//p' .local/state/cairn/sync/*/service.env").strip()}
+    item = new_user.api("POST", "folders", {"name": "private"}, headers=stolen)["file_id"]
+    with pytest.raises(AssertionError, match="device_token"):
+        new_user.api("POST", "shares/public", {"resource_id": item}, headers=stolen)
+    code = new_user.api("POST", "shares/public", {"resource_id": item})["short_code"]
+    assert code in str(new_user.api("GET", "shared-by-me"))
+    assert code not in str(new_user.api("GET", "shared-by-me", headers=stolen))
     token = new_user.api("POST", "me/tokens", {"name": "script"})["token"]
     with pytest.raises(AssertionError, match="session_required"):
         new_user.api("DELETE", path, headers={"Authorization": f"Bearer {token}"})

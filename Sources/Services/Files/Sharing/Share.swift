@@ -182,7 +182,7 @@ extension Files {
             grants.map(\.grant.principal) + sharers.map { Principal(account: $0) } + [
                 Principal(kind: .link)
             ], directory)
-        for info in links where caller?.isReadOnly == false {
+        for info in links where caller.map({ !$0.isReadOnly && !$0.isDevice }) == true {
             guard let sealed = info.link.sealedCode else { continue }
             names.codes[info.token] = try await authenticator.sealer().code(
                 ofLink: info.token, sealed: sealed)

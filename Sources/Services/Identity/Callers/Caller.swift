@@ -34,6 +34,9 @@ package struct Caller: Sendable {
     package internal(set) var isAuditor = false
     package internal(set) var isAdministrator = false
     package internal(set) var isReadOnly = false
+    /// Whether the token is that of a sync service or a mount. It gives others no access, because
+    /// that would outlast the token.
+    package internal(set) var isDevice = false
     package internal(set) var token: Token?
     package internal(set) var link: Link?
     /// Whether the audit log records the caller's downloads.

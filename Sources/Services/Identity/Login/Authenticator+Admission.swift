@@ -110,12 +110,19 @@ extension Authenticator {
         caller.token = Caller.Token(
             number: info.token, isSession: isSession,
             authenticated: info.row.confirmed ?? info.row.created)
+        caller.isDevice = info.row.kind == .program && Self.isDeviceTokenName(info.row.name)
         caller.needsTwoFactorSetup = info.row.lacksSecondFactor(of: found)
         if !info.row.mayAdminister { (caller.isAdministrator, caller.isAuditor) = (false, false) }
         if let point, isCurrent {
             tokens.set(.init(caller, expires: info.row.expires, at: point.version), for: hash)
         }
         return (caller, info.row.expires)
+    }
+
+    /// Whether the name ends in `-device-ID`, which ties a token to a device.
+    private static func isDeviceTokenName(_ name: String) -> Bool {
+        let parts = name.split(separator: "-").suffix(2)
+        return parts.first == "device" && parts.last.flatMap { UInt64($0, radix: 16) } != nil
     }
 
     private func authenticate(
