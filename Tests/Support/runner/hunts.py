@@ -2,9 +2,8 @@
 
 import re
 import time
-from pathlib import Path
 
-from .part import FAILED, KNOWN, PASSED, RELEASE, SKIPPED, tail
+from .part import FAILED, PASSED, RELEASE, tail
 
 SIMULATOR = RELEASE / "cairn-sim"
 VARIANTS = ["shards --locks", "shards --holds", "shards --parts"]
@@ -36,7 +35,7 @@ def run_seeds(part, hunt, first, count):
 def run_fixed_seeds(part):
     def run(hunt, count):
         output, failures = run_seeds(part, hunt, 1, count)
-        record(part, hunt, failures, known={})
+        record(part, hunt, failures)
         return output
 
     for hunt in all_hunts(part):
@@ -49,31 +48,14 @@ def run_fixed_seeds(part):
              "\n".join(sorted(second - first)))
 
 
-def known_failures():
-    """Maps each file to the fields of its header."""
-    return {
-        path: dict(re.findall(r"^# (\w+): (.*)", path.read_text(), re.M))
-        for path in sorted(Path("Simulation/KnownFailures").glob("*.txt"))}
-
-
-def record(part, hunt, failures, known):
+def record(part, hunt, failures):
     for command, reason in failures:
-        paths = [
-            str(path) for path, header in known.items()
-            if hunt in header["Hunts"].split(", ") and re.search(header["Matches"], reason)]
-        part.add(KNOWN if paths else FAILED, command, "\n".join([reason, *paths]))
+        part.add(FAILED, command, reason)
     if not failures:
         part.add(PASSED, hunt)
 
 
 def run_new_seeds(part, seconds):
-    known = known_failures()
-    for path, header in known.items():
-        hunt = header["Hunts"].split(", ")[0]
-        if failures := run_seeds(part, hunt, int(header["Seed"]), 1)[1]:
-            record(part, hunt, failures, {path: header})
-        else:
-            part.add(SKIPPED, str(path), "its seed doesn't reach the failure in this build")
     for hunt in all_hunts(part):
         # A seed takes longer than a microsecond, so no two runs share one.
         first, done, start, failures = time.time_ns() // 1000, 0, part.cpu_seconds, []
@@ -82,5 +64,4 @@ def run_new_seeds(part, seconds):
             count = max(2, min(4 * done, int(done * (budget - used) / max(used, 0.01))))
             failures += run_seeds(part, hunt, first + done, count)[1]
             done += count
-        # The known failures are rare. A frequent one with the same message is another bug.
-        record(part, hunt, failures, known if len(failures) <= 2 + done // 200 else {})
+        record(part, hunt, failures)

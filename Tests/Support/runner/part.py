@@ -13,7 +13,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 RELEASE = Path(".build/release")
-PASSED, SKIPPED, KNOWN, FAILED = "passed", "skipped", "failed as known", "failed"
+PASSED, SKIPPED, FAILED = "passed", "skipped", "failed"
 Result = namedtuple("Result", "outcome name reason")
 
 started = time.monotonic()
@@ -125,13 +125,13 @@ def duration(start):
 def count(results):
     counts = Counter(result.outcome for result in results)
     return ", ".join(
-        f"{counts[outcome]:,} {outcome}" for outcome in (PASSED, SKIPPED, KNOWN, FAILED)
+        f"{counts[outcome]:,} {outcome}" for outcome in (PASSED, SKIPPED, FAILED)
         if counts[outcome] or outcome in (PASSED, FAILED))
 
 
 def summarize(parts):
     """Names each test that didn't pass, and counts all. Returns whether the run has passed."""
-    for outcome in SKIPPED, KNOWN, FAILED:
+    for outcome in SKIPPED, FAILED:
         for part in parts:
             if results := [result for result in part.results if result.outcome == outcome]:
                 print(f"\n{outcome.capitalize()} in {part.name} (see {os.path.relpath(part.folder)}):")

@@ -105,4 +105,19 @@ import World
         story.wait(3)
         story.expect(story.settle(story.a)?.skippedCount, 0)
     }
+
+    @Test(arguments: [true, false])
+    func aFileThatReplacesAnUnsyncedLinkKeepsTheServersLink(isSwapped: Bool) {
+        let story = Story(["a": "a", "c": "c"])
+        story.a.user.makeLink("b", to: "mine")
+        story.b.user.makeLink("b", to: "theirs")
+        story.sync(story.b)
+        story.before("changes", on: story.a) {
+            story.a.user.move("c", to: "b")
+            if isSwapped { story.a.user.swap("b", "a") }
+        }
+        story.sync(story.a)
+        story.converge()
+        story.expect(story.server.snapshot.tree.values.sorted(), ["-> theirs", "a", "c"])
+    }
 }
