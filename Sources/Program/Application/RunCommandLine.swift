@@ -9,14 +9,16 @@ internal import Replication
 @MainActor package func runCommandLine(wrap: @escaping StateMachineWrapper = { $0 }) async {
     OfficeTextCommand.runIfRequested()
     let (job, settings) = Terminal.start(program)
-    if case .server = job, settings[ServerConfigKeys.check] {
-        Terminal.put(settings.effective)
-        Terminal.exit(.done)
-    }
     do {
         if case .server = job {
+            let clusterSettings = try parseClusterSettings(
+                settings[ServerConfigKeys.clusterSettings])
+            if settings[ServerConfigKeys.check] {
+                Terminal.put(settings.effective)
+                Terminal.exit(.done)
+            }
             Signals.hold()
-            try await NodeProcess(settings, wrap: wrap).runUntilStopped()
+            try await NodeProcess(settings, wrap: wrap).runUntilStopped(applying: clusterSettings)
         } else {
             try await job.run(settings)
         }

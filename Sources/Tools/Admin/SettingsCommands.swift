@@ -6,7 +6,7 @@ internal import struct CommandLine.Kind
 internal import struct CommandLine.Refusal
 internal import Outbound
 internal import Platform
-internal import Schema
+package import Schema
 internal import Usage
 internal import World
 
@@ -147,6 +147,22 @@ struct SettingsCommands {
                 ("before", .string(before)),
                 ("revision", answer.revision.map { number($0) } ?? .null),
             ]))
+    }
+}
+
+/// Parses the settings that a node's configuration gives to its cluster.
+package func parseClusterSettings(_ texts: [String: String]) throws -> [PutSetting] {
+    try texts.sorted { $0.key < $1.key }.map { name, text in
+        guard let setting = Setting.named(name) else {
+            throw UsageError(
+                description: "--set: there is no setting \(name)"
+                    + didYouMean(name, among: Setting.all.map(\.name)))
+        }
+        // A change of these needs checks against the running cluster.
+        guard !setting.isSecret, name != Setting.replicaCount.name, !name.hasPrefix("sso.") else {
+            throw UsageError(description: "--set: use `cairn admin settings set` for \(name)")
+        }
+        return PutSetting(name: name, value: try setting.value(text))
     }
 }
 

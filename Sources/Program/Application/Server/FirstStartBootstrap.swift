@@ -63,8 +63,10 @@ struct FirstStartBootstrap {
                     try await Task.sleep(for: .milliseconds(100))
                 }
                 do {
+                    let url = try await LocalControlClient(node.replicas).publicURL
                     guard let link = try await setup.activate() else { return }
-                    return Terminal.put(try instructions(for: link, at: endpoint))
+                    return Terminal.put(
+                        try instructions(for: link, at: url ?? self.url(of: endpoint)))
                 } catch {
                     logger.warning("setup link not created", ["reason": .text("\(error)")])
                     try await Task.sleep(for: .seconds(5))
@@ -76,12 +78,15 @@ struct FirstStartBootstrap {
         }
     }
 
-    private func instructions(for link: LoginLink, at endpoint: Endpoint) throws -> String {
+    private func url(of endpoint: Endpoint) -> String {
         var address = endpoint.reachableLocally
         if !endpoint.isLoopback, let host = settings[ServerConfigKeys.advertise] {
             address = Endpoint(host: host, port: endpoint.port)
         }
-        let url = "\(settings[ServerConfigKeys.clientPlain] ? "http" : "https")://\(address)"
+        return "\(settings[ServerConfigKeys.clientPlain] ? "http" : "https")://\(address)"
+    }
+
+    private func instructions(for link: LoginLink, at url: String) throws -> String {
         var login = "cairn login \(url) --user \(ClusterBootstrap.administrator)"
         var certificate = ""
         if ServerConfigKeys.usesClusterCertificate(settings) {

@@ -36,7 +36,7 @@ struct NodeProcess {
         logger = log.logger(for: "server")
     }
 
-    func runUntilStopped() async throws {
+    func runUntilStopped(applying clusterSettings: [PutSetting]) async throws {
         FileDescriptorLimit.raiseLimit()
         let folder = try await DataFolder.open(
             settings[ServerConfigKeys.data], versions: ServerConfigKeys.versions(settings),
@@ -72,6 +72,7 @@ struct NodeProcess {
                 "admin": .text("\(node.nativeEndpoint)"),
             ])
         let setup = Task {
+            await apply(clusterSettings, on: node)
             await firstStart?.printSetupLink(
                 of: node, listeningAt: clients.endpoints[0], logger: logger)
         }
@@ -98,6 +99,22 @@ struct NodeProcess {
         logger.info("stopped")
         _ = log.flush(within: .seconds(1))
         withExtendedLifetime(folder) {}
+    }
+
+    /// Tries until the cluster has the settings, or the node stops.
+    private func apply(_ clusterSettings: [PutSetting], on node: NodeServer) async {
+        while !clusterSettings.isEmpty, !Task.isCancelled {
+            var pause = Duration.milliseconds(100)
+            if node.readiness.obstacle == nil {
+                do {
+                    return try await LocalControlClient(node.replicas).apply(clusterSettings)
+                } catch {
+                    logger.warning("--set not applied yet", ["reason": .text("\(error)")])
+                    pause = .seconds(5)
+                }
+            }
+            try? await Task.sleep(for: pause)
+        }
     }
 
     private func startNode(in folder: DataFolder, on loop: EventLoop) async throws -> NodeServer {

@@ -14,7 +14,7 @@ enum ServerConfigKeys {
 
     static let sections = [
         HelpSection("Configuration", [config, check]),
-        HelpSection("Node", [data, autoInit, name, loops, cacheShare]),
+        HelpSection("Node", [data, autoInit, name, clusterSettings, loops, cacheShare]),
         HelpSection("Encryption at rest", InitFlags.key.keys),
         HelpSection("Joining a cluster", [join, token, roles]),
         HelpSection(
@@ -86,6 +86,10 @@ enum ServerConfigKeys {
         "auto-init", .boolean, default: true,
         help: "Create a new cluster if the data folder is empty, and print its setup link. Turned "
             + "off by --no-auto-init, --join, --peers and --roles.")
+    static let clusterSettings = Key(
+        "set", .map(of: .string, name: "SETTING"), default: [String: String](),
+        help: "Settings of the cluster to apply at each start, such as "
+            + "cluster.url=https://cairn.example.org. `cairn admin settings get` lists them.")
     static let loops = Key(
         "loops", .integer(0...1024), default: 0,
         help: "Number of event loop threads; 0 means one per core.")

@@ -60,6 +60,19 @@ package struct LocalControlClient: ControlCommandClient {
         return state == .draining || state == .drained
     }
 
+    /// Changes the settings that have other values.
+    package func apply(_ wanted: [PutSetting]) async throws {
+        for put in wanted {
+            guard let setting = Setting.named(put.name), try await value(of: setting) != put.value
+            else { continue }
+            try await command(.putSetting(put), origin: "cairn server --set")
+        }
+    }
+
+    package var publicURL: String? {
+        get async throws { try await value(of: .clusterURL).text.flatMap { $0.isEmpty ? nil : $0 } }
+    }
+
     private func value(of setting: Setting) async throws -> SettingValue {
         guard case .settings(let answer) = try await ask(.settings(SettingsQuery())) else {
             throw ControlError(code: .noSetting, name: setting.name)
