@@ -56,6 +56,32 @@ internal import World
 
     private(set) lazy var remote = unsafe Endpoint(connection_address(handle))
 
+    /// Sends a client to HTTPS if it speaks plain HTTP at a TLS port. libmicrohttpd would only
+    /// close the connection. It now waits for a handshake until the client leaves.
+    func answerIfPlain() {
+        var first: UInt8 = 0
+        guard unsafe recv(descriptor, &first, 1, Int32(MSG_PEEK | MSG_DONTWAIT)) == 1,
+            (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(first)
+        else { return }
+        var request = [UInt8](repeating: 0, count: 16 << 10)
+        _ = unsafe recv(descriptor, &request, request.count, Int32(MSG_DONTWAIT))
+        let lines: [[Substring]] = request.split { $0 < 32 || $0 > 126 }
+            .map { String(decoding: $0, as: UTF8.self).split(separator: " ") }
+        let host = lines.first { $0.count == 2 && $0[0].lowercased() == "host:" }?[1]
+        var status = "400 Bad Request"
+        // Only a GET is redirected, so that a client doesn't keep sending its data unencrypted.
+        if let words = lines.first, words.count == 3, words[0] == "GET", words[1].hasPrefix("/"),
+            let site = host.flatMap({ WebOrigin(isSecure: true, host: $0) })
+        {
+            status = "307 Temporary Redirect\r\nLocation: \(site)\(words[1])"
+        }
+        let text = "This port needs HTTPS. Begin the address with https://\n"
+        let answer =
+            "HTTP/1.1 \(status)\r\nContent-Type: text/plain\r\nContent-Length: \(text.utf8.count)\r\n"
+            + "Connection: close\r\n\r\n" + text
+        _ = unsafe send(descriptor, answer, answer.utf8.count, sendFlags)
+    }
+
     // MARK: Header
 
     /// Called when the request line has arrived, before the rest of the header.

@@ -95,6 +95,11 @@ package import World
         precondition(settings.byteCountHeaderMax * 2 <= settings.byteCountConnection)
         precondition(settings.byteRateMin > 0 && settings.webSocket.byteCountMessageMax >= 125)
         (listener, self.endpoint) = try listen(at: endpoint, sharesPort: settings.sharesPort)
+        if settings.certificate != nil {
+            // A connection then arrives with its first bytes, which show if it lacks TLS.
+            var seconds: Int32 = 1
+            unsafe setsockopt(listener, Int32(IPPROTO_TCP), TCP_DEFER_ACCEPT, &seconds, 4)
+        }
         self.settings = settings
         self.handler = handler
         self.loop = loop
@@ -301,6 +306,7 @@ package import World
             refuse(connection, .tooManyConnectionsFromAddress(perAddressMax))
         } else {
             report(.connectionAccepted)
+            if certificate != nil { connection.answerIfPlain() }
         }
     }
 
