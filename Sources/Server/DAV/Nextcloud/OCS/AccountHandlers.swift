@@ -32,6 +32,8 @@ extension DAVService {
             ]),
             "files": .members([
                 "bigfilechunking": yes, "undelete": yes, "versioning": yes, "privateLinks": yes,
+                // Proxies limit bodies, Cloudflare to 100 MB.
+                "chunked_upload": .members(["max_size": number(50_000_000)]),
             ]),
             "files_sharing": Self.sharing(allowsLinks: try await authenticator.allowsLinks),
             // Without this, the desktop apps ignore every name with "(conflicted copy". They would
