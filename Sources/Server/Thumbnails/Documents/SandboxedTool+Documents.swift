@@ -111,7 +111,8 @@ extension SandboxedTool {
         processorSeconds: documentSeconds, outputByteCountMax: documentByteCountMax,
         hasTemporaryFolder: true)
 
-    /// Runs this executable, with the shared libraries that it has loaded from outside `/usr`.
+    /// Runs this executable, with the shared libraries that came with it. Without `/proc`, the
+    /// loader wouldn't find them.
     static let officeText: SandboxedTool = {
         var buffer = [UInt8](repeating: 0, count: Int(PATH_MAX))
         let count = unsafe readlink("/proc/self/exe", &buffer, buffer.count)
@@ -121,8 +122,11 @@ extension SandboxedTool {
         let mapped = ((try? SmallFile.text(at: "/proc/self/maps")) ?? "").split(separator: "\n")
             .map { String($0.drop { $0 != "/" }) }
         let libraries = Set(
-            mapped.filter { ($0.hasSuffix(".so") || $0.contains(".so.")) && !$0.hasPrefix("/usr/") }
-        )
+            mapped.filter { (path: String) -> Bool in
+                let isMultiarch = path.hasPrefix("/usr/lib/") && path.contains("-linux-gnu/")
+                guard !isMultiarch, !path.hasPrefix("/usr/lib64/") else { return false }
+                return path.hasSuffix(".so") || path.contains(".so.")
+            })
         let folders = Set(libraries.map { $0.dropLast($0.reversed().prefix { $0 != "/" }.count) })
         return SandboxedTool(
             [path],
