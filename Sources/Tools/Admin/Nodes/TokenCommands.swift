@@ -96,15 +96,22 @@ struct TokenCommands {
         command +=
             seedAddress.isLoopback
             ? " --client-listen 127.0.0.1:PORT --node-listen 127.0.0.1:PORT "
-                + "--admin-listen 127.0.0.1:PORT"
-            : " --node-listen ADDRESS:7401 --admin-listen ADDRESS:7402"
+                + "--admin-listen 127.0.0.1:PORT --storage-listen 127.0.0.1:PORT"
+            : " --client-listen ADDRESS:7400 --node-listen ADDRESS:7401 --admin-listen ADDRESS:7402 "
+                + "--storage-listen ADDRESS:7403"
+        var packaged = ""
+        if !seedAddress.isLoopback, given == .all {
+            packaged =
+                "On a new machine with the Debian package, run:\n\n"
+                + "    sudo cairn-setup --join \(seedAddress) --token \(token)\n\n"
+        }
         admin.say(
             """
             Token \(answer.number ?? 0), which is shown only this once:
 
                 \(token)
 
-            \(seedAddress.isLoopback ? Self.onThisMachine : Self.onAnother)
+            \(packaged)\(seedAddress.isLoopback ? Self.onThisMachine : Self.onAnother)
 
                 \(command)
             """,
@@ -112,7 +119,7 @@ struct TokenCommands {
     }
 
     private static let onAnother =
-        "Run this on the new machine, replacing ADDRESS with its address on the network:"
+        "Without the package, run this on the new machine, with its network address as ADDRESS:"
     private static let onThisMachine = """
         Other machines can't reach this cluster yet. For them to join, first start its nodes with
         --node-listen and --admin-listen set to network addresses.
