@@ -1,18 +1,32 @@
 internal import HTTP
 internal import JSON
 internal import Node
+internal import World
 
 /// The health checks for load balancers. They cost nothing, so they are public.
 enum HealthChecks {
     /// Answers a health check. Returns nil for any other request.
     static func answer(_ request: Request, of node: NodeServer) throws -> Response? {
         let path = request.target.path
+        if path == "/health/request" { return json(description(of: request, at: node)) }
         guard ["/health", "/health/live", "/health/ready"].contains(path) else { return nil }
         try requireRead(request)
         if path != "/health/live", let obstacle = node.readiness.obstacle {
             throw HTTPError(status: 503, code: "not_ready", message: obstacle)
         }
         return path == "/health" ? json(object([("status", .string("healthy"))])) : .text("ok\n")
+    }
+
+    /// Says how a request has arrived, so that `cairn admin doctor` can check a reverse proxy.
+    private static func description(of request: Request, at node: NodeServer) -> JSONValue {
+        let isForwarded = ["X-Forwarded-For", "Forwarded"].contains { request.header($0) != nil }
+        let isBelieved = RequestOrigin(of: request).address != request.remote.host
+        return object([
+            ("cluster", .string(node.cluster.hex)), ("tls", .boolean(request.isSecure)),
+            ("forwarded", .boolean(isForwarded)),
+            ("unheeded_proxy", isForwarded && !isBelieved ? .string(request.remote.host) : .null),
+            ("upgrade", .boolean(request.header("Upgrade") != nil)),
+        ])
     }
 
     static func requireRead(_ request: Request) throws {

@@ -5,6 +5,7 @@ internal import Control
 internal import JSON
 internal import NativeClient
 internal import Schema
+internal import Usage
 internal import World
 
 /// A snapshot of the cluster: the control group's view, and each node's own report.
@@ -85,7 +86,7 @@ struct ClusterStatus: Sendable {
     let caveat: String?
     /// Nil if the schedule can't be read.
     let backups: BackupHealth?
-    /// Only `cairn admin status` asks the shards for their jobs.
+    /// Only `takeInFull` asks the shards for their jobs.
     var jobs: [JobSummary] = []
     var infectedCount: UInt64 = 0
     var forecastWarning: String?
@@ -137,6 +138,24 @@ struct ClusterStatus: Sendable {
             nodes: nodes, groups: groups, layout: try await Layout(cluster, items, shards),
             hotDrives: await hotDrives(of: nodes, cluster), source: cluster, caveat: caveat,
             backups: (try? await cluster.backupSchedule()).map { BackupHealth($0) })
+    }
+
+    static func takeInFull(_ cluster: ClusterConnection, withMetrics: Bool = false) async throws
+        -> Self
+    {
+        var look = try await takeAfterReplicaCheck(cluster, withMetrics: withMetrics)
+        // A cluster in trouble might not answer, and its jobs matter least.
+        guard look.isServing else { return look }
+        look.forecastWarning = (try? await Forecast(from: cluster))?.warning
+        look.jobs = (try? await JobSummary.all(in: look, isComplete: false)) ?? []
+        // Counting reads the row of every drive, so it is done only while scanning is on.
+        if case .settings(let settings)? = try? await cluster.control(.settings(SettingsQuery())),
+            settings[.scanMode].text != "off"
+        {
+            let counts = try? await cluster.infectedCounts(in: look)
+            look.infectedCount = counts?.values.reduce(0, &+) ?? 0
+        }
+        return look
     }
 
     /// A machine without power is as silent as an overloaded one. So the nodes get a short time
@@ -326,16 +345,9 @@ struct ClusterStatus: Sendable {
                     + (isJoining ? "it is joining, so wait a moment; otherwise " : "")
                     + "start it\(others)")
         }
-        for node in nodes where !node.isDrained {
-            for problem in node.problems where problem.severity != .info {
-                advice.append("node \(node.number): \(problem.message)")
-            }
-        }
+        advice += nodeAdvice { _ in true }
         advice += storage.advice + tierAdvice + encryptionAdvice
-        if let forecastWarning {
-            advice.append("\(forecastWarning): add disk space; see `cairn admin forecast`")
-        }
-        advice += (backups?.problems ?? []).map { Terminal.escaped($0) }
+        advice += forecastAdvice + backupAdvice
         advice += regionAdvice + zoneAdvice
         advice += jobs.flatMap(\.advice)
         if infectedCount > 0 {
@@ -375,6 +387,20 @@ struct ClusterStatus: Sendable {
         }
         return advice
     }
+
+    /// The problems that the nodes report in some of their parts.
+    func nodeAdvice(_ includes: (_ part: String) -> Bool) -> [String] {
+        nodes.filter { !$0.isDrained }.flatMap { node in
+            node.problems.filter { $0.severity != .info && includes($0.part) }
+                .map { "node \(node.number): \($0.message)" }
+        }
+    }
+
+    var forecastAdvice: [String] {
+        forecastWarning.map { ["\($0): add disk space; see `cairn admin forecast`"] } ?? []
+    }
+
+    var backupAdvice: [String] { (backups?.problems ?? []).map { Terminal.escaped($0) } }
 
     func group(_ number: UInt64) throws -> Group {
         guard let group = groups.first(where: { $0.number == number }) else {

@@ -16,7 +16,8 @@ struct DoctorCommand {
     static let command = AdminCLICommand(
         "doctor", summary: "Diagnose problems, and collect a support report.",
         discussion:
-            "Lists problems and how to fix them. With --to, it also writes a report: the state of "
+            "Makes the checks of `status`, tries the cluster's public address from this machine, and "
+            + "says how to fix each problem. With --to, it also writes a report: the state of "
             + "nodes and groups, metrics, settings, shards and recent changes. The report "
             + "contains node and account names, but no tokens, keys, passwords or file "
             + "content.",
@@ -30,22 +31,23 @@ struct DoctorCommand {
     let admin: AdminCommands
 
     func run() async throws {
-        let look = try await ClusterStatus.takeAfterReplicaCheck(admin.cluster, withMetrics: true)
-        let report = try await report(look)
+        let look = try await ClusterStatus.takeInFull(admin.cluster, withMetrics: true)
+        let checkup = try await Checkup(look)
+        let report = try await report(look, checkup)
         if let path = admin.settings[Self.to] {
             try SmallFile.write(report.indentedText + "\n", to: path)
         }
-        var lines = look.advice.isEmpty ? ["No problems found."] : look.advice
+        var lines = [checkup.text]
         if let caveat = look.caveat { lines.insert(caveat, at: 0) }
         if let path = admin.settings[Self.to] { lines.append("Wrote the report to \(path).") }
         admin.say(lines.joined(separator: "\n"), report)
     }
 
-    private func report(_ look: ClusterStatus) async throws -> JSONValue {
+    private func report(_ look: ClusterStatus, _ checkup: Checkup) async throws -> JSONValue {
         let now = SystemClock.shared.wallTime().nanosecondsSince1970
         var members: [(String, JSONValue.Content)] = [
             ("version", .string(version)), ("generated", .string(date(UInt64(clamping: now)))),
-            ("status", look.json.content),
+            ("checks", checkup.json), ("status", look.json.content),
         ]
         if case .cluster(let answer) = try await look.source.control(.cluster(ClusterQuery())) {
             members.append(

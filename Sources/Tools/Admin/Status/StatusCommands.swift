@@ -4,7 +4,6 @@ internal import CommandLine
 internal import Control
 internal import Schema
 internal import Platform
-internal import Usage
 internal import World
 
 /// Shows the cluster on one screen, once or repeatedly.
@@ -30,20 +29,7 @@ struct StatusCommands {
     let admin: AdminCommands
 
     func status() async throws {
-        var look = try await ClusterStatus.takeAfterReplicaCheck(admin.cluster)
-        // A cluster in trouble might not answer, and its jobs matter least.
-        if look.isServing {
-            look.forecastWarning = (try? await Forecast(from: admin.cluster))?.warning
-            look.jobs = (try? await JobSummary.all(in: look, isComplete: false)) ?? []
-            // Counting reads the row of every drive, so it is done only while scanning is on.
-            if case .settings(let settings)? = try? await admin.cluster.control(
-                .settings(SettingsQuery())),
-                settings[.scanMode].text != "off"
-            {
-                let counts = try? await admin.cluster.infectedCounts(in: look)
-                look.infectedCount = counts?.values.reduce(0, &+) ?? 0
-            }
-        }
+        let look = try await ClusterStatus.takeInFull(admin.cluster)
         admin.say(look.text, look.json)
         if !look.isHealthy { Terminal.exit(.failed) }
     }
