@@ -13,9 +13,13 @@ RUN_PACKAGES = bubblewrap ca-certificates ffmpeg libvips-tools poppler-utils
 # The tests start a clamd of their own, so you can disable the services that Debian starts with it.
 TEST_PACKAGES = $(RUN_PACKAGES) chromium-headless-shell clamav-daemon curl fuse3 iproute2 jq litmus nextcloud-desktop-cmd \
 	nftables openssl patch procps python3-venv rclone tesseract-ocr
-ALL_TEST_PACKAGES = $(TEST_PACKAGES) cadaver chromium davfs2 dbus debootstrap dunst fio forensics-samples-files glewlwyd \
+ALL_TEST_PACKAGES = $(TEST_PACKAGES) cadaver chromium davfs2 dbus dunst fio forensics-samples-files glewlwyd \
 	libnotify-bin libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui owncloud-client-cmd restic \
-	rsync s3cmd sqlite3 systemd-container vim xvfb
+	rsync s3cmd sqlite3 vim xvfb
+DIST_PACKAGES = binutils patchelf podman zstd
+DIST_TEST_PACKAGES = $(DIST_PACKAGES) caddy catatonit containerd containernetworking-plugins curl dnsmasq-base ffmpeg \
+	golang-github-containernetworking-plugin-dnsname iproute2 iptables jq mmdebstrap nftables nginx-light openssl pebble \
+	podman-compose python3 rclone runc systemd-container
 INSTALL = cluster/deps $(BUILD_PACKAGES)
 
 # --- Building and running -------------------------------------------------------------------
@@ -29,7 +33,7 @@ BUILD = env LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always swift build -c re
 LINK_BACKTRACER = ln -sf "$$(swiftc -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)"/\1/p' \
 	)/../../libexec/swift/linux/swift-backtrace-static" .build/release/swift-backtrace
 
-.PHONY: cairn run up down deb test test-all lint format sim fuzz mutants trial bench help
+.PHONY: cairn run up down dist dist-test test test-all lint format sim fuzz mutants trial bench help
 
 cairn: ## Build .build/release/cairn
 	@$(INSTALL) $(PACKAGES)
@@ -52,8 +56,9 @@ up: cairn ## Start a cluster on this machine (NODES=3), or start it again
 down: ## Stop that cluster, and keep its data; `cluster/local` lists more commands
 	@cluster/local down
 
-deb: cairn ## Build a Debian package in .build
-	cluster/debian/build .build/release/cairn .build
+dist: PACKAGES = $(DIST_PACKAGES)
+dist: cairn ## Make a tarball, a Debian package and a container image in .build/dist
+	@cluster/dist/build .build/release/cairn .build/dist
 
 # --- Testing --------------------------------------------------------------------------------
 
@@ -75,6 +80,10 @@ else
 	@$(LINK_BACKTRACER)
 	@Tests/run $(if $(filter test-all,$@),--all) $(ONLY)
 endif
+
+dist-test: PACKAGES = $(DIST_TEST_PACKAGES)
+dist-test: cairn ## Install Cairn in every way that the guides show; needs root (ONLY="image compose" selects)
+	@Tests/Install/run $(ONLY)
 
 SWIFT_SOURCES = Package.swift Sources Simulation Tests
 
