@@ -1,0 +1,48 @@
+# The tarball and the package, on each release of Debian.
+fingerprint_in() { grep -o -- '--fingerprint [0-9a-f]*' | tail -n 1 | cut -d' ' -f2; }
+
+unpack_and_start() {
+    on $number 'rm -rf /opt/cairn && mkdir /opt/cairn && tar -C /opt/cairn --strip-components 1 -xf cairn-*[0-9].tar.zst'
+    on $number "exec runuser -u nobody -- /opt/cairn/bin/cairn server --data /var/tmp/data \
+        --client-listen $address:7400" > output &
+}
+
+number=0
+for release in bookworm trixie; do
+    number=$((number + 1))
+    address=10.77.0.$number
+    boot $number $release
+
+    unpack_and_start
+    eventually 60 grep -q -- --fingerprint output
+    foreign=$(on $number ldd /opt/cairn/bin/cairn | awk '$2 == "=>" && $3 !~ /^\/opt\/cairn/ { print $1 }')
+    [ -z "$(grep -Ev '^lib(c|m|resolv|dl|pthread|rt|util)\.so' <<< "$foreign")" ]
+    log_in "$(link_in < output)" --fingerprint "$(fingerprint_in < output)"
+    check_features
+    on $number pkill --exact cairn
+    wait $!
+    unpack_and_start
+    check_data
+    on $number pkill --exact cairn
+    wait $!
+    passed "$release, tarball: needs only glibc, gives a thumbnail, finds a docx, and keeps its data when replaced"
+
+    rm -rf .config/cairn
+    on $number "$(commands three-machines install)"
+    on $number 'test -s /usr/share/man/man1/cairn.1.gz -a -s /usr/share/doc/cairn/notices/librocksdb7.8'
+    # The service must not create a cluster: its folder may be empty because a disk isn't mounted.
+    on $number systemctl start cairn
+    eventually 30 says 'belongs to no cluster yet' on $number journalctl --unit cairn
+    on $number systemctl stop cairn
+    on $number "$(commands three-machines create)" > output
+    log_in "$(link_in < output)" --fingerprint "$(fingerprint_in < output)"
+    check_features
+    refused 'already belongs' on $number cairn-setup --new
+    before=$(on $number systemctl show -p MainPID cairn)
+    on $number "systemctl reload cairn && dpkg --install cairn_*.deb"
+    [ "$(on $number systemctl show -p MainPID cairn)" != "$before" ]
+    check_data
+    on $number 'dpkg --purge cairn && test -e /var/lib/cairn/data/node.json'
+    rm -rf .config/cairn
+    passed "$release, package: the same under systemd, and a purge keeps the data"
+done
