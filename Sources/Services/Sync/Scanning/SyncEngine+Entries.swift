@@ -174,7 +174,10 @@ extension SyncEngine {
     private func renameTwins(_ entries: inout [ScannedEntry], _ identity: FileIdentity) {
         func rank(_ entry: ScannedEntry) -> Int {
             let known = trees.child(named: entry.place.name, in: entry.place.parent, on: .local)
-            return known.map { trees[$0].local?.rawName == entry.rawName } == true ? 0 : 1
+            let isHeld = saved.holds.all.contains {
+                $0.folder == identity && $0.isSpelled(as: entry)
+            }
+            return isHeld || known.map { trees[$0].local?.rawName == entry.rawName } == true ? 0 : 1
         }
 
         var names: Set<String> = []
@@ -217,6 +220,7 @@ extension SyncEngine {
             return
         }
         guard !isHeld(entry.place, at: path) else {
+            if !entry.place.name.utf8.allSatisfy({ $0 < 0x80 }) { respellHold(of: entry) }
             // A scan could never find a folder that the held item has replaced.
             if let known, known.local.item.kind == .folder,
                 known.local.identity != entry.status.identity

@@ -183,6 +183,18 @@ extension SyncEngine {
         trees.reconsiderScope()
     }
 
+    /// Follows a held item whose name has changed only in its Unicode form.
+    func respellHold(of entry: ScannedEntry) {
+        var all = saved.holds.all
+        guard let parent = path(of: entry.place.parent),
+            let index = all.firstIndex(where: { place(of: $0) == entry.place }),
+            !all[index].isSpelled(as: entry)
+        else { return }
+        all[index].path =
+            parent.appending(entry.rawName ?? Array(entry.place.name.utf8)).description
+        saved.holds = Holds(all)
+    }
+
     func releaseHolds(where isReleased: (Holds.Hold) -> Bool) {
         guard saved.holds.all.contains(where: isReleased) else { return }
         saved.holds = Holds(saved.holds.all.filter { !isReleased($0) })
@@ -195,5 +207,9 @@ extension Holds.Hold {
     /// The path as the rules see it.
     var rulePath: [UInt8] {
         Array((path.utf8.allSatisfy { $0 < 0x80 } ? path : Names.normalized(path)).utf8)
+    }
+
+    func isSpelled(as entry: ScannedEntry) -> Bool {
+        names.last?.utf8.elementsEqual(entry.rawName ?? Array(entry.place.name.utf8)) == true
     }
 }
