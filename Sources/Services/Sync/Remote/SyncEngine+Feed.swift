@@ -135,6 +135,7 @@ extension SyncEngine {
         try await confirm(unshown, at: cursor)
         saved.receipts = []
         for step in steps { apply(step, &lastSaved) }
+        for case .listing(let folder, _) in steps { removeOrphans(afterListing: folder) }
         trees.pruneRemoved()
         saved.cursor = cursor
         saved.lastSaved = lastSaved
@@ -220,6 +221,21 @@ extension SyncEngine {
                     trees.removeRemote(child)
                 }
             }
+        }
+    }
+
+    /// The items below a folder that this device has deleted wait for the feed to report that. A
+    /// listing of their whole drive takes the place of that report.
+    private func removeOrphans(afterListing folder: SyncID) {
+        guard
+            folder == trees.root
+                || trees[folder].remote?.item.place.parent == CombinedServer.sharesFolder
+        else { return }
+        for id in trees.differing + trees.outOfScope where id.drive == folder.drive {
+            guard let parent = trees[id].remote?.item.place.parent, parent != trees.root,
+                trees[parent].remote == nil
+            else { continue }
+            trees.removeRemote(id)
         }
     }
 
