@@ -256,18 +256,14 @@ extension SyncEngine {
             if parent != trees.root, trees[parent].remote == nil, trees[parent].synced != nil,
                 outOfScope.contains(parent)
             {
-                // If the folder returns, only a refused hold keeps its contents from being uploaded.
-                let strictest =
-                    saved.holds.all.first { $0.folder == hold.folder && $0.cause == .refused }
-                    ?? hold
                 releaseHolds { $0.folder == hold.folder && $0.cause != .ignored }
-                self.hold([(parent, strictest.reason)], strictest.cause)
+                self.hold([(parent, hold.reason)], hold.cause)
                 expectWork(at: now)
                 continue
             }
             guard let id = trees.child(named: name, in: parent, on: .remote) else { continue }
             do {
-                if hold.cause == .refused { try moveAside(hold, from: place) }
+                try moveAside(hold, from: place)
                 releaseHolds { $0 == hold }
                 expectWork(at: now)
             } catch let error where error is FolderError || error is ItemFailure {
