@@ -119,6 +119,8 @@ final class RandomUser {
         let files = other.disk.top.descendants.filter {
             $0.kind == .file && $0.isVisible && $0.path.hasPrefix(home!) && $0.writerCount == 0
                 && $0.path != ".cairnignore"
+                // A copy under the temporary name of this device's move would be a real conflict.
+                && (plan.sharing == .together || !$0.path.contains("(moving "))
         }
         guard let file = files.randomElement(using: &random) else { return }
         user.write(file.path, bytes: file.bytes)
