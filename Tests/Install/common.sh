@@ -1,7 +1,8 @@
 # What all parts use. A part begins in an empty folder, as a user who isn't logged in.
 shopt -s inherit_errexit
 set -o errtrace
-trap 'echo "failed at ${BASH_SOURCE[0]}:$LINENO: $BASH_COMMAND" >&2' ERR
+trap 'tail -n 12 "$CACHE/last-output" >&2; echo "failed: $BASH_COMMAND, at $(caller 0 || echo $LINENO)" >&2' ERR
+: > "$CACHE/last-output"
 export HOME=$CACHE/home PATH=${CAIRN%/*}:$PATH
 unset CAIRN
 rm -rf "$HOME"
@@ -26,7 +27,7 @@ eventually() {
 says() {
     local output
     output=$("${@:2}" 2>&1) || true
-    grep -Eq -- "$1" <<< "$output" || { tail -n 12 <<< "$output" >&2; return 1; }
+    grep -Eq -- "$1" <<< "$output" || { echo "$output" > "$CACHE/last-output"; return 1; }
 }
 
 # refused PATTERN COMMAND...
@@ -48,6 +49,9 @@ log_in() {
     URL=${1%/welcome*}
     cairn login "$1" --new-password "$PASSWORD" "${@:2}"
 }
+
+# Uses the link and the CA's fingerprint in the file `output`.
+log_in_as_told() { log_in "$(link_in < output)" --fingerprint "$(grep -Eo '[0-9a-f]{64}' output | tail -n 1)"; }
 
 # The certificate is checked by `cairn`.
 api() {

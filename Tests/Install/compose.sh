@@ -79,7 +79,7 @@ eventually 30 says 'has the backups of a cluster' podman logs cairn_cairn_1
 in_folder follow home-server restore
 eventually 90 cairn login https://$DOMAIN --user anna --password "$PASSWORD" --ca root.pem
 check_data
-doctor
+eventually 60 says "backups +ok" doctor
 in_folder docker compose down
 passed "an empty volume founds no second cluster, and the backup restores the files"
 

@@ -6,13 +6,13 @@ limits=(--cap-drop ALL --security-opt no-new-privileges --read-only --memory 512
 first_login() {
     eventually 60 says --fingerprint podman logs cairn
     podman logs cairn > output
-    log_in "$(link_in < output)" --fingerprint "$(grep -o -- '--fingerprint [0-9a-f]*' output | cut -d' ' -f2)"
+    log_in_as_told
 }
 
 podman load --input "$DIST"/cairn-*.image.tar.zst
 eval "$(commands home-server image | head -n 1)"
 first_login
-refused 'not permitted' podman exec cairn unshare --user true
+refused 'unshare failed' podman exec cairn unshare --user true
 check_features
 api "files/$(id_of /letter.docx)/pages/1" --output page
 [ -s page ]

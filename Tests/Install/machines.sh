@@ -8,7 +8,7 @@ boot 2 bookworm
 boot 3 trixie
 for number in 1 2 3; do on $number "$(commands three-machines install)"; done
 on 1 "$(commands three-machines create)" > output
-log_in "$(link_in < output)" --fingerprint "$(grep -o -- '--fingerprint [0-9a-f]*' output | cut -d' ' -f2)"
+log_in_as_told
 
 line=$(on 1 "$(commands three-machines add)" | grep cairn-setup)
 on 2 "$line"

@@ -1,6 +1,4 @@
 # The tarball and the package, on each release of Debian.
-fingerprint_in() { grep -o -- '--fingerprint [0-9a-f]*' | tail -n 1 | cut -d' ' -f2; }
-
 unpack_and_start() {
     on $number 'rm -rf /opt/cairn && mkdir /opt/cairn && tar -C /opt/cairn --strip-components 1 -xf cairn-*[0-9].tar.zst'
     on $number "exec runuser -u nobody -- /opt/cairn/bin/cairn server --data /var/tmp/data \
@@ -17,7 +15,7 @@ for release in bookworm trixie; do
     eventually 60 grep -q -- --fingerprint output
     foreign=$(on $number ldd /opt/cairn/bin/cairn | awk '$2 == "=>" && $3 !~ /^\/opt\/cairn/ { print $1 }')
     [ -z "$(grep -Ev '^lib(c|m|resolv|dl|pthread|rt|util)\.so' <<< "$foreign")" ]
-    log_in "$(link_in < output)" --fingerprint "$(fingerprint_in < output)"
+    log_in_as_told
     check_features
     on $number pkill --exact cairn
     wait $!
@@ -35,7 +33,7 @@ for release in bookworm trixie; do
     eventually 30 says 'belongs to no cluster yet' on $number journalctl --unit cairn
     on $number systemctl stop cairn
     on $number "$(commands three-machines create)" > output
-    log_in "$(link_in < output)" --fingerprint "$(fingerprint_in < output)"
+    log_in_as_told
     check_features
     refused 'already belongs' on $number cairn-setup --new
     before=$(on $number systemctl show -p MainPID cairn)

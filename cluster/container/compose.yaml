@@ -16,7 +16,7 @@ services:
       CAIRN_SET: "cluster.url=https://${DOMAIN:?put DOMAIN=files.example.org into the file .env},cluster.trusted-proxies=10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 fc00::/7"
       CAIRN_CLIENT_PLAIN: "true"
       CAIRN_LOG_LEVEL: warning
-      BACKUPS: /backups/cairn
+      BACKUPS: /backups
     # To protect against a broken disk, replace `backups` with a folder on another one.
     volumes: ["data:/data", "backups:/backups"]
     restart: unless-stopped

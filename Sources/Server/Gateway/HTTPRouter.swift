@@ -48,6 +48,7 @@ actor HTTPRouter: RequestHandler {
             requests.child("health").add()
             return response
         }
+        if path == HealthChecks.descriptionPath { return nil }
         if WebPage.has(path[...]) {
             requests.child("web").add()
             return try page.known?.answer(request)
@@ -65,6 +66,9 @@ actor HTTPRouter: RequestHandler {
     /// Handles the requests that need asynchronous work.
     func respond(to request: Request) async throws -> Response {
         guard let service = services.service(for: request) else {
+            if request.target.path == HealthChecks.descriptionPath {
+                return try await HealthChecks.describe(request, at: node)
+            }
             return try await page.read().answer(request)
         }
         return await monitor.respond(to: request, from: RequestOrigin(of: request), with: service)

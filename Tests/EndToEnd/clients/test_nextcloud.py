@@ -96,6 +96,7 @@ def test_ocs_has_two_versions_and_two_formats(anna, ben):
     assert outcome(2, f"cloud/users/{ben.name}") == (403, 403)
     xml = anna.request("GET", "/ocs/v1.php/cloud/capabilities").xml
     assert xml.findtext("data/capabilities/checksums/supportedTypes/element") == "SHA1"
+    assert xml.findtext("data/capabilities/files/chunked_upload/max_size") == "50000000"
     put(anna, "file")
     quota = ocs(anna, "GET", f"cloud/users/{anna.name}")["quota"]
     assert quota["used"] == 4 and 0 < quota["free"] < quota["total"]

@@ -1,5 +1,6 @@
 import Foundation  // Files.
 import Glibc
+import RealNodes
 import TestSupport
 import Testing
 
@@ -46,6 +47,38 @@ import Testing
     }
 
     private func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: path) }
+
+    @Test func `settings from the configuration apply at each start, and doctor tries the address`()
+        throws
+    {
+        try withFolder { folder in
+            let data = folder + "/data"
+            let shell = try ShellFolder(in: folder, variables: ["HOME": folder + "/home"])
+            for wrong in ["cluster.uri=https://a.test", "cluster.url=a.test", "shard.replicas=1"] {
+                #expect(try shell.run("cairn server --data data --set \(wrong)").code == 64)
+            }
+            #expect(!exists(data))
+            let first = try Server(data, ["--set", "cluster.url=https://127.0.0.1:1"])
+            #expect(try first.setup().url == "https://127.0.0.1:1")
+            let unreachable = try shell.output("cairn admin doctor --data data | grep ^address")
+            #expect(unreachable.contains("PROBLEM") && unreachable.contains("DNS"))
+            first.kill()
+
+            let port = "\(try freePort())"
+            let url = "https://127.0.0.1:\(port)"
+            let second = try Server(data, port: port[...], ["--set", "cluster.url=\(url)"])
+            #expect(try second.setup().url == url)
+            let checks = "cairn admin doctor --data data | awk '{ print $1, $2 }' | sed -n 2,4p"
+            #expect(try shell.output(checks).contains("certificate PROBLEM"))
+            let trusted = try shell.output("SSL_CERT_FILE=data/tls/authority.crt " + checks)
+            #expect(trusted == "address ok\ncertificate ok\nproxy ok\n")
+
+            let plain =
+                "curl -so /dev/null -w '%{http_code} %{redirect_url}' http://127.0.0.1:\(port)/a?b"
+            #expect(try shell.output(plain) == "307 \(url)/a?b")
+            #expect(try shell.output(plain + " -d secret") == "400 ")
+        }
+    }
 
     @Test func `an empty folder becomes a drive, with a link that is renewed until it is used`()
         throws

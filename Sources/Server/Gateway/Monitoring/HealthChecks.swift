@@ -5,10 +5,11 @@ internal import World
 
 /// The health checks for load balancers. They cost nothing, so they are public.
 enum HealthChecks {
+    static let descriptionPath = "/health/request"
+
     /// Answers a health check. Returns nil for any other request.
     static func answer(_ request: Request, of node: NodeServer) throws -> Response? {
         let path = request.target.path
-        if path == "/health/request" { return json(description(of: request, at: node)) }
         guard ["/health", "/health/live", "/health/ready"].contains(path) else { return nil }
         try requireRead(request)
         if path != "/health/live", let obstacle = node.readiness.obstacle {
@@ -17,16 +18,28 @@ enum HealthChecks {
         return path == "/health" ? json(object([("status", .string("healthy"))])) : .text("ok\n")
     }
 
-    /// Says how a request has arrived, so that `cairn admin doctor` can check a reverse proxy.
-    private static func description(of request: Request, at node: NodeServer) -> JSONValue {
+    /// Says how a request has arrived, so that `cairn admin doctor` can check a reverse proxy. It
+    /// reads the body, because a proxy may refuse that only on the way.
+    static func describe(_ request: Request, at node: NodeServer) async throws -> Response {
+        var byteCount = 0
+        while true {
+            let buffer = AlignedBuffer(capacity: 64 << 10)
+            try await request.read(into: buffer)
+            if buffer.byteCount == 0 { break }
+            byteCount += buffer.byteCount
+            guard byteCount <= 64 << 20 else {
+                throw HTTPError(status: 413, code: "too_large", message: "the body is too large")
+            }
+        }
         let isForwarded = ["X-Forwarded-For", "Forwarded"].contains { request.header($0) != nil }
         let isBelieved = RequestOrigin(of: request).address != request.remote.host
-        return object([
+        let description = object([
             ("cluster", .string(node.cluster.hex)), ("tls", .boolean(request.isSecure)),
             ("forwarded", .boolean(isForwarded)),
             ("unheeded_proxy", isForwarded && !isBelieved ? .string(request.remote.host) : .null),
             ("upgrade", .boolean(request.header("Upgrade") != nil)),
         ])
+        return json(description)
     }
 
     static func requireRead(_ request: Request) throws {
