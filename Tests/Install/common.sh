@@ -114,7 +114,7 @@ await_writes() { eventually 120 has_written $(($(wc -l < acknowledged) + 5)); }
 check_writes() {
     touch stop
     wait $WRITER
-    cairn get -q /written read
+    cairn get -q /written/. read
     (cd read && sha256sum --quiet --check ../acknowledged)
     passed "$(wc -l < acknowledged) of $(ls written | wc -l) writes were acknowledged, and all of those read back by hash"
 }

@@ -71,12 +71,13 @@ follow_pods() {
     : > /run/pod-names
     dnsmasq --listen-address $host --bind-interfaces --no-resolv --no-hosts --addn-hosts /run/pod-names \
         --local=/#/ --pid-file=/run/dnsmasq.pid
-    kubectl get pods --watch --output name | while read -r _; do
-        kubectl get pods --output json > pods.json
+    while sleep 1; do
+        curl --silent --cacert api.pem --oauth2-bearer secret https://$host/api/v1/pods > pods.json
         jq -r '.items[] | select(.spec.subdomain and .status.podIP) |
             "\(.status.podIP) \(.metadata.name).\(.spec.subdomain).default.svc.cluster.local"' pods.json > /run/pod-names
         jq -r '.items[] | select(.status.containerStatuses[0].ready and (.metadata.deletionTimestamp | not)) |
-            .status.podIP' pods.json > ready
+            .status.podIP' pods.json > ready.new
+        mv ready.new ready
         kill -HUP "$(cat /run/dnsmasq.pid)"
     done &
 }
@@ -102,7 +103,7 @@ has_nodes() {
         all(.nodes[]; .state == "active") and all(.groups[]; (.voters | length) >= 3)' > /dev/null
 }
 any_pod() { echo "http://$(shuf -n 1 ready):7400"; }
-put() { curl --fail --silent --max-time 20 --output /dev/null --user "admin:$token" -T "written/$1" "$(any_pod)/dav/written/"; }
+put() { curl --fail --silent --show-error --max-time 20 --output /dev/null --user "admin:$token" -T "written/$1" "$(any_pod)/dav/written/"; }
 
 use_podman
 ip address add $host/32 dev cairn-lab

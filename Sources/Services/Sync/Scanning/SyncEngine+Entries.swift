@@ -296,7 +296,9 @@ extension SyncEngine {
         setScanned(
             id, LocalItem(item: item, identity: identity, changeTime: .zero, rawName: entry.rawName)
         )
-        let needsWatch = isWatching && !scanner.watched.contains(identity)
+        // Without birth times, a new folder may have the identity of a deleted one, but not its watch.
+        let mayBeAnother = identity.birthTime == .zero && entry.lastEvent != nil
+        let needsWatch = isWatching && (mayBeAnother || !scanner.watched.contains(identity))
         guard isDeep || isNew || needsWatch || scanner.unreadable.contains(identity) else { return }
         scan.stack.append(
             (identity, DirtyFolder(needsListing: true, isDeep: true, lastEvent: entry.lastEvent)))

@@ -128,6 +128,8 @@ extension SyncEngine {
         guard try file.status() == status, bytes.count == status.byteCount else {
             throw ItemFailure.changedLocally
         }
+        // The status can't show a save that has begun within the tick of the last change.
+        if isRacy, !hasWriter, try folder.hasWriter(path) { throw ItemFailure.openForWriting }
         totals.hashedFileCount += 1
         var content = SyncItem.Content(of: bytes)
         // Another client may have cut even a small file into several chunks.
