@@ -361,7 +361,8 @@ package final class SyncHunt: @unchecked Sendable {
                 // A move out of a read-only share copies folders, which may then meet.
                 !plan.has(.shares) || !path[close...].contains("/"),
                 // What a user has moved to that name is no copy that an engine made.
-                !world.moveTargets.contains(path), !mayHoldMovedContent(original),
+                !world.moveTargets.contains(path),
+                !mayHoldMovedContent(original, isCopy: path[open...close].count < 5),
                 !confirmedPaths.contains(where: (path + "/").hasPrefix)
             else { continue }
             world.fail(3, "\(path) is equal to its original")
@@ -369,15 +370,16 @@ package final class SyncHunt: @unchecked Sendable {
     }
 
     /// A move that is refused or crosses drives ends as a copy. Its content may then reach the target
-    /// twice, with a real conflict in between.
-    private func mayHoldMovedContent(_ path: String) -> Bool {
+    /// twice, with a real conflict in between. A numbered copy is compared with the first copy, which
+    /// may be the source of a move that has survived.
+    private func mayHoldMovedContent(_ path: String, isCopy: Bool) -> Bool {
         func unmarked(_ path: String) -> String {
             guard let open = path.firstIndex(of: "("), let close = path.lastIndex(of: ")") else {
                 return path
             }
             return String(path[..<open].dropLast() + path[close...].dropFirst())
         }
-        return [.shares, .people, .lostRights].contains(where: plan.has)
+        return (isCopy || [.shares, .people, .lostRights].contains(where: plan.has))
             && world.moveTargets.contains { unmarked($0) == unmarked(path) }
     }
 }

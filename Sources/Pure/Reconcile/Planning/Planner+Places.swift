@@ -16,6 +16,10 @@ extension Planner {
         if let other = reserved[target.place] { return block(id, .waiting(for: other)) }
         if trees[id][side] != nil { return move(id, to: target.place, on: side, isSynced: true) }
         if busy.contains(parent) { return block(id, .waiting(for: parent)) }
+        // The folder is excluded where it is on this side, so the new item would be evicted again.
+        if side == .local, scope(ofFolder: parent, on: .local) == .excluded {
+            return block(id, .waiting(for: parent))
+        }
         // The server gives a new folder another id.
         if side == .local || !pinned.contains(id) {
             emit(.create(on: side), id, target, advancing: .all)
