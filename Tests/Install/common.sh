@@ -55,7 +55,7 @@ log_in_as_told() { log_in "$(link_in < output)" --fingerprint "$(grep -Eo '[0-9a
 
 # The certificate is checked by `cairn`.
 api() {
-    curl --fail --silent --show-error --insecure --header "Authorization: Bearer $(jq -r .token .config/cairn/login.json)" \
+    curl --fail-with-body --silent --show-error --insecure --header "Authorization: Bearer $(jq -r .token .config/cairn/login.json)" \
         "$URL/api/v1/$1" "${@:2}"
 }
 
@@ -83,7 +83,7 @@ id_of() { cairn info "$1" --json | jq -r .file_id; }
 check_features() {
     [ -e photo.jpg ] || make_samples
     cairn put -q photo.jpg letter.docx large /
-    api "files/$(id_of /photo.jpg)/thumbnail" --output thumbnail
+    api "files/$(id_of /photo.jpg)/thumbnail" > thumbnail || { cat thumbnail; false; }
     grep -aq WEBP thumbnail
     eventually 60 says letter.docx cairn search marmot
 }

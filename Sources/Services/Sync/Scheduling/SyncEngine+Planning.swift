@@ -176,7 +176,7 @@ extension SyncEngine {
             let busy = repositoriesWithPendingObjects()
             // An item that a move has made an object would wait for itself.
             work.waitingForObjects = work.waitingForObjects.filter { id, repository in
-                busy.contains(repository) && waitsForObjects(id, trees.expectedAction(for: id))
+                busy.contains(repository) && waitsForObjects(id)
             }
             held.formUnion(work.waitingForObjects.keys)
         }
@@ -194,7 +194,7 @@ extension SyncEngine {
         return operations.filter { operation in
             // A duplicate object that is merged away would wait for its own upload.
             guard !(operation.id.isProvisional && operation.action == .deleteLocal),
-                waitsForObjects(operation.id, operation.action),
+                waitsForObjects(operation.id),
                 let git = gitLocation(of: operation.id)
             else { return true }
             busy = busy ?? repositoriesWithPendingObjects()
@@ -205,8 +205,9 @@ extension SyncEngine {
     }
 
     /// In a repository, deletions and all files that aren't objects follow the objects.
-    private func waitsForObjects(_ id: SyncID, _ action: SyncOperation.Action?) -> Bool {
+    private func waitsForObjects(_ id: SyncID) -> Bool {
         guard let git = gitLocation(of: id) else { return false }
+        let action = trees.expectedAction(for: id)
         let kind = (trees[id].local?.item ?? trees[id].remote?.item)?.kind
         return action == .deleteLocal || action == .deleteRemote
             || !(git.isObject || kind == .folder)
@@ -220,7 +221,7 @@ extension SyncEngine {
             for _ in 0...obstacles.count {
                 guard let obstacle = obstacles[id] else { return false }
                 guard case .waiting(let other) = obstacle else { return true }
-                if waitsForObjects(other, trees.expectedAction(for: other)) { return true }
+                if waitsForObjects(other) { return true }
                 id = other
             }
             return true

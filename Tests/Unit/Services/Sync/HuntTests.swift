@@ -21,17 +21,6 @@ func environment(_ name: String) -> String? {
         #expect(isClean)
     }
 
-    /// These seeds once failed. A change of the engine or of the hunt may lead them elsewhere.
-    @Test(
-        arguments: [
-            8_000_003_604, 8_000_004_800, 8_000_024_208, 9_000_012_166, 9_000_016_092,
-            9_000_016_980,
-        ] as [UInt64])
-    func aSeedThatOnceFailedIsClean(seed: UInt64) {
-        let isClean = SyncHuntCommand.run(seeds: seed...seed, logsCalls: false) { _ in }
-        #expect(isClean)
-    }
-
     @Test(arguments: 1...5 as ClosedRange<UInt64>)
     func aSeedGivesTheSameRunEachTime(seed: UInt64) {
         let digests = (0..<2).map { _ in

@@ -1,0 +1,82 @@
+internal import Reconcile
+import Sync
+import SyncDevices
+import Testing
+import World
+
+/// The shortest stories of what random runs have found.
+@Suite struct RareRacesTests {
+    @Test func aHeldFolderIsNotUploadedWhenItsNameReturns() throws {
+        let story = Story(["d/f": "f"])
+        let folder = try #require(story.server.id(at: "d"))
+        story.a.user.move("d", to: "e")
+        story.sync(story.a)
+        story.b.database.erase()
+        story.expect(story.run(story.b)?.problems.map(\.path), ["d"])
+        story.b.user.write("d/new", "new")
+        story.a.user.move("e", to: "d")
+        story.sync(story.a, story.b)
+        story.expect(story.server.id(at: "d"), folder)
+        story.expect(story.server.snapshot.tree, ["d/f": "f"])
+    }
+
+    @Test(arguments: [true, false])
+    func aHeldItemIsNamedInEitherUnicodeForm(keepsBoth: Bool) {
+        let story = Story()
+        story.server.setRole(.viewer, of: story.b)
+        story.watch(story.b)
+        story.b.user.write("e\u{301}", "first")
+        story.wait(3)
+        if !keepsBoth { story.b.user.delete("e\u{301}") }
+        story.b.user.write("\u{e9}", "second")
+        story.wait(3)
+        story.expect(story.settle(story.b)?.problems.count, keepsBoth ? 2 : 1)
+    }
+
+    @Test func aFolderThatReusesAnInodeIsWatched() {
+        let story = Story(["d/": ""]) { $0.disk.traits.hasBirthTimes = false }
+        story.watch(story.a)
+        story.a.user.delete("d")
+        story.a.user.write("d/f", "f")
+        story.wait(10)
+        story.expect(story.server.snapshot.tree, ["d/f": "f"])
+    }
+
+    @Test func aSaveThatBeginsDuringHashingIsNotPublished() {
+        let story = Story(["f": "old"]) { $0.disk.traits.timestampStep = .seconds(60) }
+        story.a.user.write("f", "1234")
+        var file: User.OpenFile?
+        story.before("read f", on: story.a) {
+            file = story.a.user.open("f")
+            file?.beginSave(Array("abcdefgh".utf8))
+        }
+        story.sync(story.a)
+        file?.close()
+        story.converge(to: ["f": "abcdefgh"])
+    }
+
+    @Test func aDeletedFolderOfAShareIsForgottenWithoutTheFeed() {
+        let story = Story()
+        let team = story.world.addTeam()
+        story.sync(story.a)
+        story.a.user.makeFolder("\(SyncWorld.teamPath)/d/e")
+        story.sync(story.a)
+        story.a.user.delete("\(SyncWorld.teamPath)/d")
+        story.a.beforeCall = { if $0.hasPrefix("changes") { team.truncateFeed() } }
+        story.expect(story.run(story.a)?.isUpToDate, true)
+    }
+
+    @Test func nothingIsDownloadedIntoAFolderThatIsExcludedOnlyHere() {
+        let story = Story(["x/s/f": "f"])
+        story.run(story.b, after: .exclude(path: "y"))
+        story.b.user.move("x", to: "y")
+        story.a.user.move("x/s", to: "s")
+        story.a.user.write("s/new", "new")
+        story.sync(story.a)
+        let changeCount = story.b.changeCount
+        story.sync(story.b)
+        story.expect(story.b.changeCount - changeCount < 20, true)
+        story.run(story.b, after: .include(path: "y"))
+        story.converge(to: ["y/": "", "s/f": "f", "s/new": "new"])
+    }
+}
