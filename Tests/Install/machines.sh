@@ -12,7 +12,7 @@ log_in_as_told
 
 line=$(on 1 "$(commands three-machines add)" | grep cairn-setup)
 on 2 "$line"
-refused 'used' on 3 "$line"
+refused 'no uses left' on 3 "$line"
 on 3 "$(on 1 "$(commands three-machines add)" | grep cairn-setup)"
 on 3 'test ! -e /etc/cairn/join.env'
 eventually 120 says 'Failure tolerance: 1 node for metadata, 1 node for file data' status

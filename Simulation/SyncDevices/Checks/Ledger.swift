@@ -11,6 +11,8 @@ struct Ledger {
     private(set) var mergeCount = 0
     private var lines: Set<Line> = []
     private var repeatedLines: Set<Line> = []
+    /// The last lines of the texts from which a user has removed the end. A merge may end there too.
+    private var shortenedEnds: Set<Line> = []
     private var contents: Set<[UInt8]> = []
 
     static func lines(of bytes: [UInt8]) -> [Line] { bytes.split(separator: UInt8(ascii: "\n")) }
@@ -27,6 +29,9 @@ struct Ledger {
         }
         for line in Self.lines(of: old) where !written.contains(line) { owed.remove(line) }
         if let new { contents.insert(new) }
+        if let end = Self.lines(of: new ?? []).last, Self.lines(of: old).dropLast().contains(end) {
+            shortenedEnds.insert(end)
+        }
     }
 
     /// Makes the beginnings of a content that is being saved count as partial.
@@ -42,7 +47,9 @@ struct Ledger {
         let merged = Self.lines(of: bytes)
         let unique = merged.filter { !repeatedLines.contains($0) }
         guard !bytes.contains(0), merged.allSatisfy(lines.contains),
-            Set(unique).count == unique.count, !contents.contains(where: { $0.starts(with: bytes) })
+            Set(unique).count == unique.count,
+            bytes.last == UInt8(ascii: "\n") && merged.last.map(shortenedEnds.contains) == true
+                || !contents.contains(where: { $0.starts(with: bytes) })
         else { return false }
         contents.insert(bytes)
         mergeCount += 1
