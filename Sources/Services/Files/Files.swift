@@ -181,7 +181,8 @@ package struct Files: Sendable {
 extension DriveOperation {
     fileprivate var givesAccess: Bool {
         switch action {
-        case .grantAccess, .updateGrant, .putLink, .updateLink: true
+        // Revoking a denial gives access too.
+        case .grantAccess, .updateGrant, .revokeAccess, .putLink, .updateLink: true
         default: false
         }
     }
