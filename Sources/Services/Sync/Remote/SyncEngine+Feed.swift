@@ -95,6 +95,8 @@ extension SyncEngine {
         var steps: [FeedStep] = []
         var relist: [SyncID] = []
         var relistCount = 0
+        /// Whether the server has asked for the last listings.
+        var wasRequested = false
         var unshown = saved.receipts
         var budget = PageBudget()
         var next = known == nil ? nil : first
@@ -116,9 +118,13 @@ extension SyncEngine {
             cursor = page.cursor
             relist += page.relist
             if page.hasMore { continue }
+            let isRequested = !relist.isEmpty
+            if !isRequested, wasRequested { relist = foldersMissingFromListings(in: steps) }
+            wasRequested = isRequested
             if relist.isEmpty { break }
             // A share that never comes to rest mustn't hold up the other drives.
-            if relistCount >= 3, case let restless = Set(relist.map(\.drive)), !restless.contains(0)
+            if isRequested, relistCount >= 3, case let restless = Set(relist.map(\.drive)),
+                !restless.contains(0)
             {
                 steps = steps.compactMap { $0.without(restless) }
                 cursor = try CombinedPosition(cursor).resetting(
@@ -139,6 +145,30 @@ extension SyncEngine {
         trees.pruneRemoved()
         saved.cursor = cursor
         saved.lastSaved = lastSaved
+    }
+
+    /// A folder may have entered inside another, and left that one before it was listed. The feed
+    /// reports this as a plain move, without the folder's contents.
+    private func foldersMissingFromListings(in steps: [FeedStep]) -> [SyncID] {
+        var parents: [SyncID: SyncID] = [:]
+        var listed: Set<SyncID> = []
+        for step in steps {
+            switch step {
+            case .listing(let folder, let items):
+                listed.formUnion([folder] + items.lazy.filter { $0.item.kind == .folder }.map(\.id))
+            case .page(let page):
+                for id in page.gone { parents[id] = nil }
+                for item in page.items where item.item.kind == .folder {
+                    parents[item.id] = item.item.place.parent
+                }
+            }
+        }
+        let drives = Set(listed.map(\.drive))
+        let missing = parents.filter { id, parent in
+            drives.contains(id.drive) && !listed.contains(id) && id != CombinedServer.sharesFolder
+                && trees[id].remote?.item.place.parent != parent
+        }
+        return missing.filter { missing[$0.value] == nil }.map(\.key)
     }
 
     private func listings(of folders: [SyncID]) async throws -> [FeedStep] {

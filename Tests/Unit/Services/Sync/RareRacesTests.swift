@@ -79,4 +79,16 @@ import World
         story.run(story.b, after: .include(path: "y"))
         story.converge(to: ["y/": "", "s/f": "f", "s/new": "new"])
     }
+
+    @Test func aFolderThatEntersInsideAnotherAndLeavesItArrivesWhole() throws {
+        let story = Story(["d/e/f": "f"])
+        let (outer, inner) = (
+            try #require(story.server.id(at: "d")), try #require(story.server.id(at: "d/e"))
+        )
+        story.server.move(outer, into: ModelServer.outside, as: "d")
+        story.sync(story.a, story.b)
+        story.server.move(outer, into: ModelServer.root, as: "d")
+        story.server.move(inner, into: ModelServer.root, as: "e")
+        story.converge(to: ["d/": "", "e/f": "f"])
+    }
 }
