@@ -163,6 +163,16 @@ passed "the first pod loses its volume, and joins the same cluster as a new node
 follow kubernetes grow
 eventually 300 has_nodes 5
 passed "removed pods join again, although they have their old volumes"
+
+helm uninstall cairn --wait
+refused 'belongs to a cluster of 5 nodes' eval "$(commands kubernetes install | head -n 1)"
+eval "$(commands kubernetes install | head -n 1) --set replicas=5"
+eventually 300 has_nodes 5
+kubectl delete secret cairn-cluster
+helm upgrade cairn cluster/helm --wait --reuse-values
+kubectl get secret cairn-cluster
+passed "a new release takes over the volumes, but only at their number, and an upgrade restores the Secret"
+
 export CAIRN_URL=$(any_pod) CAIRN_TOKEN=$token
 check_writes
 check_data

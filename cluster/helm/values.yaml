@@ -26,7 +26,8 @@ ingress:
     nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
   # The Secret with the certificate. The default is RELEASE-tls.
   tlsSecret: ""
-  # The networks of the ingress controller, which may name the clients' addresses.
+  # The networks of the ingress controller, which may name the clients' addresses. So may any other pod in them:
+  # narrow this list, or add a NetworkPolicy, if you don't trust all pods.
   trustedProxies: [10.0.0.0/8, 100.64.0.0/10, 172.16.0.0/12, 192.168.0.0/16, "fc00::/7"]
 
 resources:

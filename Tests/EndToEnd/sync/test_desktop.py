@@ -145,7 +145,7 @@ def test_the_service_of_a_mount_outlasts_its_session_and_a_crash_until_it_is_unl
         new_user.api("POST", "shares/public", {"resource_id": item}, headers=stolen)
     denial = new_user.api("POST", "shares", {"resource_id": item, "share_with": ["admin"], "permission": "none"})
     with pytest.raises(AssertionError, match="device_token"):
-        new_user.api("DELETE", "shares/" + denial["items"][0]["share_id"], headers=stolen)
+        new_user.api("DELETE", "shares/" + denial["share_id"], headers=stolen)
     code = new_user.api("POST", "shares/public", {"resource_id": item})["short_code"]
     assert code in str(new_user.api("GET", "shared-by-me"))
     assert code not in str(new_user.api("GET", "shared-by-me", headers=stolen))

@@ -1,6 +1,12 @@
 {{- $url := required "name the address of your Cairn: --set url=https://files.example.org" .Values.url -}}
 {{- $scheme := ternary "HTTP" "HTTPS" .Values.ingress.enabled -}}
 {{- $proxies := ternary (join " " .Values.ingress.trustedProxies) "" .Values.ingress.enabled -}}
+{{- if .Release.IsInstall }}
+{{- $size := dig "data" "size" "" (lookup "v1" "Secret" .Release.Namespace (include "cairn.secret" .)) | b64dec }}
+{{- if and $size (ne $size (toString .Values.replicas)) }}
+{{- fail (printf "the Secret %s belongs to a cluster of %s nodes: install with replicas=%s, and change that afterwards" (include "cairn.secret" .) $size $size) }}
+{{- end }}
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -46,7 +52,7 @@ spec:
             - { name: CAIRN_ADVERTISE, value: "$(POD).{{ .Release.Name }}-nodes" }
             - { name: CAIRN_CLIENT_PLAIN, value: {{ quote .Values.ingress.enabled }} }
             - { name: CAIRN_METRICS_LISTEN, value: "0.0.0.0:7404" }
-            - { name: CAIRN_SET, value: "cluster.url={{ $url }}{{ with $proxies }},cluster.trusted-proxies={{ . }}{{ end }}" }
+            - { name: CAIRN_SET, value: "cluster.url={{ $url }},cluster.trusted-proxies={{ $proxies }}" }
           ports:
             - { name: clients, containerPort: 7400 }
             - { name: metrics, containerPort: 7404 }
