@@ -25,7 +25,12 @@ struct Ledger {
         var written: Set<Line> = []
         for line in Self.lines(of: new ?? []) {
             if !written.insert(line).inserted { repeatedLines.insert(line) }
-            if lines.insert(line).inserted { owed.insert(line) }
+            if lines.insert(line).inserted {
+                owed.insert(line)
+            } else if !old.isEmpty, !Self.lines(of: old).contains(line) {
+                // Two users have added this line, and a merge may keep both, as git's would.
+                repeatedLines.insert(line)
+            }
         }
         for line in Self.lines(of: old) where !written.contains(line) { owed.remove(line) }
         if let new { contents.insert(new) }

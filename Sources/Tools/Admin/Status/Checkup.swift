@@ -100,6 +100,8 @@ struct Checkup {
         }
     }
 
+    var hasProblem: Bool { findings.contains { $0.state == .problem } }
+
     var text: String {
         var table = Table(["check", "result", "details"])
         for finding in sorted {

@@ -14,7 +14,7 @@ struct DoctorCommand {
         reach: .flag)
 
     static let command = AdminCLICommand(
-        "doctor", summary: "Diagnose problems, and collect a support report.",
+        "doctor", summary: "Diagnose problems; exit code 1 if there are any.",
         discussion:
             "Makes the checks of `status`, tries the cluster's public address from this machine, and "
             + "says how to fix each problem. With --to, it also writes a report: the state of "
@@ -41,6 +41,7 @@ struct DoctorCommand {
         if let caveat = look.caveat { lines.insert(caveat, at: 0) }
         if let path = admin.settings[Self.to] { lines.append("Wrote the report to \(path).") }
         admin.say(lines.joined(separator: "\n"), report)
+        if checkup.hasProblem { Terminal.exit(.failed) }
     }
 
     private func report(_ look: ClusterStatus, _ checkup: Checkup) async throws -> JSONValue {

@@ -64,8 +64,9 @@ struct PublicAddressCheck {
         }
         return Finding(
             .certificate, .problem,
-            "the certificate of \(site) is expired, for another name, or not publicly trusted, so "
-                + "browsers and apps warn; see the proxy's log, or use --client-tls-certificate")
+            "the certificate of \(site) is expired, for another name, or from a private CA such as the "
+                + "cluster's own, so browsers and apps warn. If a proxy has it, see that proxy's log; "
+                + "otherwise add one, or use --client-tls-certificate")
     }
 
     private func proxyProblems(at url: String, _ arrived: JSONValue, isSecure: Bool) async
