@@ -125,7 +125,7 @@ passed "a missing address, an unknown value and a missing Secret are named"
 
 follow kubernetes install | tee output
 eventually 120 has_nodes 3
-follow kubernetes doctor
+says 'previews +ok' follow kubernetes doctor
 [ "$(admin node describe cairn-2 --json | jq -r .zone)" = attic ]
 log_in "$(link_in < output | sed "s|https://$DOMAIN|$(any_pod)|")"
 token=$(cairn api-token create writer --json | jq -r .token)

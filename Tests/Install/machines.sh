@@ -14,7 +14,7 @@ line=$(on 1 "$(commands three-machines add)" | grep cairn-setup)
 on 2 "$line"
 refused 'no uses left' on 3 "$line"
 on 3 "$(on 1 "$(commands three-machines add)" | grep cairn-setup)"
-on 3 'test ! -e /etc/cairn/join.env'
+on 3 'cairn admin node list --data /var/lib/cairn/data && test ! -e /etc/cairn/join.env'
 eventually 120 says 'Failure tolerance: 1 node for metadata, 1 node for file data' status
 passed "one pasted line adds each machine, and a used token is refused"
 
@@ -29,3 +29,12 @@ passed "writes continue while the first machine is cut off"
 lab heal
 eventually 120 status
 check_writes
+
+admin() { on 2 cairn admin "$@" --data /var/lib/cairn/data; }
+on 1 install -d -o cairn /var/lib/cairn/backups
+admin backup schedule set --backups /var/lib/cairn/backups --new --node 1
+on 1 'systemctl stop cairn && rm -r /var/lib/cairn/data'
+eventually 60 admin node remove 1 --dead --accept-less
+on 1 "$(admin node add | grep cairn-setup)"
+refused 'backups +PROBLEM +backups have ended' admin doctor
+passed "a new machine takes a lost one's address, and doctor says that its backups have ended"

@@ -40,7 +40,12 @@ for release in bookworm trixie; do
     on $number "systemctl reload cairn && dpkg --install cairn_*.deb"
     [ "$(on $number systemctl show -p MainPID cairn)" != "$before" ]
     check_data
-    on $number 'dpkg --purge cairn && test -e /var/lib/cairn/data/node.json'
+    on $number 'dpkg --remove cairn && dpkg --install cairn_*.deb'
+    eventually 60 cairn ls
+    on $number 'dpkg --purge cairn && dpkg --install cairn_*.deb'
+    refused 'not this machine' on $number cairn-setup --address 10.77.0.9
+    on $number cairn-setup
+    check_data
     rm -rf .config/cairn
-    passed "$release, package: the same under systemd, and a purge keeps the data"
+    passed "$release, package: the same under systemd, and the node returns after a removal and after a purge"
 done

@@ -8,6 +8,7 @@ name: cairn-three
 
 x-node: &node
   image: localhost/cairn:latest
+  pull_policy: never
   restart: unless-stopped
   stop_grace_period: 60s
   read_only: true
@@ -34,12 +35,10 @@ services:
     <<: *node
     hostname: node2
     volumes: ["data2:/data", "shared:/shared"]
-    pull_policy: never
   node3:
     <<: *node
     hostname: node3
     volumes: ["data3:/data", "shared:/shared"]
-    pull_policy: never
 
   caddy:
     image: docker.io/library/caddy:2

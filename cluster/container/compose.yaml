@@ -8,6 +8,7 @@ name: cairn
 services:
   cairn:
     image: localhost/cairn:latest
+    pull_policy: never
     build:
       context: ../..
       dockerfile: cluster/container/Containerfile
@@ -17,8 +18,8 @@ services:
       CAIRN_CLIENT_PLAIN: "true"
       CAIRN_LOG_LEVEL: warning
       BACKUPS: /backups
-    # To protect against a broken disk, replace `backups` with a folder on another one.
-    volumes: ["data:/data", "backups:/backups"]
+    # To protect against a broken disk, put BACKUP_FOLDER=/mnt/other-disk into the file .env.
+    volumes: ["data:/data", "${BACKUP_FOLDER:-backups}:/backups"]
     restart: unless-stopped
     stop_grace_period: 60s
     read_only: true
