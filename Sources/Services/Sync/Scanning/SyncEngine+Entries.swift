@@ -174,9 +174,7 @@ extension SyncEngine {
     private func renameTwins(_ entries: inout [ScannedEntry], _ identity: FileIdentity) {
         func rank(_ entry: ScannedEntry) -> Int {
             let known = trees.child(named: entry.place.name, in: entry.place.parent, on: .local)
-            let isHeld = saved.holds.all.contains {
-                $0.folder == identity && $0.isSpelled(as: entry)
-            }
+            let isHeld = saved.holds.hasExactName(of: entry, in: identity)
             return isHeld || known.map { trees[$0].local?.rawName == entry.rawName } == true ? 0 : 1
         }
 

@@ -186,9 +186,10 @@ extension SyncEngine {
     /// Follows a held item whose name has changed only in its Unicode form.
     func respellHold(of entry: ScannedEntry) {
         var all = saved.holds.all
-        guard let parent = path(of: entry.place.parent),
-            let index = all.firstIndex(where: { place(of: $0) == entry.place }),
-            !all[index].isSpelled(as: entry)
+        guard let folder = identity(of: entry.place.parent),
+            !saved.holds.hasExactName(of: entry, in: folder),
+            let parent = path(of: entry.place.parent),
+            let index = all.firstIndex(where: { place(of: $0) == entry.place })
         else { return }
         all[index].path =
             parent.appending(entry.rawName ?? Array(entry.place.name.utf8)).description
@@ -207,9 +208,5 @@ extension Holds.Hold {
     /// The path as the rules see it.
     var rulePath: [UInt8] {
         Array((path.utf8.allSatisfy { $0 < 0x80 } ? path : Names.normalized(path)).utf8)
-    }
-
-    func isSpelled(as entry: ScannedEntry) -> Bool {
-        names.last?.utf8.elementsEqual(entry.rawName ?? Array(entry.place.name.utf8)) == true
     }
 }

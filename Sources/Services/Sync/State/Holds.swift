@@ -32,17 +32,27 @@ struct Holds: Equatable {
     // Strings are equal if they are equal in NFC, so these also find normalized names.
     private let paths: Set<String>
     private var names: [FileIdentity: Set<String>] = [:]
+    private var rawNames: [FileIdentity: Set<[UInt8]>] = [:]
 
     init(_ all: [Hold] = []) {
         self.all = all
         paths = Set(all.map(\.path))
-        for hold in all { names[hold.folder, default: []].insert(hold.names.last ?? "") }
+        for hold in all {
+            let name = hold.names.last ?? ""
+            names[hold.folder, default: []].insert(name)
+            rawNames[hold.folder, default: []].insert(Array(name.utf8))
+        }
     }
 
     var isEmpty: Bool { all.isEmpty }
 
     func contains(_ path: String, named name: String, in folder: FileIdentity?) -> Bool {
         !isEmpty && (paths.contains(path) || folder.flatMap { names[$0]?.contains(name) } == true)
+    }
+
+    /// Whether a hold has the entry's name in the same Unicode form.
+    func hasExactName(of entry: ScannedEntry, in folder: FileIdentity) -> Bool {
+        rawNames[folder]?.contains(entry.rawName ?? Array(entry.place.name.utf8)) == true
     }
 
     static func == (left: Holds, right: Holds) -> Bool { left.all == right.all }
