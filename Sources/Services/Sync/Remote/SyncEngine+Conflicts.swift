@@ -26,7 +26,8 @@ extension SyncEngine {
         if base == .unknown {
             let isLost = refusal == nil && current.map { isLostByRewind(operation.id, $0) } == true
             let isEdited = saved.rewind?.editedPaths.contains(displayPath(of: operation.id)) == true
-            let earlier = versions.filter { $0.number < remote.version }
+            // Once a device has been in sync, an old content at a new place is its user's doing.
+            let earlier = versions.filter { $0.number < remote.version && saved.lastSynced == nil }
             // If both hold, either file may be the newer one, as after two restores in a row.
             if try await localFile(operation.id, isAmong: earlier) != isLost {
                 if isLost { return try saveLocalContent(operation, after: nil) }

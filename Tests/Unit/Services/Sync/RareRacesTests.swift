@@ -91,4 +91,15 @@ import World
         story.server.move(inner, into: ModelServer.root, as: "e")
         story.converge(to: ["d/": "", "e/f": "f"])
     }
+
+    @Test func aNewFileIsNotTakenForAnOldVersionOfItsNamesake() {
+        let story = Story()
+        for text in ["first", "second"] {
+            story.a.user.write("f", text)
+            story.sync(story.a)
+        }
+        story.b.user.write("f", "first")
+        story.converge()
+        story.expect(story.server.snapshot.tree.values.sorted(), ["first", "second"])
+    }
 }
