@@ -11,7 +11,7 @@ cd "$HOME"
 PASSWORD='correct horse battery'
 DOMAIN=files.example.org
 
-passed() { echo "  $*" | tee /dev/fd/3; }
+passed() { echo "  $*"; echo "  $*" >&3; }
 
 # eventually SECONDS COMMAND...
 eventually() {
