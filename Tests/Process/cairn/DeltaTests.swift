@@ -34,8 +34,12 @@ import Testing
         return (
             try number(after: "cairn_api_received_bytes_total", in: metrics),
             try number(after: "cairn_api_sent_bytes_total", in: metrics),
-            // The total of the process would include the programs that it has run.
-            try shell.output("cat /proc/\(server.processID)/task/*/io || true").split(
+            // The total of the process would include the programs that it has run, and the scrub,
+            // which begins a minute after the start.
+            try shell.output(
+                "for task in /proc/\(server.processID)/task/*; do "
+                    + "grep -q chunk-repair $task/comm || cat $task/io; done || true"
+            ).split(
                 separator: "\n"
             )
             .filter { $0.hasPrefix("rchar:") }.map { try number(after: "rchar:", in: String($0)) }
@@ -52,17 +56,6 @@ import Testing
         )
     }
 
-    /// The scrub reads its first chunk a minute after the start, which spoils one measurement.
-    private func downloadCost(of script: String) throws -> (received: Int, sent: Int, read: Int) {
-        func scrubbedCount() throws -> Int {
-            try number(
-                after: "cairn_storage_scrubbed_chunks_total",
-                in: server.metricsAnswer(to: "GET /metrics"))
-        }
-        let (before, first) = try (scrubbedCount(), cost(of: script))
-        return try scrubbedCount() == before ? first : cost(of: script)
-    }
-
     @Test func `put and get transfer only the chunks around an insertion`() throws {
         #expect(try cost(of: "cairn put big /").received > bytes.count)
         let insert = "mv big old; { head -c 9000000 old; echo new; tail -c +9000001 old; } >big"
@@ -70,11 +63,11 @@ import Testing
         #expect(try cost(of: "cairn put big /; cairn put --force big /").received < 20_000)
 
         let get = "cairn get --overwrite /big out/; cmp big out/big"
-        let delta = try downloadCost(of: "mkdir -p out; cp old out/big; \(get)")
+        let delta = try cost(of: "mkdir -p out; cp old out/big; \(get)")
         #expect(delta.sent < 3 << 20 && (256 << 10..<4 << 20).contains(delta.read), "\(delta)")
         // An interrupted download has left bytes that end within a chunk.
         let partial = "out/.cairn-partial-$(printf big | sha256sum | head -c 32)"
-        let resumed = try downloadCost(
+        let resumed = try cost(
             of: "cp old out/big; head -c 15000000 big >\(partial); \(get)")
         #expect(resumed.read < 256 << 10, "\(resumed)")
         _ = try shell.output("cp old out/big; head -c 100 /dev/zero >\(partial); \(get)")

@@ -20,8 +20,7 @@ enum Cost: String, CaseIterable {
 
     var isOfHeap: Bool { self == .allocations || self == .kilobytes }
 
-    /// Heartbeats add fractions to all counts. The heap's also vary with hash seeds, and with the
-    /// pools that other tests share.
+    /// Heartbeats add fractions to all counts. The heap's also vary with hash seeds.
     func tolerance(at value: Double) -> Double { isOfHeap ? max(2, value * 0.03) : 0.3 }
 }
 

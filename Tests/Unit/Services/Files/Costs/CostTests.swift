@@ -18,7 +18,7 @@ import World
         put, leader           1.0     3.0      6.1   3.0      12.3     0.0  27.1         541       268
         get, leader           2.0     0.0      2.1   0.0       2.0     1.0   3.0          85        51
         stat, leader          2.0     0.0      2.0   0.0       2.0     1.0   0.0          72        11
-        list, leader          2.0     0.0      2.1   0.0       2.0     1.0   0.0         133        98
+        list, leader          2.0     0.0      2.1   0.0       2.0     1.0   0.0         134        96
         put, follower         1.0     3.0      8.1   3.0      12.3     0.0  28.4         577       287
         get, follower         2.0     0.0      2.1   0.0       2.0     1.0   3.0          85        51
         stat, follower        2.0     0.0      2.0   0.0       2.0     1.0   0.0          72        11
@@ -28,7 +28,12 @@ import World
 
     private static let requestCount = 100
 
-    @Test func `requests cost neither more nor less than the pinned counts`() throws {
+    /// Runs in a process of its own, because other tests would take buffers from the shared pools.
+    @Test func `requests cost neither more nor less than the pinned counts`() async {
+        await #expect(processExitsWith: .success) { try CostTests.compareCosts() }
+    }
+
+    private static func compareCosts() throws {
         let cluster = try MeteredCluster()
         let token = try cluster.run(at: 1) { gateway in
             let guest = try await gateway.authenticator.admitGuest(from: "192.0.2.1")
