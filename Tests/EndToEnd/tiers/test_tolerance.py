@@ -70,6 +70,22 @@ def test_a_returning_node_or_a_move_of_slots_needs_the_flag_to_depend_on_one_zon
     cluster.admin("node", "undrain", 4, "--accept-less")
 
 
+def test_a_node_that_misses_the_end_of_its_drain_still_hands_off_its_chunks(start_cluster):
+    cluster = start_cluster(4)
+    cluster.user("anna").put("root", "a.bin", os.urandom(20 << 20), "application/octet-stream")
+
+    def chunk_count():
+        return int(next(line for line in cluster.metrics(4).splitlines() if line.startswith("cairn_storage_chunks ")).split()[1])
+
+    eventually(chunk_count)
+    cluster.admin("node", "drain", 4, "--detach")
+    cluster.run("kill", 4)
+    eventually(lambda: json.loads(cluster.admin("node", "describe", 4, "--json"))["state"] == "drained")
+    cluster.run("restart", 4, LOCAL_HEALTH="drained")
+    eventually(lambda: chunk_count() == 0)
+    cluster.admin("node", "remove", 4)
+
+
 def test_coding_pauses_on_fewer_nodes_and_can_be_turned_off(start_cluster):
     cluster = start_cluster(4)
     anna, content = cluster.user("anna"), os.urandom(1 << 20)

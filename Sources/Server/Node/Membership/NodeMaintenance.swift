@@ -56,6 +56,10 @@ package actor NodeMaintenance {
     private var failedDisks: Set<UInt64> = []
     private var areConnectionsChecked = true
     private var isUpgradedByHand = false
+    /// When to ask other nodes for the cluster's state. Nil while the control group has a leader here.
+    private var outsideDue: Instant?
+    /// Whether other nodes have reported this one as drained.
+    private var isDrained = false
     /// The format version that the control group stores. The record's version may be higher.
     private var storedVersion: UInt32?
     /// Each group's commit index at the last check.
@@ -122,7 +126,7 @@ package actor NodeMaintenance {
         var failedLast: [Int: String] = [:]
         while !Task.isCancelled {
             // Renew the certificate first: the other jobs fail with an expired one.
-            let duties = [checkCertificate, reconcile]
+            let duties = [checkCertificate, reconcile, followFromOutside]
             for (place, duty) in duties.enumerated() where !record.isRemoved {
                 do {
                     try await duty()
@@ -177,6 +181,7 @@ package actor NodeMaintenance {
             obstacle = obstacle ?? "the cluster doesn't know this node's address yet; wait a moment"
         default: break
         }
+        if isDrained { obstacle = Readiness.drained }
         if obstacle != nil, await control.hasReleased(of: record.node.rawValue) {
             obstacle = Readiness.drained
         }
@@ -226,12 +231,30 @@ package actor NodeMaintenance {
             areConnectionsChecked = false
             isUpgradedByHand = try await control.flag(of: .manualUpgrades)
             try await checkVersion()
-            try await environment.storage.follow(latest.nodes)
+            try await environment.storage.follow(latest.nodes, asking: control)
             if leadsControl { try await environment.storage.plan(latest.nodes, without: lost) }
             (seen, seenNodes, lostNodes, failedDisks) = (applied, latest.nodes, lost, failed)
         }
         if !areConnectionsChecked { areConnectionsChecked = await environment.recheckConnections() }
         if leadsControl { try await raiseVersion(latest.nodes) }
+    }
+
+    /// A drained node leaves the control group, and may miss the placement that releases its chunks,
+    /// or a later one. So it asks other nodes until it has handed off its last chunk.
+    private func followFromOutside() async {
+        let isLed = await replicas.look {
+            $0.status(of: StateMachineFactory.control)?.leader != nil
+        }
+        if isLed { return (outsideDue, isDrained) = (nil, false) }
+        guard let due = outsideDue else { return outsideDue = now + Self.doubt }
+        guard due <= now else { return }
+        defer { outsideDue = now + Self.doubt }
+        if isDrained, await environment.storage.report().chunkCount == 0 { return }
+        let remote = RemoteControlClient(replicas: replicas)
+        // Without a quorum nobody answers, which `QuorumMonitor` reports.
+        guard let nodes = try? await remote.nodes() else { return }
+        isDrained = nodes.contains { $0.node == record.node.rawValue && $0.row.state == .drained }
+        if isDrained { try? await environment.storage.follow(nodes, asking: remote) }
     }
 
     /// Forgets the node's former incarnations (the identities of its missing disks) once each of

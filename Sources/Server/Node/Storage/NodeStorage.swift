@@ -250,7 +250,7 @@ package final class NodeStorage: Sendable {
     // MARK: Placement
 
     /// Updates the placement and the nodes' addresses. Call it when the control group has changed.
-    func follow(_ nodes: [ClusterNodeInfo]) async throws {
+    func follow(_ nodes: [ClusterNodeInfo], asking source: some ControlClient) async throws {
         let present = nodes.filter { $0.row.state != .removed }
         members.keys.withLock { keys in
             keys = Dictionary(
@@ -267,7 +267,9 @@ package final class NodeStorage: Sendable {
         let table = answer.regions ?? .empty
         regions.follow(table, own: own.region)
         for region in table.numbers {
-            guard var view = try await view(of: region, present.inRegion(region)) else { continue }
+            guard var view = try await view(of: region, present.inRegion(region), source) else {
+                continue
+            }
             view.foreignAddresses = [:]
             for item in present where item.row.region != region {
                 view.foreignAddresses[item.node] = item.row.addressForChunks
@@ -281,11 +283,13 @@ package final class NodeStorage: Sendable {
     }
 
     /// Returns nil if the region has no placement yet.
-    private func view(of region: UInt32?, _ present: [ClusterNodeInfo]) async throws
+    private func view(
+        of region: UInt32?, _ present: [ClusterNodeInfo], _ source: some ControlClient
+    ) async throws
         -> PlacementView?
     {
         guard
-            case .placement(let placement) = try await control.ask(
+            case .placement(let placement) = try await source.ask(
                 .placement(PlacementQuery(hasSecrets: true, region: region)))
         else { return nil }
         var view = PlacementView(placement, present, known: await regions.client(of: region).view)
