@@ -46,8 +46,11 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     }
 
     func deletedFiles() async throws -> [DeletedFile] {
-        try await send { [device] server in
-            if server.hasLookalike(in: device.snapshot) { device.world.hasLookalikes = true }
+        // A user may edit a lookalike while the request is under way.
+        try await send { [device, before = device.snapshot] server in
+            if [before, device.snapshot].contains(where: server.hasLookalike) {
+                device.world.hasLookalikes = true
+            }
             return server.deletedFiles()
         }
     }

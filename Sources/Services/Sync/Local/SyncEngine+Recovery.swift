@@ -83,18 +83,17 @@ extension SyncEngine {
     /// while its intent exists.
     private func recoverPlacement(_ intent: LocalIntent) async throws {
         let operation = intent.operation
-        guard try folder.status(of: intent.partPath) == nil else { return }
         let path = path(of: operation.id)
+        // Without an exchange, the old file may have left its place before the new one arrived.
+        func putBack() { if let path { try? folder.rename(intent.asidePath, to: path) } }
+        guard try folder.status(of: intent.partPath) == nil else { return putBack() }
         if let old = operation.local?.item.content.digest,
             let swapped = try folder.status(of: intent.swapPath)
         {
             let new = operation.target.content.digest
             let found = try await digest(at: intent.swapPath, among: [old, new])
             // Inode numbers needn't outlast a reboot, and they may be reused after an undo.
-            if swapped.identity == intent.staged || found == new {
-                if let path { try? folder.rename(intent.asidePath, to: path) }
-                return
-            }
+            if swapped.identity == intent.staged || found == new { return putBack() }
             if found == nil, let path, undoExchange(intent, at: path) { return }
         }
         completePlacement(intent, at: nil)

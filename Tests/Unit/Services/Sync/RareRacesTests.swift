@@ -102,4 +102,18 @@ import World
         story.converge()
         story.expect(story.server.snapshot.tree.values.sorted(), ["first", "second"])
     }
+
+    @Test func aReplacementThatAPowerCutHalfUndoesIsNoDeletion() {
+        for seed in 1...16 as ClosedRange<UInt64> {
+            let story = Story(["f": "old"], seed: seed) { $0.disk.traits.canExchange = false }
+            story.a.user.write("f", "new")
+            story.sync(story.a)
+            story.b.disk.survivalRate = 0.5
+            story.before("open .cairn/swap", on: story.b) { story.b.cutPower() }
+            story.run(story.b)
+            story.a.user.write("f", "old")
+            story.sync(story.a)
+            story.converge(to: ["f": "old"])
+        }
+    }
 }

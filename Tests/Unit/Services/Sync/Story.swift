@@ -12,7 +12,7 @@ import World
 final class Story {
     typealias Tree = [String: String]
 
-    let world = SyncWorld(Simulator(seed: 1), names: ["A", "B"])
+    let world: SyncWorld
     var a: Device { world.devices[0] }
     var b: Device { world.devices[1] }
     var server: ModelServer { world.model! }
@@ -21,7 +21,8 @@ final class Story {
     private(set) var hasFailed = false
 
     /// Begins with the tree synced to both devices.
-    init(_ tree: Tree = [:], configure: (Device) -> Void = { _ in }) {
+    init(_ tree: Tree = [:], seed: UInt64 = 1, configure: (Device) -> Void = { _ in }) {
+        world = SyncWorld(Simulator(seed: seed), names: ["A", "B"])
         world.logsCalls = environment("SYNC_CALLS") != nil
         world.devices.forEach(configure)
         for (path, text) in tree.sorted(by: { $0.key < $1.key }) {
