@@ -26,19 +26,20 @@ extension NodeServer {
         return schedule
     }
 
-    package func backupHealth() async -> BackupHealth? {
+    package func backupHealth() async -> BackupHealth? { await health(of: backupSchedule()) }
+
+    package func health(of schedule: BackupScheduleAnswer?) async -> BackupHealth? {
         let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
-        return await backupSchedule().map { BackupHealth($0, at: now) }
+        let nodes = await replicas.tasks.reconciler?.map?.nodes ?? []
+        return schedule.map { BackupHealth($0, at: now, among: nodes) }
     }
 
     /// The backups of each region that can hold drives. Empty if there is only the default region.
     func backupHealth(of regions: RegionTable) async -> [(name: String, health: BackupHealth?)] {
         guard regions.regions.contains(where: \.isReady) else { return [] }
-        let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
         var all: [(name: String, health: BackupHealth?)] = []
         for region in regions.numbers where regions[region]?.isReady != false {
-            let health = await backupSchedule(of: region).map { BackupHealth($0, at: now) }
-            all.append((regions.name(of: region), health))
+            all.append((regions.name(of: region), await health(of: backupSchedule(of: region))))
         }
         return all
     }

@@ -53,6 +53,16 @@ def restored_hashes(cluster, user, *options):
     return cluster.user(user.name).hashes("root")
 
 
+def test_backups_end_with_their_node_and_every_status_says_so(start_cluster, tmp_path):
+    cluster = start_cluster(2)
+    schedule(cluster, "set", "--backups", tmp_path / "archive", "--new", "--node", 2)
+    cluster.run("remove", 2)
+    assert "backups have ended" in cluster.attempt("status").stdout
+    assert "backups have ended" in cluster.attempt("backup", "schedule", "show").stdout
+    anna = cluster.user("anna")
+    eventually(lambda: "backups have ended" in anna.api("GET", "admin/status")["summary"])
+
+
 @pytest.fixture
 def bucket(tmp_path):
     (tmp_path / "store").mkdir()

@@ -52,7 +52,7 @@ struct BackupMonitor: Sendable {
             for region in node.regions?.numbers ?? [] {
                 guard let schedule = await node.backupSchedule(of: region) else { continue }
                 if schedule.row.destination != nil { isScheduled = true }
-                if BackupHealth(schedule, at: BackupScheduler.now).needsOperator {
+                if await node.health(of: schedule)?.needsOperator == true {
                     await notify(last: schedule.row.notified, region)
                 }
             }

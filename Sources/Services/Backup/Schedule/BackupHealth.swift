@@ -22,8 +22,18 @@ package struct BackupHealth: Sendable {
     /// The nanoseconds since the last good backup.
     package let age: UInt64?
 
-    package init(_ schedule: BackupScheduleAnswer, at now: UInt64) {
+    /// Says that the node which makes the backups has left the cluster.
+    private let end: String?
+
+    /// - Parameter nodes: The cluster's nodes. Empty if they aren't known.
+    package init(
+        _ schedule: BackupScheduleAnswer, at now: UInt64, among nodes: [ClusterNodeInfo] = []
+    ) {
         row = schedule.row
+        end = row.destination?.node.flatMap { maker in
+            nodes.isEmpty || nodes.contains { $0.node == maker && $0.row.state != .removed }
+                ? nil : "backups have ended, because node \(maker) was removed"
+        }
         let (history, policy) = (row.history, schedule.policy)
         // A backup that a wrong clock has dated far ahead must not count as new until then.
         func elapsed(_ time: UInt64) -> UInt64 { max(now, time) - min(now, time) }
@@ -39,7 +49,9 @@ package struct BackupHealth: Sendable {
             history.pruneError.map { "old backups can't be removed: \($0.text)" },
         ].compactMap(\.self)
         let isOverdue = age ?? elapsed(row.since) > policy.interval + policy.grace
-        if isOverdue {
+        if let end {
+            problems.insert("\(end): run `cairn admin backup schedule set` for another node", at: 0)
+        } else if isOverdue {
             let since = BackupTime.text(of: history.backup?.time ?? row.since)
             let runner = (destination.node ?? row.lease?.node).map { "; node \($0) makes them" }
             problems.insert(
@@ -54,7 +66,7 @@ package struct BackupHealth: Sendable {
         }
         self.problems = problems
         state =
-            if isOverdue { .overdue } else if history.verificationError != nil {
+            if isOverdue || end != nil { .overdue } else if history.verificationError != nil {
                 .unverified
             } else if !problems.isEmpty { .failing } else if age == nil { .starting } else {
                 .healthy
@@ -70,7 +82,7 @@ package struct BackupHealth: Sendable {
         case .off, .starting, .healthy: nil
         case .failing: "backups are failing"
         case .unverified: "a backup has failed its verification"
-        case .overdue: "backups are overdue"
+        case .overdue: end ?? "backups are overdue"
         }
     }
 

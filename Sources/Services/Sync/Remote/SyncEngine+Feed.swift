@@ -147,8 +147,8 @@ extension SyncEngine {
         saved.lastSaved = lastSaved
     }
 
-    /// A folder may have entered inside another, and left that one before it was listed. The feed
-    /// reports this as a plain move, without the folder's contents.
+    /// Suppose that `a/b` is moved into the synced folder, and `b` out of `a` before `a` is listed.
+    /// The listing lacks `b`, and the feed reports its move without its contents.
     private func foldersMissingFromListings(in steps: [FeedStep]) -> [SyncID] {
         var parents: [SyncID: SyncID] = [:]
         var listed: Set<SyncID> = []

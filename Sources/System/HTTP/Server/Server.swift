@@ -96,7 +96,7 @@ package import World
         precondition(settings.byteRateMin > 0 && settings.webSocket.byteCountMessageMax >= 125)
         (listener, self.endpoint) = try listen(at: endpoint, sharesPort: settings.sharesPort)
         if settings.certificate != nil {
-            // A connection then arrives with its first bytes, which show if it lacks TLS.
+            // Accept a connection only once it has sent bytes, so that `answerIfPlain` can see them.
             var seconds: Int32 = 1
             unsafe setsockopt(listener, Int32(IPPROTO_TCP), TCP_DEFER_ACCEPT, &seconds, 4)
         }

@@ -6,9 +6,10 @@ internal import Schema
 internal import World
 
 extension BackupHealth {
-    init(_ schedule: BackupScheduleAnswer) {
+    init(_ schedule: BackupScheduleAnswer, among nodes: [ClusterNodeInfo]) {
         self.init(
-            schedule, at: UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970))
+            schedule, at: UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970),
+            among: nodes)
     }
 
     /// The line for `cairn admin status`.

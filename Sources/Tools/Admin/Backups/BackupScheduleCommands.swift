@@ -203,7 +203,8 @@ struct BackupScheduleCommands {
 
     private func show() async throws {
         let schedule = try await admin.cluster.backupSchedule(of: region)
-        let (health, policy) = (BackupHealth(schedule), schedule.policy)
+        let health = BackupHealth(schedule, among: try await admin.cluster.nodes())
+        let policy = schedule.policy
         guard let destination = schedule.row.destination else {
             return admin.say(health.summary, health.json)
         }

@@ -26,7 +26,7 @@ struct RegionStatus: Sendable {
                     nodes: nodes.inRegion(region).filter { $0.row.state != .removed },
                     shards: shards.filter { $0.row.region == region }.map(\.shard),
                     backups: (try? await cluster.backupSchedule(of: region)).map {
-                        BackupHealth($0)
+                        BackupHealth($0, among: nodes)
                     }))
         }
         return all

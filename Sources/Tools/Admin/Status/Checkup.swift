@@ -92,7 +92,7 @@ struct Checkup {
             as: .note)
     }
 
-    /// Each subject has a finding, so that none looks fine because its check couldn't run.
+    /// Each subject has a finding, so that a skipped check doesn't look like a passed one.
     private var sorted: [Finding] {
         Subject.allCases.flatMap { (subject: Subject) -> [Finding] in
             let found = findings.filter { $0.subject == subject }

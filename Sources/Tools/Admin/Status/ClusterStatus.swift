@@ -137,7 +137,7 @@ struct ClusterStatus: Sendable {
         return ClusterStatus(
             nodes: nodes, groups: groups, layout: try await Layout(cluster, items, shards),
             hotDrives: await hotDrives(of: nodes, cluster), source: cluster, caveat: caveat,
-            backups: (try? await cluster.backupSchedule()).map { BackupHealth($0) })
+            backups: (try? await cluster.backupSchedule()).map { BackupHealth($0, among: items) })
     }
 
     static func takeInFull(_ cluster: ClusterConnection, withMetrics: Bool = false) async throws
@@ -287,7 +287,7 @@ struct ClusterStatus: Sendable {
                 .init($0.node, problems: $0.report?.problems, mayBeSlow: $0.isUnknown)
             },
             groups: found, storage: storage,
-            backupAlarms: [regionAlarm ?? lostBackupNode ?? backups?.alarm].compactMap(\.self),
+            backupAlarms: [regionAlarm ?? backups?.alarm].compactMap(\.self),
             readOnlyReason: readOnlyReason)
     }
 
@@ -400,19 +400,7 @@ struct ClusterStatus: Sendable {
         forecastWarning.map { ["\($0): add disk space; see `cairn admin forecast`"] } ?? []
     }
 
-    var backupAdvice: [String] {
-        let cure = lostBackupNode.map {
-            "\($0): run `cairn admin backup schedule set` for another node"
-        }
-        return [cure].compactMap(\.self) + (backups?.problems ?? []).map { Terminal.escaped($0) }
-    }
-
-    private var lostBackupNode: String? {
-        guard let maker = backups?.row.destination?.node,
-            !nodes.contains(where: { $0.number == maker })
-        else { return nil }
-        return "backups have ended, because node \(maker) was removed"
-    }
+    var backupAdvice: [String] { (backups?.problems ?? []).map { Terminal.escaped($0) } }
 
     func group(_ number: UInt64) throws -> Group {
         guard let group = groups.first(where: { $0.number == number }) else {
