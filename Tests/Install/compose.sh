@@ -72,6 +72,8 @@ cmp everything/holiday.jpg photo.jpg
 passed "files move in and out with their times"
 
 last_backup
+archive=$(podman exec cairn_cairn_1 readlink /backups/latest)
+BACKUP_FOLDER=/mnt/disk says /mnt/disk:/backups in_folder docker compose config
 in_folder docker compose down
 podman volume rm cairn_data
 in_folder docker compose up -d
@@ -80,6 +82,7 @@ in_folder follow home-server restore
 eventually 90 cairn login https://$DOMAIN --user anna --password "$PASSWORD" --ca root.pem
 check_data
 eventually 60 says "backups +ok" doctor
+eventually 60 podman exec cairn_cairn_1 sh -c "[ \$(readlink /backups/latest) != $archive ]"
 in_folder docker compose down
 passed "an empty volume founds no second cluster, and the backup restores the files"
 
@@ -95,4 +98,10 @@ podman stop --time 30 cairn_node1_1
 await_writes
 check_writes
 passed "three nodes form a cluster by themselves, and serve without the first"
+
+find "$(podman volume inspect --format '{{.Mountpoint}}' cairn_data1)" \
+    "$(podman volume inspect --format '{{.Mountpoint}}' cairn_shared)" -mindepth 1 -delete
+podman start cairn_node1_1
+eventually 30 says 'waiting for a running member' podman logs cairn_node1_1
+passed "the first node founds no second cluster, even if it has lost the shared volume too"
 podman rm --all --force

@@ -129,6 +129,7 @@ says 'previews +ok' follow kubernetes doctor
 [ "$(admin node describe cairn-2 --json | jq -r .zone)" = attic ]
 log_in "$(link_in < output | sed "s|https://$DOMAIN|$(any_pod)|")"
 token=$(cairn api-token create writer --json | jq -r .token)
+refused no kubectl auth can-i get secret/another --as system:serviceaccount:default:cairn
 check_features
 cairn mkdir /written
 start_writes
@@ -160,18 +161,37 @@ eventually 300 has_nodes 3
 await_writes
 passed "the first pod loses its volume, and joins the same cluster as a new node"
 
+revision=$(helm status cairn --output json | jq .version)
 follow kubernetes grow
 eventually 300 has_nodes 5
 passed "removed pods join again, although they have their old volumes"
 
+admin node drain cairn-3 --detach
+kubectl patch secret cairn-cluster --patch '{"stringData": {"leaving": "cairn-3"}}'
+helm upgrade cairn cluster/helm --wait --reuse-values --set replicas=4
+eventually 300 has_nodes 4
+touch stop
+kubectl scale statefulset cairn --replicas 0
+kubectl wait --for delete pod/cairn-{0..3} --timeout 2m
+refused 'cairn-resize' helm rollback cairn "$revision"
+kubectl scale statefulset cairn --replicas 4
+eventually 300 has_nodes 4
+helm rollback cairn "$revision" --wait
+eventually 300 has_nodes 3
+passed "a node that stays is undrained; a rollback drains too, and is refused while the cluster is stopped"
+
 helm uninstall cairn --wait
-refused 'belongs to a cluster of 5 nodes' eval "$(commands kubernetes install | head -n 1)"
-eval "$(commands kubernetes install | head -n 1) --set replicas=5"
-eventually 300 has_nodes 5
+refused 'belongs to a cluster of 3 nodes' eval "$(commands kubernetes install | head -n 1) --set replicas=5"
+eval "$(commands kubernetes install | head -n 1)"
+eventually 300 has_nodes 3
+kubectl delete statefulset cairn --cascade=orphan
+helm upgrade cairn cluster/helm --wait --reuse-values
 kubectl delete secret cairn-cluster
 helm upgrade cairn cluster/helm --wait --reuse-values
-kubectl get secret cairn-cluster
-passed "a new release takes over the volumes, but only at their number, and an upgrade restores the Secret"
+kubectl delete pod cairn-2
+eventually 120 says '^3$' eval "kubectl get secret cairn-cluster --output 'jsonpath={.data.size}' | base64 --decode"
+eventually 120 has_nodes 3
+passed "a new release takes over the volumes, but only at their number; upgrades restore the StatefulSet and the Secret"
 
 export CAIRN_URL=$(any_pod) CAIRN_TOKEN=$token
 check_writes

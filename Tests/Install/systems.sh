@@ -39,12 +39,14 @@ for release in bookworm trixie; do
     before=$(on $number systemctl show -p MainPID cairn)
     on $number "systemctl reload cairn && dpkg --install cairn_*.deb"
     [ "$(on $number systemctl show -p MainPID cairn)" != "$before" ]
+    on $number systemctl is-enabled cairn
+    for unit in cairn cairn-standby; do says /var/lib/cairn/data on $number systemctl show -p RequiresMountsFor $unit; done
     check_data
     on $number 'dpkg --remove cairn && dpkg --install cairn_*.deb'
     eventually 60 cairn ls
     on $number 'dpkg --purge cairn && dpkg --install cairn_*.deb'
     refused 'not this machine' on $number cairn-setup --address 10.77.0.9
-    on $number cairn-setup
+    on $number 'chown -R root: /var/lib/cairn/data && cairn-setup'
     check_data
     rm -rf .config/cairn
     passed "$release, package: the same under systemd, and the node returns after a removal and after a purge"

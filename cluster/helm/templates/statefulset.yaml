@@ -71,6 +71,9 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 2
+          # The service keeps sending requests for a moment after a pod is told to stop.
+          lifecycle:
+            preStop: { exec: { command: [sleep, "5"] } }
           resources: {{- toYaml .Values.resources | nindent 12 }}
           volumeMounts:
             - { name: data, mountPath: /data }
