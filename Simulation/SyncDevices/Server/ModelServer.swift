@@ -218,8 +218,12 @@ package final class ModelServer {
         state.items.contains { id, item in
             guard let bytes = item.versions.last?.bytes else { return false }
             return files.contains { path, file in
-                path.parentAndName.name == item.state.place.name && file.bytes.count == bytes.count
-                    && (file.modified == item.state.modified || file.bytes == bytes)
+                // Two of name, time and content are equal.
+                let signs = [
+                    path.parentAndName.name == item.state.place.name,
+                    file.modified == item.state.modified, file.bytes == bytes,
+                ]
+                return file.bytes.count == bytes.count && signs.count { $0 } >= 2
                     && (path != self.path(of: id) || isInTrash(id))
             }
         }

@@ -254,7 +254,9 @@ package actor NodeMaintenance {
         // Without a quorum nobody answers, which `QuorumMonitor` reports.
         guard let nodes = try? await remote.nodes() else { return }
         isDrained = nodes.contains { $0.node == record.node.rawValue && $0.row.state == .drained }
-        if isDrained { try? await environment.storage.follow(nodes, asking: remote) }
+        guard isDrained else { return }
+        await environment.storage.renewStorageLease(asking: remote)
+        try? await environment.storage.follow(nodes, asking: remote)
     }
 
     /// Forgets the node's former incarnations (the identities of its missing disks) once each of

@@ -133,7 +133,7 @@ package final class NodeStorage: Sendable {
                 if index == nil
                     || renewal.map({ $0.index != index || $0.due <= clock.now() }) ?? true
                 {
-                    renewal = await storage.renewStorageLease().map { (index, $0) }
+                    renewal = await storage.renewStorageLease(asking: control).map { (index, $0) }
                 }
                 for client in regions.all { await storage.findFailedDisks(client) }
                 for pool in pools + regions.all.flatMap({ [$0.pool, $0.downloadPool] }) {
@@ -151,12 +151,13 @@ package final class NodeStorage: Sendable {
     /// acknowledging well before that.
     ///
     /// Returns when to renew the lease if the settings stay the same, or nil after a failure.
-    private func renewStorageLease() async -> Instant? {
+    @discardableResult
+    func renewStorageLease(asking source: some ControlClient) async -> Instant? {
         let began = SystemClock.shared.now()
-        guard let lostTime = try? await control.duration(of: .nodeLostTime) else { return nil }
-        await disk.serve(until: began + lostTime * 2 / 3)
-        guard case .settings(let values)? = try? await control.ask(.settings(SettingsQuery()))
+        guard case .settings(let values)? = try? await source.ask(.settings(SettingsQuery()))
         else { return nil }
+        let lostTime = Duration.nanoseconds(Int64(clamping: values[.nodeLostTime].number ?? 0))
+        await disk.serve(until: began + lostTime * 2 / 3)
         await maintenance.change { settings in
             func number(_ setting: Setting) -> Int { Int(clamping: values[setting].number ?? 0) }
             settings.scrubInterval = .nanoseconds(number(.scrubTime))
@@ -224,7 +225,7 @@ package final class NodeStorage: Sendable {
         case .tierRound:
             return {
                 // The renewal reads the settings, which may have changed a moment ago.
-                _ = await self.renewStorageLease()
+                await self.renewStorageLease(asking: self.control)
                 await self.maintenance.requestTierRound()
             }
         default: return nil
