@@ -213,12 +213,11 @@ package final class ModelServer {
             .map { DeletedFile($1.state) }
     }
 
-    /// Whether a file at another path has the name and size of one of these, and its time or bytes.
+    /// Whether a file at another path has the size of one of these, and two of its name, time and bytes.
     func hasLookalike(in files: FolderSnapshot) -> Bool {
         state.items.contains { id, item in
             guard let bytes = item.versions.last?.bytes else { return false }
             return files.contains { path, file in
-                // Two of name, time and content are equal.
                 let signs = [
                     path.parentAndName.name == item.state.place.name,
                     file.modified == item.state.modified, file.bytes == bytes,

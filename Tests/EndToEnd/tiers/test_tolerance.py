@@ -82,7 +82,7 @@ def test_a_node_that_misses_the_end_of_its_drain_still_hands_off_its_chunks(star
     cluster.run("kill", 4)
     eventually(lambda: json.loads(cluster.admin("node", "describe", 4, "--json"))["state"] == "drained")
     cluster.run("restart", 4, LOCAL_HEALTH="any")
-    eventually(lambda: chunk_count() == 0)
+    eventually(lambda: chunk_count() == 0, ignoring=OSError)
     cluster.admin("node", "remove", 4)
 
 

@@ -80,10 +80,6 @@ package struct LocalControlClient: ControlCommandClient {
         return answer[setting]
     }
 
-    package func duration(of setting: Setting) async throws -> Duration {
-        .nanoseconds(Int64(clamping: try await value(of: setting).number ?? 0))
-    }
-
     package func number(of setting: Setting) async throws -> UInt64 {
         try await value(of: setting).number ?? 0
     }

@@ -294,8 +294,12 @@ extension SyncEngine {
         setScanned(
             id, LocalItem(item: item, identity: identity, changeTime: .zero, rawName: entry.rawName)
         )
-        // Without birth times, a new folder may have the identity of a deleted one, but not its watch.
-        let mayBeAnother = identity.birthTime == .zero && entry.lastEvent != nil
+        // A new folder may have the identity of a deleted one, but not its watch, if birth times are
+        // missing or too coarse to tell the two apart.
+        let mayBeAnother =
+            entry.lastEvent != nil
+            && (identity.birthTime == .zero
+                || !lane.clock.wallTime().isLater(than: identity.birthTime, by: .seconds(10)))
         let needsWatch = isWatching && (mayBeAnother || !scanner.watched.contains(identity))
         guard isDeep || isNew || needsWatch || scanner.unreadable.contains(identity) else { return }
         scan.stack.append(

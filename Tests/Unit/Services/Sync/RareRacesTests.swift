@@ -33,8 +33,12 @@ import World
         story.expect(story.settle(story.b)?.problems.count, keepsBoth ? 2 : 1)
     }
 
-    @Test func aFolderThatReusesAnInodeIsWatched() {
-        let story = Story(["d/": ""]) { $0.disk.traits.hasBirthTimes = false }
+    @Test(arguments: [true, false])
+    func aFolderThatReusesAnInodeIsWatched(hasBirthTimes: Bool) {
+        let story = Story(["d/": ""]) {
+            $0.disk.traits.hasBirthTimes = hasBirthTimes
+            $0.disk.traits.timestampStep = .seconds(8)
+        }
         story.watch(story.a)
         story.a.user.delete("d")
         story.a.user.write("d/f", "f")
