@@ -150,6 +150,10 @@ package final class APIClient: @unchecked Sendable {
         _ response: HTTPConnection.Response
     ) throws -> HTTPConnection.Response {
         guard !(200..<300).contains(response.status) else { return response }
+        if response.status == 400, response.body.starts(with: "This port needs HTTPS".utf8) {
+            throw Refused(
+                status: 400, code: "needs_https", description: "begin the address with https://")
+        }
         throw Refused((try? value(of: response))?["error"], status: response.status)
     }
 }

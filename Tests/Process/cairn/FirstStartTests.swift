@@ -188,6 +188,8 @@ import Testing
             // The link still works, so none of the attempts above has used it.
             let accepted = try shell.output("echo yes | script -qec \"\(login)\" /dev/null")
             #expect(accepted.contains("Logged in as admin."))
+            let plain = try shell.run("cairn login http\(url.dropFirst("https".count))")
+            #expect(plain.talk.contains("begin the address with https://"), "\(plain)")
             _ = try shell.output("cairn login \(url)")
 
             // A different address is trusted only if it is in the cluster's list of nodes.
