@@ -73,8 +73,8 @@ passed "files move in and out with their times"
 
 last_backup
 archive=$(podman exec cairn_cairn_1 readlink /backups/latest)
-BACKUP_FOLDER=/mnt/disk says /mnt/disk:/backups in_folder docker compose config
 in_folder docker compose down
+BACKUP_FOLDER=$HOME/disk says "$HOME/disk:/backups" in_folder docker compose --dry-run up -d
 podman volume rm cairn_data
 in_folder docker compose up -d
 eventually 30 says 'has the backups of a cluster' podman logs cairn_cairn_1
