@@ -193,7 +193,7 @@ let package = Package(
                 "Crypto", "Drive",
                 "Encryption", "Journal", "JSON", "KeyValue", "NativeClient", "Placement",
                 "Platform", "Raft", "Replication", "Requests", "RocksDB", "Schema", "Storage",
-                "Telemetry", "Usage", "World",
+                "Supervisor", "Telemetry", "Usage", "World",
             ]),
 
         module(
@@ -207,7 +207,7 @@ let package = Package(
                 "Push",
                 "Replication",
                 "REST", "S3", "SCIM",
-                "Scanner", "Schema", "Telemetry", "Thumbnails", "Web", "World",
+                "Scanner", "Schema", "Supervisor", "Telemetry", "Thumbnails", "Web", "World",
             ]),
         // A protocol only translates. It can't import the state machines or their schema.
         module(
@@ -344,6 +344,7 @@ let package = Package(
         module(
             "Schema", in: "Base", uses: ["CProtobufC", "CSchema"], excluding: ["Proto"],
             plugins: ["GenerateSchema"]),
+        module("Supervisor", in: "Base", optimize: .size, uses: ["World"]),
         module("World", in: "Base"),
 
         module("CommandLine", in: "System", optimize: .size, uses: ["JSON", "World"]),
@@ -612,6 +613,7 @@ let package = Package(
         tests(
             of: "Sync", in: "Unit/Services",
             uses: ["Chunking", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
+        tests(of: "Supervisor", in: "Unit/Base", uses: ["World"]),
         tests(of: "Telemetry", in: "Unit/System", uses: ["World"]),
         tests(of: "TextIndex", in: "Unit/Disk", uses: ["VirtualWorld", "World"]),
         tests(of: "TextMerge", in: "Unit/Pure"),

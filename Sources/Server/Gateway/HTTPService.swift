@@ -101,19 +101,18 @@ package final class HTTPService: Sendable {
             logger: log.logger(for: "http"))
         let backupLogger = log.logger(for: "backups")
         let backups = BackupScheduler(node, authenticator, backupLogger)
-        let backupMonitor = BackupMonitor(node, authenticator, registry, backupLogger)
+        let backupMonitor = BackupMonitor(node, authenticator, registry)
         self.backups = backups
         backupTasks = [Task { await backups.run() }, Task { await backupMonitor.run() }]
         let alerts = AlertMonitor(node, authenticator, registry, log.logger(for: "login"))
-        let access = AccessMonitor(
-            node: node, authenticator: authenticator, logger: log.logger(for: "login"))
+        let access = AccessMonitor(node: node, authenticator: authenticator)
         alerting = Task {
             async let carrying: Void = access.run()
             await alerts.run()
             await carrying
         }
         proxyWatching = Task {
-            await ProxySettingsWatcher.run(authenticator, node.replicas, servers)
+            await ProxySettingsWatcher.run(authenticator, node, servers)
         }
         let recorder = UsageRecorder(node, files.downloadCounter, log.logger(for: "usage"))
         usage = (recorder, Task { await recorder.run() })

@@ -4,25 +4,27 @@ internal import Identity
 internal import Node
 internal import Platform
 internal import Schema
+internal import Supervisor
 
 /// Passes the cluster's public address and trusted proxies to the HTTP servers.
 enum ProxySettingsWatcher {
     /// Runs until it is cancelled. While the control group is unreachable, the last settings stay.
-    static func run(_ authenticator: Authenticator, _ replicas: Replicas, _ servers: [Server]) async
-    {
+    static func run(_ authenticator: Authenticator, _ node: NodeServer, _ servers: [Server]) async {
         var current: ProxySettings?
         var readAt: UInt64?
-        repeat {
-            let settings = await replicas.readIfControlChanged(since: &readAt) {
+        await node.supervisor.run("reading proxy settings", backoffMax: .milliseconds(100)) {
+            let settings = try await node.replicas.readIfControlChanged(since: &readAt) {
                 try await authenticator.settings()
             }
-            guard let settings else { continue }
+            guard let settings else { return }
             let proxy = ProxySettings(
                 publicURL: WebOrigin(settings[.clusterURL].text ?? ""),
                 trustedProxies: IPNetwork.list(settings[.trustedProxies].text ?? "") ?? [])
             if proxy != current { for server in servers { server.replace(proxy: proxy) } }
             current = proxy
-        } while await replicas.pause(
-            .milliseconds(current == nil ? 100 : 2_000), hasWork: current == nil)
+        } pause: {
+            await node.replicas.pause(
+                .milliseconds(current == nil ? 100 : 2_000), hasWork: current == nil)
+        }
     }
 }

@@ -4,6 +4,7 @@ internal import Identity
 internal import Node
 internal import Platform
 internal import Schema
+internal import Supervisor
 internal import World
 
 /// A node's search indexer, which is told of the cluster's gateways and settings. The embedder of
@@ -51,27 +52,37 @@ final class SearchIndexing: Sendable {
         var settings: SettingsAnswer?
         var readAt: UInt64?
         var hasLayout = false
-        repeat {
-            let latest = await node.replicas.readIfControlChanged(since: &readAt) {
-                try await authenticator.settings()
-            }
-            if let latest {
-                settings = latest
-                queries.follow(latest)
-            }
-            let gateways = await node.indexingGateways()
-            guard let settings, let regions = node.regions, !gateways.all.isEmpty, !Task.isCancelled
-            else { continue }
-            let isOn = settings[.searchEnabled].flag == true
-            var layout = IndexLayout(
-                gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,
-                own: node.node, language: settings[.searchLanguage].text ?? "")
-            // The regions' rows change often, and the layout doesn't depend on them.
-            layout.regions = RegionTable(first: regions.first)
-            layout.gatewayRegions = gateways.regions
-            await indexer.follow(layout)
-            hasLayout = true
-        } while await node.replicas.pause(
-            .milliseconds(hasLayout ? 2_000 : 100), hasWork: !hasLayout)
+        await node.supervisor.run("placing search indexes", backoffMax: .milliseconds(100)) {
+            var failure: (any Error)?
+            do {
+                let latest = try await node.replicas.readIfControlChanged(since: &readAt) {
+                    try await authenticator.settings()
+                }
+                settings = latest ?? settings
+                if let latest { queries.follow(latest) }
+            } catch { failure = error }
+            if let settings, await place(indexer, on: node, settings) { hasLayout = true }
+            if let failure { throw failure }
+        } pause: {
+            await node.replicas.pause(.milliseconds(hasLayout ? 2_000 : 100), hasWork: !hasLayout)
+        }
+    }
+
+    /// Tells the indexer which gateways there are. Returns false if that isn't known yet.
+    private static func place(
+        _ indexer: SearchIndexer, on node: NodeServer, _ settings: SettingsAnswer
+    ) async -> Bool {
+        let gateways = await node.indexingGateways()
+        guard let regions = node.regions, !gateways.all.isEmpty, !Task.isCancelled
+        else { return false }
+        let isOn = settings[.searchEnabled].flag == true
+        var layout = IndexLayout(
+            gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,
+            own: node.node, language: settings[.searchLanguage].text ?? "")
+        // The regions' rows change often, and the layout doesn't depend on them.
+        layout.regions = RegionTable(first: regions.first)
+        layout.gatewayRegions = gateways.regions
+        await indexer.follow(layout)
+        return true
     }
 }

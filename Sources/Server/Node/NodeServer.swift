@@ -4,6 +4,7 @@ package import Schema
 internal import Storage
 internal import Cluster
 package import Replication
+package import Supervisor
 internal import Synchronization
 package import Telemetry
 package import World
@@ -59,6 +60,7 @@ package final class NodeServer: Sendable {
     let folder: DataFolder
     package let replicas: Replicas
     package let storage: NodeStorage
+    package let supervisor: Supervisor
     private let maintenance: NodeMaintenance
     private let native: NativeService
     private let metrics: NodeMetrics
@@ -143,10 +145,12 @@ package final class NodeServer: Sendable {
         self.readiness = readiness
         let admission = try NodeCertificateIssuer(
             certificates, of: record.cluster, replicas, life: settings.certificateLife)
+        let supervisor = Self.supervisor(logger: log.logger(for: "reconciler"))
+        self.supervisor = supervisor
         let refusals = log.logger(for: "native")
         let storageLogger = log.logger(for: "storage")
         storage = try await NodeStorage.start(
-            folder, record, replicas, tls: nodeTLS, at: settings.storageListen,
+            folder, record, replicas, supervisor, tls: nodeTLS, at: settings.storageListen,
             edgeCache: settings.edgeCache?.open(for: folder), logger: storageLogger
         ) {
             refusals.info(
@@ -163,7 +167,7 @@ package final class NodeServer: Sendable {
             storage: storage, registry: registry,
             isReady: { readiness.obstacle == nil },
             look: { [folder, replicas, storage, node, served] in
-                await Self.look(node, readiness, replicas, storage, folder, served)
+                await Self.look(node, readiness, replicas, storage, supervisor, folder, served)
             })
         self.native = native
         nativeEndpoint = try native.listen(at: settings.adminListen, tls: nativeTLS, on: loop) {
@@ -177,7 +181,8 @@ package final class NodeServer: Sendable {
             folder, record, certificates, replicas,
             versions: settings.versions,
             in: NodeMaintenance.Environment(
-                admission: admission, storage: storage, readiness: readiness, loop: loop,
+                admission: admission, storage: storage, supervisor: supervisor,
+                readiness: readiness, loop: loop,
                 whenReady: whenReady,
                 recheckConnections: { await native.recheck() }, reload: reload,
                 whenRemoved: {
@@ -191,6 +196,23 @@ package final class NodeServer: Sendable {
         addresses = [nodeEndpoint, nativeEndpoint, storage.endpoint].map(settings.advertised)
         advertised = settings.advertised
         conversion = Self.finishConversion(of: folder, storage, log.logger(for: "encryption"))
+    }
+
+    private static func supervisor(logger: Logger) -> Supervisor {
+        Supervisor(
+            clock: SystemClock.shared, sleep: { try? await Task.sleep(for: $0) },
+            log: { loop in
+                let reason = loop.error ?? ""
+                if loop.isStuck {
+                    logger.warning(
+                        "background task keeps failing",
+                        ["task": .text(loop.name), "reason": .text(reason)])
+                } else {
+                    logger.info(
+                        "background task failed",
+                        ["task": .text(loop.name), "reason": .text(reason)])
+                }
+            })
     }
 
     /// Starts taking part in the cluster, and announces `endpoint` as the node's HTTP address.
@@ -235,26 +257,28 @@ package final class NodeServer: Sendable {
 
     /// Updates the gauges.
     package func refreshMetrics() async {
-        var snapshot = await Self.look(node, readiness, replicas, storage, folder, served)
+        var snapshot = await Self.look(
+            node, readiness, replicas, storage, supervisor, folder, served)
         snapshot.storage = await storage.report()
         metrics.levels.show(snapshot)
     }
 
     package func health() async -> Health {
-        Health(await Self.look(node, readiness, replicas, storage, folder, served))
+        Health(await Self.look(node, readiness, replicas, storage, supervisor, folder, served))
     }
 
     /// Runs on the shared thread pool, whichever executor the caller prefers, because it reads
     /// files.
     private static func look(
         _ node: UInt64, _ readiness: Readiness, _ replicas: Replicas, _ storage: NodeStorage,
-        _ folder: DataFolder, _ served: CertificateReport
+        _ supervisor: Supervisor, _ folder: DataFolder, _ served: CertificateReport
     ) async -> NodeMetricsSnapshot {
         await withTaskExecutorPreference(globalConcurrentExecutor) { @concurrent in
             var look = NodeMetricsSnapshot(node: node, obstacle: readiness.obstacle)
             look.host = await replicas.look { $0.statistics }
             look.tasks = await replicas.tasks.statistics
             look.loads = await replicas.look { replicas.client.loads(on: $0) }
+            look.loops = supervisor.records
             look.store = replicas.storeStatistics
             look.process = ProcessStatistics()
             look.room = DiskSpace(of: folder.path)

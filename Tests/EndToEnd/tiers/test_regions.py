@@ -308,6 +308,30 @@ def test_commands_say_which_regions_a_backup_leaves_out(cluster, tmp_path):
         assert backups["default"]["destination"] and backups["eu"]["state"] == "off"
 
 
+def test_a_region_that_is_down_holds_up_no_other_account(start_cluster):
+    cluster = start_cluster(3)
+    cluster.admin("region", "add", "eu", "--yes")
+    cluster.run("add", "4", **in_eu(cluster))
+    eventually(lambda: ask(cluster, "region", "list")[1]["state"] == "ready")
+    eva, anna = User("eva", **in_eu(cluster)), cluster.user("anna")
+    for user in eva, anna:
+        user.put("root", "a", b"a")
+
+    def has_quota(user):
+        return user.api("GET", "me")["quota"]["total"] == 5_000_000
+
+    def is_failing():
+        return any(re.search(r'background_failures{task="applying accounts to drives"} [1-9]', cluster.metrics(node))
+                   for node in (1, 2, 3))
+
+    cluster.run("kill", 4)
+    cluster.admin("settings", "set", "account.quota", "5000000")
+    eventually(lambda: has_quota(anna))
+    eventually(is_failing)
+    cluster.run("restart", 4)
+    eventually(lambda: has_quota(eva) and not is_failing())
+
+
 def test_account_numbers_survive_a_parser_with_floating_point(cluster):
     account = User("eva", **in_eu(cluster)).api("GET", "me")["user_id"]
     for words in ("user", "list"), ("user", "describe", "eva"), ("audit",):

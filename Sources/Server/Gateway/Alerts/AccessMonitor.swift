@@ -2,7 +2,7 @@ internal import Identity
 internal import Node
 internal import Platform
 internal import Schema
-internal import Telemetry
+internal import Supervisor
 internal import World
 
 /// Carries changes of accounts to the drives, on the node that leads the control group: security
@@ -15,13 +15,12 @@ struct AccessMonitor: Sendable {
 
     let node: NodeServer
     let authenticator: Authenticator
-    let logger: Logger
 
     /// Runs until it is cancelled. It reads only after the control group has changed.
     func run() async {
         var (seenIndex, changed, applied) = (nil, nil, nil) as (UInt64?, UInt64?, UInt64?)
-        var (hasNotices, secondPass, retry) = (false, nil as Instant?, SystemClock.shared.now())
-        repeat {
+        var (hasNotices, secondPass) = (false, nil as Instant?)
+        await node.supervisor.run("carrying changes of access", backoffMax: Self.retryDelay) {
             let found = await node.replicas.readIfControlChanged(since: &seenIndex) {
                 await node.alerts(after: .max)
             }
@@ -30,23 +29,17 @@ struct AccessMonitor: Sendable {
             }
             let now = SystemClock.shared.now()
             let isPassDue = changed != applied || secondPass.map { now >= $0 } == true
-            guard hasNotices || isPassDue, now >= retry, await node.leadsControlGroup else {
-                continue
+            guard hasNotices || isPassDue, await node.leadsControlGroup else { return }
+            let failure = await deliverNotices()
+            if isPassDue {
+                try await authenticator.updateDelegators()
+                secondPass = changed == applied ? nil : now + Self.secondPassDelay
+                applied = changed
             }
-            var failure = await deliverNotices()
-            do {
-                if isPassDue {
-                    try await authenticator.updateDelegators()
-                    secondPass = changed == applied ? nil : now + Self.secondPassDelay
-                    applied = changed
-                }
-            } catch { failure = error }
-            guard let failure else { continue }
-            retry = SystemClock.shared.now() + Self.retryDelay
-            logger.warning(
-                "changes of accounts have not reached all drives yet",
-                ["reason": .text("\(failure)")])
-        } while await node.replicas.pause(.milliseconds(500))
+            if let failure { throw failure }
+        } pause: {
+            await node.replicas.pause(.milliseconds(500))
+        }
     }
 
     /// Returns the last failure. A drive that fails doesn't hold up the others.

@@ -2,6 +2,7 @@ internal import Control
 internal import Identity
 internal import Node
 internal import Schema
+internal import Supervisor
 internal import Telemetry
 
 /// Shows security alerts in the metrics of every node. The control group's leader also logs them,
@@ -28,27 +29,26 @@ struct AlertMonitor: Sendable {
     /// Runs until it is cancelled. It reads only after the control group has changed.
     func run() async {
         var (delivered, seenIndex) = (0 as UInt64, nil as UInt64?)
-        repeat {
+        await node.supervisor.run("delivering security alerts") {
             let found = await node.replicas.readIfControlChanged(since: &seenIndex) {
                 await node.alerts(after: delivered)
             }
-            guard let found else { continue }
+            guard let found else { return }
             for row in found.alerts {
                 latest.child(row.alert.kind.name).set(Int(row.alert.time / 1_000_000_000))
             }
             delivered = found.log.delivered
             let pending = found.alerts.filter { $0.sequence > found.log.delivered }
-            guard !pending.isEmpty else { continue }
+            guard !pending.isEmpty else { return }
             seenIndex = nil  // Read again until they are delivered.
-            if await node.leadsControlGroup { await deliver(pending) }
-        } while await node.replicas.pause(.seconds(2))
+            if await node.leadsControlGroup { try await deliver(pending) }
+        } pause: {
+            await node.replicas.pause(.seconds(2))
+        }
     }
 
-    private func deliver(_ alerts: [AlertRow]) async {
-        do { try await authenticator.deliver(alerts) } catch {
-            return logger.warning(
-                "security alerts were not delivered yet", ["reason": .text("\(error)")])
-        }
+    private func deliver(_ alerts: [AlertRow]) async throws {
+        try await authenticator.deliver(alerts)
         for row in alerts {
             let alert = await authenticator.describe(row.alert)
             logger.info("security alert", ["kind": .text(alert.kind), "text": .text(alert.text)])

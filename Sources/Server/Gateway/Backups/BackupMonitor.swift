@@ -4,6 +4,7 @@ internal import Identity
 internal import Node
 internal import Platform
 internal import Schema
+internal import Supervisor
 internal import Telemetry
 internal import World
 
@@ -12,7 +13,6 @@ internal import World
 struct BackupMonitor: Sendable {
     private let node: NodeServer
     private let authenticator: Authenticator
-    private let logger: Logger
     private let states: [(state: BackupHealth.State, gauge: Gauge)]
     private let backedUp: Gauge
     private let verified: Gauge
@@ -21,12 +21,10 @@ struct BackupMonitor: Sendable {
     private static let reminderInterval = 86_400 * second
 
     init(
-        _ node: NodeServer, _ authenticator: Authenticator, _ registry: MetricsRegistry,
-        _ logger: Logger
+        _ node: NodeServer, _ authenticator: Authenticator, _ registry: MetricsRegistry
     ) {
         self.node = node
         self.authenticator = authenticator
-        self.logger = logger
         let family = registry.gauge(
             "cairn_backup_state", "1 for the state that scheduled backups are in.",
             labels: ["state"])
@@ -42,8 +40,8 @@ struct BackupMonitor: Sendable {
     /// Runs until it is cancelled.
     func run() async {
         var isScheduled = true
-        repeat {
-            guard let health = await node.backupHealth() else { continue }
+        await node.supervisor.run("watching backups") {
+            guard let health = await node.backupHealth() else { return }
             isScheduled = health.row.destination != nil
             for (state, gauge) in states { gauge.set(state == health.state ? 1 : 0) }
             let history = health.row.history
@@ -53,26 +51,24 @@ struct BackupMonitor: Sendable {
                 guard let schedule = await node.backupSchedule(of: region) else { continue }
                 if schedule.row.destination != nil { isScheduled = true }
                 if await node.health(of: schedule)?.needsOperator == true {
-                    await notify(last: schedule.row.notified, region)
+                    try await notify(last: schedule.row.notified, region)
                 }
             }
-        } while await node.replicas.pause(.seconds(2), hasWork: isScheduled)
+        } pause: {
+            await node.replicas.pause(.seconds(2), hasWork: isScheduled)
+        }
     }
 
     /// Notifies at most once a day.
-    private func notify(last: UInt64?, _ region: UInt32?) async {
+    private func notify(last: UInt64?, _ region: UInt32?) async throws {
         let now = BackupScheduler.now
         guard last.map({ max($0, now) - min($0, now) >= Self.reminderInterval }) ?? true,
             await node.leadsControlGroup
         else { return }
-        do {
-            // The time is stored first, so that a drive that fails can't cause a flood in others.
-            let note = ChangeBackupSchedule(
-                region: region, step: .alert(NoteBackupAlert(time: now)))
-            try await LocalControlClient(node.replicas).command(.changeBackupSchedule(note))
-            try await authenticator.reportOverdueBackups()
-        } catch {
-            logger.warning("administrators were not notified", ["reason": .text("\(error)")])
-        }
+        // The time is stored first, so that a drive that fails can't cause a flood in others.
+        let note = ChangeBackupSchedule(
+            region: region, step: .alert(NoteBackupAlert(time: now)))
+        try await LocalControlClient(node.replicas).command(.changeBackupSchedule(note))
+        try await authenticator.reportOverdueBackups()
     }
 }

@@ -7,6 +7,7 @@ internal import NativeClient
 internal import Node
 internal import Platform
 internal import Schema
+internal import Supervisor
 internal import Telemetry
 internal import World
 
@@ -49,7 +50,6 @@ actor BackupScheduler {
     private var yieldsUntil = ContinuousClock.now
     private var lanes:
         (backup: EventLoop, verification: EventLoop, repair: EventLoop, network: EventLoop)?
-    private var isStopped = false
 
     static var now: UInt64 { UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970) }
 
@@ -60,22 +60,13 @@ actor BackupScheduler {
     }
 
     func run() async {
-        var failedLast: String?
         var isScheduled = true
-        while !isStopped {
-            do {
-                if let schedule = await node.backupSchedule() {
-                    isScheduled = schedule.row.destination != nil
-                    if term == nil { try await takeLease(schedule) }
-                    if term != nil { try await advance(schedule) }
-                }
-                failedLast = nil
-            } catch {
-                if failedLast != "\(error)" {
-                    logger.info("lease not held", ["reason": .text("\(error)")])
-                }
-                failedLast = "\(error)"
-            }
+        await node.supervisor.run("scheduling backups", backoffMax: .milliseconds(100)) {
+            guard let schedule = await node.backupSchedule() else { return }
+            isScheduled = schedule.row.destination != nil
+            if term == nil { try await takeLease(schedule) }
+            if term != nil { try await advance(schedule) }
+        } pause: {
             await node.replicas.pause(
                 term == nil ? .seconds(1) : .milliseconds(250), hasWork: isScheduled || term != nil)
         }
@@ -89,7 +80,6 @@ actor BackupScheduler {
         while term != nil, ContinuousClock.now < deadline,
             (try? await Task.sleep(for: .milliseconds(20))) != nil
         {}
-        isStopped = true
     }
 
     // MARK: The lease

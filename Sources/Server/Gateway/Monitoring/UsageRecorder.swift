@@ -2,6 +2,7 @@ internal import Cluster
 internal import Files
 internal import Node
 internal import Schema
+internal import Supervisor
 internal import Telemetry
 
 /// Stores a gateway's download counts. On the control group's leader, it also measures the drives.
@@ -24,22 +25,22 @@ actor UsageRecorder {
         var last = ContinuousClock.now
         var (schedule, index) = (nil as ClusterUsageAnswer?, nil as UInt64?)
         var interval = Self.intervalMax
-        while await node.replicas.pause(.seconds(2), hasWork: interval < Self.intervalMax) {
+        await node.supervisor.run("recording usage", backoffMax: Self.intervalMax) {
             let latest = await node.replicas.readIfControlChanged(since: &index) {
                 await node.usageSchedule()
             }
             schedule = latest ?? schedule
-            guard let schedule else { continue }
+            guard let schedule else { return }
             interval = min(.nanoseconds(schedule.interval), Self.intervalMax)
-            guard ContinuousClock.now - last >= interval else { continue }
+            guard ContinuousClock.now - last >= interval else { return }
             await storeDownloads()
             if await node.leadsControlGroup, await node.replicas.client.timeAgreed() >= schedule.due
             {
-                do { try await node.measureUsage() } catch {
-                    logger.warning("usage was not measured", ["reason": .text("\(error)")])
-                }
+                try await node.measureUsage()
             }
             last = .now
+        } pause: {
+            await node.replicas.pause(.seconds(2), hasWork: interval < Self.intervalMax)
         }
     }
 

@@ -3,7 +3,9 @@ internal import Control
 internal import Platform
 internal import Raft
 internal import Replication
+internal import Requests
 internal import Schema
+internal import Supervisor
 internal import World
 
 /// Applies accounts' quotas to their drives, and deletes the drives of deleted accounts. Runs on
@@ -14,6 +16,8 @@ internal import World
 ///    audit log is only delayed.
 /// 3. A team's drive is created, closed and reopened here too, in case a gateway has failed to.
 ///    Only an administrator opens a drive that a restore has blocked.
+/// 4. An account that fails is tried again, and holds up no other. A shard that doesn't answer is
+///    waited for once in a pass.
 actor AccountDriveReconciler {
     private static let interval = Duration.seconds(2)
     private static let intervalOfAll = Duration.seconds(3_600)
@@ -26,6 +30,11 @@ actor AccountDriveReconciler {
     private var checkedIndex: UInt64?
     /// The cluster's times for the trash and old versions, as of the last check of all accounts.
     private var retentionTimes = DrivePolicy()
+    private var unsettled: Set<UInt64> = []
+    /// The shards that haven't answered in this pass.
+    private var silentShards: Set<UInt64> = []
+    private var slots = SlotMap.initial
+    private var failure: (any Error)?
     private var clockOffset: UInt64 = 0
     private var lastFullCheck = SystemClock.shared.now()
 
@@ -34,15 +43,11 @@ actor AccountDriveReconciler {
         control = LocalControlClient(replicas)
     }
 
-    func run() async {
-        while !Task.isCancelled {
+    func run(under supervisor: Supervisor) async {
+        await supervisor.run("applying accounts to drives") {
+            if await isLeading { try await lookIfChanged() } else { (seen, unsettled) = (nil, []) }
+        } pause: {
             try? await Task.sleep(for: Self.interval)
-            if await isLeading {
-                // If a shard has no leader, the next pass retries.
-                try? await lookIfChanged()
-            } else {
-                seen = nil
-            }
         }
     }
 
@@ -65,7 +70,13 @@ actor AccountDriveReconciler {
         let index = await replicas.controlIndex
         guard seen == nil || index != checkedIndex || now - lastFullCheck >= Self.intervalOfAll
         else { return }
+        if case .slots(let table) = try await control.ask(.slots(SlotsQuery())) {
+            slots.take(table)
+        }
+        (silentShards, failure, checkedIndex) = ([], nil, nil)
         try await look()
+        await settleUnsettled()
+        if let failure { throw failure }
         checkedIndex = index
     }
 
@@ -95,15 +106,45 @@ actor AccountDriveReconciler {
             .holdAdded, .holdReleased, .deletedDataPurged, .accountErased,
         ]
         let accounts = changes.filter { kinds.contains($0.row.kind) }
-        for account in Set(accounts.compactMap(\.row.subject)).sorted() {
-            guard
-                case .account(let found) = try await control.ask(
-                    .account(AccountQuery(account: account)))
-            else { continue }
-            try await settle(found.account, found.byteCountMax)
-            try await retention.settle(found.account, found.byteCountMax, found.rewindTime)
-        }
+        unsettled.formUnion(accounts.compactMap(\.row.subject))
         self.seen = latest.sequence
+    }
+
+    private func settleUnsettled() async {
+        for account in unsettled.sorted() {
+            await attempt(account) {
+                guard
+                    case .account(let found) = try await control.ask(
+                        .account(AccountQuery(account: account)))
+                else { return }
+                try await settle(found.account, found.byteCountMax)
+                try await retention.settle(found.account, found.byteCountMax, found.rewindTime)
+            }
+        }
+    }
+
+    private func shard(of account: UInt64) -> UInt64 {
+        slots.shard(of: SharedWithMeDrives.drive(ofAccount: account))
+    }
+
+    /// Invariant 4: the account stays unsettled unless `body` succeeds.
+    private func attempt(_ account: UInt64, _ body: () async throws -> Void) async {
+        unsettled.insert(account)
+        guard !silentShards.contains(shard(of: account)) else { return }
+        do {
+            try await body()
+            unsettled.remove(account)
+        } catch {
+            failure = failure ?? AccountFailure(account: account, cause: error)
+        }
+    }
+
+    private struct AccountFailure: Error, CustomStringConvertible {
+        let account: UInt64
+        let cause: any Error
+        var description: String {
+            "account \(account): \((cause as? Schema.Failure)?.message ?? "\(cause)")"
+        }
     }
 
     private func audit(before: UInt64?) async throws -> [AuditRowInfo] {
@@ -125,8 +166,10 @@ actor AccountDriveReconciler {
             let query = AccountsQuery(after: last, countMax: 100)
             guard case .accounts(let page) = try await control.ask(.accounts(query)) else { return }
             for item in page.accounts {
-                try await settle(item, item.row.byteCountMax ?? quota)
-                try await retention.settle(item, item.row.byteCountMax ?? quota, rewindTime)
+                await attempt(item.account) {
+                    try await settle(item, item.row.byteCountMax ?? quota)
+                    try await retention.settle(item, item.row.byteCountMax ?? quota, rewindTime)
+                }
             }
             last = page.accounts.last?.account ?? last
             guard page.hasMore else { return }
@@ -161,9 +204,12 @@ actor AccountDriveReconciler {
     private func settle(_ account: AccountInfo, _ byteCountMax: UInt64) async throws {
         let drive = SharedWithMeDrives.drive(ofAccount: account.account)
         let deadline = now + .seconds(10)
+        // The shard counts as silent unless it answers.
+        silentShards.insert(shard(of: account.account))
         let answer = try await replicas.client.query(
             drive: drive, by: Actor(user: account.account), .driveStat(DriveStatQuery()),
             until: deadline)
+        silentShards.remove(shard(of: account.account))
         if account.row.team != nil { try await settleTeam(account, byteCountMax, answer) }
         // The query is refused if the drive doesn't exist yet, or was deleted.
         guard case .driveStat(let found) = answer else { return }

@@ -4,6 +4,7 @@ internal import Platform
 internal import Raft
 package import Replication
 internal import Schema
+internal import Supervisor
 package import World
 
 /// The periodic tasks of a node's process. They track the peers' addresses, renew the certificate,
@@ -15,6 +16,7 @@ package actor NodeMaintenance {
     package struct Environment: Sendable {
         var admission: NodeCertificateIssuer
         var storage: NodeStorage
+        var supervisor: Supervisor
         var readiness: Readiness
         var loop: EventLoop
         /// Called each time the node becomes ready.
@@ -95,12 +97,13 @@ package actor NodeMaintenance {
             // which may take long while this node is cut off.
             async let isWatched: Void = self.watchReadiness()
             async let isAsked: Void = self.watchForRemoval()
-            async let areDrivesSettled: Void = AccountDriveReconciler(self.replicas).run()
+            let supervisor = self.environment.supervisor
+            async let areDrivesSettled: Void = AccountDriveReconciler(self.replicas).run(
+                under: supervisor)
             async let isSpaceWatched: Void = RetentionReconciler(replicas: self.replicas)
-                .watchSpace(of: self.environment.storage)
-            async let areLossesReported: Void = LossNotifier(
-                replicas: self.replicas, warn: self.environment.warn
-            ).watch(self.environment.storage)
+                .watchSpace(of: self.environment.storage, under: supervisor)
+            async let areLossesReported: Void = LossNotifier(replicas: self.replicas)
+                .watch(self.environment.storage, under: supervisor)
             await self.work()
             await isWatched
             await isAsked
@@ -123,20 +126,15 @@ package actor NodeMaintenance {
     }
 
     private func work() async {
-        var failedLast: [Int: String] = [:]
-        while !Task.isCancelled {
+        // The backoff is short, because the node becomes ready only after a successful round.
+        await environment.supervisor.run("membership", backoffMax: .milliseconds(100)) {
             // Renew the certificate first: the other jobs fail with an expired one.
-            let duties = [checkCertificate, reconcile, followFromOutside]
-            for (place, duty) in duties.enumerated() where !record.isRemoved {
-                do {
-                    try await duty()
-                    failedLast[place] = nil
-                } catch {
-                    // Usually a leader is missing for a moment. Log each error only once.
-                    if failedLast[place] != "\(error)" { environment.note("\(error)") }
-                    failedLast[place] = "\(error)"
-                }
+            var failure: (any Error)?
+            for duty in [checkCertificate, reconcile, followFromOutside] where !record.isRemoved {
+                do { try await duty() } catch { failure = failure ?? error }
             }
+            if let failure { throw failure }
+        } pause: {
             await replicas.pacer.pause()
         }
     }
@@ -241,7 +239,7 @@ package actor NodeMaintenance {
 
     /// A drained node leaves the control group, and may miss the placement that releases its chunks,
     /// or a later one. So it asks other nodes until it has handed off its last chunk.
-    private func followFromOutside() async {
+    private func followFromOutside() async throws {
         let isLed = await replicas.look {
             $0.status(of: StateMachineFactory.control)?.leader != nil
         }
@@ -251,12 +249,11 @@ package actor NodeMaintenance {
         defer { outsideDue = now + Self.doubt }
         if isDrained, await environment.storage.report().chunkCount == 0 { return }
         let remote = RemoteControlClient(replicas: replicas)
-        // Without a quorum nobody answers, which `QuorumMonitor` reports.
-        guard let nodes = try? await remote.nodes() else { return }
+        let nodes = try await remote.nodes()
         isDrained = nodes.contains { $0.node == record.node.rawValue && $0.row.state == .drained }
         guard isDrained else { return }
-        await environment.storage.renewStorageLease(asking: remote)
-        try? await environment.storage.follow(nodes, asking: remote)
+        try await environment.storage.renewStorageLease(asking: remote)
+        try await environment.storage.follow(nodes, asking: remote)
     }
 
     /// Forgets the node's former incarnations (the identities of its missing disks) once each of

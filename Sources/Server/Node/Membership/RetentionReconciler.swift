@@ -3,6 +3,7 @@ internal import Control
 internal import Platform
 internal import Replication
 internal import Schema
+internal import Supervisor
 internal import World
 
 /// Tells drives about `rewind.time`, legal holds, purges, erased accounts and full disks.
@@ -61,13 +62,14 @@ struct RetentionReconciler {
 
     /// Shortens the retention of all drives while this node's disk is nearly full. It takes two
     /// measurements in a row, so that a passing shortage drops nothing.
-    func watchSpace(of storage: NodeStorage) async {
+    func watchSpace(of storage: NodeStorage, under supervisor: Supervisor) async {
         var previous = 1.0
-        while await replicas.pause(Self.spaceInterval, hasWork: previous < 1) {
+        await supervisor.run("freeing space") {
             let share = await storage.report().retainedShare
-            // If a shard has no leader, the next pass retries.
-            if max(share, previous) < 1 { try? await evict(keeping: max(share, previous)) }
-            previous = share
+            defer { previous = share }
+            if max(share, previous) < 1 { try await evict(keeping: max(share, previous)) }
+        } pause: {
+            await replicas.pause(Self.spaceInterval, hasWork: previous < 1)
         }
     }
 

@@ -5,6 +5,7 @@ internal import Platform
 internal import Raft
 internal import Storage
 internal import Schema
+internal import Supervisor
 internal import World
 
 /// The health of each part of a node, with human-readable descriptions.
@@ -44,7 +45,7 @@ package struct Health: Sendable {
 
     package static let parts = [
         "replicas", "journal", "state", "disk", "links", "clock", "certificate", "memory",
-        "search",
+        "search", "background",
     ]
 
     package let node: UInt64
@@ -68,6 +69,15 @@ package struct Health: Sendable {
         checkGroups(look)
         checkDisk(look)
         checkConnections(look)
+        // The tasks need the control group, so a missing leader explains their failures.
+        if look.obstacle == nil {
+            for loop in look.loops where loop.isStuck {
+                add(
+                    "background", .warning,
+                    "the task \"\(loop.name)\" has failed \(loop.failureCount) times in a row, and is "
+                        + "tried again: \(loop.error ?? "")")
+            }
+        }
         if let problem = look.searchProblem { add("search", .warning, problem) }
         if look.host.isClockOff {
             add(

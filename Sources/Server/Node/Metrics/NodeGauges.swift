@@ -5,6 +5,7 @@ package import Cluster
 package import Replication
 package import Schema
 internal import Storage
+internal import Supervisor
 internal import Telemetry
 internal import World
 
@@ -15,6 +16,7 @@ package struct NodeMetricsSnapshot: Sendable {
     package var obstacle: String?
     package var host = HostStatistics()
     package var tasks = ClusterBackgroundTasks.Statistics()
+    var loops: [Supervisor.Record] = []
     package var loads: [ShardLoad] = []
     /// The store's statistics, under RocksDB's names.
     package var store: [String: Double] = [:]
@@ -139,6 +141,18 @@ struct GaugeList {
         }
         gauge("cairn_tasks_waiting", "Pending requests of background tasks.") {
             $0.tasks.pendingCount
+        }
+        gauges(
+            "cairn_background_failures", "Failures of a background task since its last success.",
+            by: "task"
+        ) { $0.loops.map { ($0.name, $0.failureCount) } }
+        gauges(
+            "cairn_background_last_success_timestamp_seconds",
+            "When a background task last succeeded; 0 if never.", by: "task"
+        ) {
+            $0.loops.map {
+                ($0.name, Int(($0.lastSuccess?.nanosecondsSince1970 ?? 0) / 1_000_000_000))
+            }
         }
         gauge("cairn_requests_waiting", "Pending commands and reads.") {
             $0.host.waitingCount

@@ -189,9 +189,9 @@ package final class Replicas: Sendable {
     /// A node without a replica of the control group always reads.
     package func readIfControlChanged<Value>(
         since seen: inout UInt64?, _ read: () async throws -> Value?
-    ) async -> Value? {
+    ) async rethrows -> Value? {
         let index = await controlIndex
-        guard index == nil || index != seen, let value = try? await read() else { return nil }
+        guard index == nil || index != seen, let value = try await read() else { return nil }
         seen = index
         return value
     }

@@ -5,6 +5,7 @@ internal import Drive
 internal import Platform
 internal import Schema
 internal import Storage
+internal import Supervisor
 internal import World
 
 /// Tells the owners of files about the chunks that this node has found lost.
@@ -14,26 +15,20 @@ struct LossNotifier {
     private static let retryTimeMax = Duration.seconds(600)
 
     let replicas: Replicas
-    let warn: @Sendable (String) -> Void
 
-    func watch(_ storage: NodeStorage) async {
+    func watch(_ storage: NodeStorage, under supervisor: Supervisor) async {
         var (previous, reported) = (Set<String>(), Set<String>())
-        var pause = Self.interval
-        while await replicas.pause(pause, hasWork: true) {
+        await supervisor.run("notifying owners of lost files", backoffMax: Self.retryTimeMax) {
             let lost = Set(await storage.report().lost)
             let lasting = lost.intersection(previous)
             previous = lost
             reported.formIntersection(lost)
-            do {
-                if !lasting.isSubset(of: reported) {
-                    try await report(lasting.sorted().compactMap { Digest(hex: $0) }, of: storage)
-                }
-                (reported, pause) = (lasting, Self.interval)
-            } catch {
-                // Status reports the loss meanwhile.
-                warn("not all owners of lost files are notified yet: \(error)")
-                pause = min(pause * 2, Self.retryTimeMax)
+            if !lasting.isSubset(of: reported) {
+                try await report(lasting.sorted().compactMap { Digest(hex: $0) }, of: storage)
             }
+            reported = lasting
+        } pause: {
+            await replicas.pause(Self.interval, hasWork: true)
         }
     }
 

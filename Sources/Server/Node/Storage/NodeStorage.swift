@@ -9,6 +9,7 @@ internal import Raft
 internal import Replication
 package import Schema
 package import Storage
+internal import Supervisor
 internal import Synchronization
 internal import Telemetry
 package import World
@@ -28,6 +29,7 @@ package final class NodeStorage: Sendable {
     /// The public keys of the cluster's nodes. No other peer may request chunks.
     private let members: MemberPublicKeys
     let searchIndexes = Mutex<SearchIndexAccess?>(nil)
+    private let renewing = Mutex<Task<Void, Never>?>(nil)
     private let coldStores = ColdStores()
     private let knownFailedDisks = Mutex<Set<UInt64>>([])
 
@@ -49,7 +51,8 @@ package final class NodeStorage: Sendable {
     private static let byteCountMaxForMaintenance = 32 << 20
 
     static func start(
-        _ folder: DataFolder, _ record: NodeRecord, _ replicas: Replicas, tls: TLS,
+        _ folder: DataFolder, _ record: NodeRecord, _ replicas: Replicas, _ supervisor: Supervisor,
+        tls: TLS,
         at endpoint: Endpoint, edgeCache: EdgeCache?, logger: Logger,
         refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) async throws -> NodeStorage {
@@ -126,15 +129,16 @@ package final class NodeStorage: Sendable {
         await disk.serve(until: clock.now())
         Task { await maintenance.run() }
         let pools = [disk.pool, maintenanceClient.pool, maintenanceClient.downloadPool]
-        Task { [weak storage] in
+        let renewing = Task {
             var renewal: (index: UInt64?, due: Instant)?
-            while let storage, !Task.isCancelled {
+            await supervisor.run("storage lease") {
                 let index = await replicas.controlIndex
-                if index == nil
-                    || renewal.map({ $0.index != index || $0.due <= clock.now() }) ?? true
-                {
-                    renewal = await storage.renewStorageLease(asking: control).map { (index, $0) }
+                if let renewal, index != nil, renewal.index == index, clock.now() < renewal.due {
+                    return
                 }
+                renewal = nil
+                renewal = (index, try await storage.renewStorageLease(asking: control))
+            } pause: {
                 for client in regions.all { await storage.findFailedDisks(client) }
                 for pool in pools + regions.all.flatMap({ [$0.pool, $0.downloadPool] }) {
                     pool.releaseUnused()
@@ -143,6 +147,7 @@ package final class NodeStorage: Sendable {
                 try? await Task.sleep(for: .seconds(5))
             }
         }
+        storage.renewing.withLock { $0 = renewing }
         return storage
     }
 
@@ -150,12 +155,12 @@ package final class NodeStorage: Sendable {
     /// considers lost isn't consulted when its chunks are deleted or moved, so it has to stop
     /// acknowledging well before that.
     ///
-    /// Returns when to renew the lease if the settings stay the same, or nil after a failure.
+    /// Returns when to renew the lease if the settings stay the same.
     @discardableResult
-    func renewStorageLease(asking source: some ControlClient) async -> Instant? {
+    func renewStorageLease(asking source: some ControlClient) async throws -> Instant {
         let began = SystemClock.shared.now()
-        guard case .settings(let values)? = try? await source.ask(.settings(SettingsQuery()))
-        else { return nil }
+        guard case .settings(let values) = try await source.ask(.settings(SettingsQuery()))
+        else { throw ControlError(code: .malformed) }
         let lostTime = Duration.nanoseconds(Int64(clamping: values[.nodeLostTime].number ?? 0))
         await disk.serve(until: began + lostTime * 2 / 3)
         await maintenance.change { settings in
@@ -225,7 +230,7 @@ package final class NodeStorage: Sendable {
         case .tierRound:
             return {
                 // The renewal reads the settings, which may have changed a moment ago.
-                await self.renewStorageLease(asking: self.control)
+                _ = try? await self.renewStorageLease(asking: self.control)
                 await self.maintenance.requestTierRound()
             }
         default: return nil
@@ -236,6 +241,7 @@ package final class NodeStorage: Sendable {
     package func report() async -> StorageReport { await maintenance.report() }
 
     func stop() async {
+        renewing.withLock { $0.take() }?.cancel()
         await maintenance.end()
         await disk.stopListening()
         // The checkpoint only shortens the next start, so a disk gets a fifth of its usual time.
