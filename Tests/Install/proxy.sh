@@ -23,7 +23,7 @@ for problem in X-Forwarded-For WebSockets client_max_body_size; do says "proxy +
 cairn admin settings set cluster.url https://127.0.0.1:8003
 says 'address +PROBLEM .*not from this cluster' cairn admin doctor
 cairn admin settings set cluster.url https://127.0.0.1:8002
-eval "$(cairn admin doctor | grep -o 'cairn admin settings set cluster.trusted-proxies [0-9.]*' || echo false)"
+eval "$({ cairn admin doctor || true; } | grep -o 'cairn admin settings set cluster.trusted-proxies [0-9.]*' || echo false)"
 eventually 20 says 'proxy +ok' cairn admin doctor
 passed "doctor names each mistake, and its cure for client addresses works"
 
