@@ -310,6 +310,7 @@ def test_commands_say_which_regions_a_backup_leaves_out(cluster, tmp_path):
 
 def test_a_region_that_is_down_holds_up_no_other_account(start_cluster):
     cluster = start_cluster(3)
+    cluster.admin("settings", "set", "shard.settle-time", "1s")
     cluster.admin("region", "add", "eu", "--yes")
     cluster.run("add", "4", **in_eu(cluster))
     eventually(lambda: ask(cluster, "region", "list")[1]["state"] == "ready")
