@@ -308,13 +308,13 @@ def test_commands_say_which_regions_a_backup_leaves_out(cluster, tmp_path):
         assert backups["default"]["destination"] and backups["eu"]["state"] == "off"
 
 
-def test_a_region_that_is_down_holds_up_no_other_account(start_cluster):
-    cluster = start_cluster(3)
-    cluster.admin("settings", "set", "shard.settle-time", "1s")
-    cluster.admin("region", "add", "eu", "--yes")
-    cluster.run("add", "4", **in_eu(cluster))
-    eventually(lambda: ask(cluster, "region", "list")[1]["state"] == "ready")
-    eva, anna = User("eva", **in_eu(cluster)), cluster.user("anna")
+def test_a_region_that_is_down_holds_up_no_other_account(cluster):
+    # Accounts are settled in the order of their numbers, and the newer region has the lower ones.
+    in_us = cluster.variables | {"LOCAL_REGION": "us"}
+    cluster.admin("region", "add", "us", "--yes")
+    cluster.run("add", "3", **in_us)
+    eventually(lambda: ask(cluster, "region", "list")[2]["state"] == "ready")
+    eva, anna = User("eva", **in_us), User("anna", **in_eu(cluster))
     for user in eva, anna:
         user.put("root", "a", b"a")
 
@@ -323,13 +323,13 @@ def test_a_region_that_is_down_holds_up_no_other_account(start_cluster):
 
     def is_failing():
         return any(re.search(r'background_failures{task="applying accounts to drives"} [1-9]', cluster.metrics(node))
-                   for node in (1, 2, 3))
+                   for node in (1, 2))
 
-    cluster.run("kill", 4)
+    cluster.run("kill", 3)
     cluster.admin("settings", "set", "account.quota", "5000000")
     eventually(lambda: has_quota(anna))
     eventually(is_failing)
-    cluster.run("restart", 4)
+    cluster.run("restart", 3)
     eventually(lambda: has_quota(eva) and not is_failing())
 
 
