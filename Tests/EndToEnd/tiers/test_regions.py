@@ -309,13 +309,13 @@ def test_commands_say_which_regions_a_backup_leaves_out(cluster, tmp_path):
 
 
 def test_a_region_that_is_down_holds_up_no_other_account(cluster):
-    # Accounts are settled in the order of their numbers, and the newer region has the lower ones.
+    # Accounts are settled in the order of their numbers, which begin with their region's.
     in_us = cluster.variables | {"LOCAL_REGION": "us"}
     cluster.admin("region", "add", "us", "--yes")
     cluster.run("add", "3", **in_us)
     eventually(lambda: ask(cluster, "region", "list")[2]["state"] == "ready")
-    eva, anna = User("eva", **in_us), User("anna", **in_eu(cluster))
-    for user in eva, anna:
+    eva, uma = User("eva", **in_eu(cluster)), User("uma", **in_us)
+    for user in eva, uma:
         user.put("root", "a", b"a")
 
     def has_quota(user):
@@ -323,13 +323,13 @@ def test_a_region_that_is_down_holds_up_no_other_account(cluster):
 
     def is_failing():
         return any(re.search(r'background_failures{task="applying accounts to drives"} [1-9]', cluster.metrics(node))
-                   for node in (1, 2))
+                   for node in (1, 3))
 
-    cluster.run("kill", 3)
+    cluster.run("kill", 2)
     cluster.admin("settings", "set", "account.quota", "5000000")
-    eventually(lambda: has_quota(anna))
+    eventually(lambda: has_quota(uma))
     eventually(is_failing)
-    cluster.run("restart", 3)
+    cluster.run("restart", 2)
     eventually(lambda: has_quota(eva) and not is_failing())
 
 
