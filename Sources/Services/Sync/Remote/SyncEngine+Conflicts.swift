@@ -80,7 +80,13 @@ extension SyncEngine {
             return false
         }
         return rewind.lastSaved != .zero && version.saved <= rewind.lastSaved
-            && !rewind.outdatedPaths.contains(path)
+            && !rewind.outdatedPaths.contains(path) && rewind.outdatedIDs?.contains(id) != true
+    }
+
+    /// Call it before planning. After a rewind, ids are known only once the server has been listed.
+    func identifyOutdatedFiles() {
+        guard let rewind = saved.rewind, rewind.outdatedIDs == nil else { return }
+        saved.rewind?.outdatedIDs = rewind.outdatedPaths.compactMap { find($0, on: .remote) }
     }
 
     /// The file with the later modification time keeps the name and the id.

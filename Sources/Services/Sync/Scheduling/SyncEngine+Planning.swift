@@ -63,6 +63,7 @@ extension SyncEngine {
 
     /// Plans one batch and carries it out. Returns false if there is a stop.
     func planAndExecute() async throws -> Bool {
+        identifyOutdatedFiles()
         guard try await holdRemovedFiles() else { return true }
         try makeWayForRemoteItems()
         matchByContent()

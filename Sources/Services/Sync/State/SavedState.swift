@@ -21,6 +21,8 @@ struct SavedState: Equatable {
         var outdatedPaths: [String]
         /// The local files with unsynced changes, which mustn't be taken for old versions.
         var editedPaths: [String]
+        /// The items at `outdatedPaths`, which may move. Nil until the server has been listed.
+        var outdatedIDs: [SyncID]?
     }
 
     struct Deletions: Equatable {
@@ -135,13 +137,15 @@ extension SavedState.Exclusion: StateValue {
 extension SavedState.Rewind: StateValue {
     init(from reader: inout StateReader) throws {
         try self.init(
-            lastSaved: reader.take(), outdatedPaths: reader.take(), editedPaths: reader.take())
+            lastSaved: reader.take(), outdatedPaths: reader.take(), editedPaths: reader.take(),
+            outdatedIDs: reader.take())
     }
 
     func write(to writer: inout StateWriter) {
         writer.put(lastSaved)
         writer.put(outdatedPaths)
         writer.put(editedPaths)
+        writer.put(outdatedIDs)
     }
 }
 

@@ -120,4 +120,21 @@ import World
             story.converge(to: ["f": "old"])
         }
     }
+
+    @Test func aConflictOutlastsARewindAndAMove() throws {
+        let story = Story(["f": "old"])
+        let file = try #require(story.server.id(at: "f"))
+        story.a.user.write("f", "theirs")
+        story.sync(story.a)
+        story.b.user.write("f", "mine")
+        story.before("commit", on: story.b) {
+            story.server.rewind(to: story.server.state)
+            story.before("commit", on: story.b) {
+                story.server.move(file, into: ModelServer.root, as: "g")
+            }
+        }
+        story.run(story.b)
+        story.converge()
+        story.expect(story.server.snapshot.tree.values.sorted(), ["mine", "theirs"])
+    }
 }
