@@ -33,12 +33,22 @@ import World
         story.expect(story.settle(story.b)?.problems.count, keepsBoth ? 2 : 1)
     }
 
-    @Test(arguments: [true, false])
-    func aFolderThatReusesAnInodeIsWatched(hasBirthTimes: Bool) {
-        let story = Story(["d/": ""]) {
-            $0.disk.traits.hasBirthTimes = hasBirthTimes
-            $0.disk.traits.timestampStep = .seconds(8)
+    @Test func aFolderThatIsReplacedWithinOneTickIsWatched() {
+        let story = Story { $0.disk.traits.timestampStep = .seconds(2) }
+        story.watch(story.a)
+        story.a.user.makeFolder("d")
+        story.before("list d", on: story.a) {
+            story.a.user.delete("d")
+            story.a.user.makeFolder("d")
         }
+        story.wait(3)
+        story.a.user.write("d/f", "f")
+        story.wait(10)
+        story.expect(story.server.snapshot.tree, ["d/f": "f"])
+    }
+
+    @Test func aFolderThatReusesAnInodeIsWatched() {
+        let story = Story(["d/": ""]) { $0.disk.traits.hasBirthTimes = false }
         story.watch(story.a)
         story.a.user.delete("d")
         story.a.user.write("d/f", "f")
@@ -126,15 +136,18 @@ import World
         let file = try #require(story.server.id(at: "f"))
         story.a.user.write("f", "theirs")
         story.sync(story.a)
+        story.wait(5)
         story.b.user.write("f", "mine")
-        story.before("commit", on: story.b) {
-            story.server.rewind(to: story.server.state)
+        story.before("commit", on: story.b) { story.b.kill() }
+        story.run(story.b)
+        story.server.rewind(to: story.server.state)
+        story.before("tree", on: story.b) {
             story.before("commit", on: story.b) {
                 story.server.move(file, into: ModelServer.root, as: "g")
             }
         }
         story.run(story.b)
-        story.converge()
         story.expect(story.server.snapshot.tree.values.sorted(), ["mine", "theirs"])
+        story.converge()
     }
 }
