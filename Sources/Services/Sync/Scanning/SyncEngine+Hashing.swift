@@ -225,8 +225,17 @@ extension SyncEngine {
     private func recordHash(
         _ content: SyncItem.Content, _ status: LocalStatus, isRacy: Bool, hasWriter: Bool = false
     ) {
-        for id in trees.ids(with: status.identity) {
+        let ids = trees.ids(with: status.identity)
+        for id in ids {
             guard var local = trees[id].local, local.item.kind == status.kind else { continue }
+            // What looks like a hard link may have been deleted since the scan, and its inode reused.
+            if ids.count > 1,
+                local.item.content != .unhashed(byteCount: local.item.content.byteCount),
+                path(of: id).flatMap({ try? folder.status(of: $0) })?.identity != status.identity
+            {
+                markDirty(local.item.place.parent)
+                continue
+            }
             // Not every file system can set the time of a symbolic link.
             if status.kind == .file || local.item.content != content {
                 local.item.modified = status.modified
