@@ -99,9 +99,10 @@ extension SyncEngine {
 
     /// Commits everything that has changed in memory.
     func save(isDurable: Bool = false) throws {
-        let ids = storage.unsavedIDs + trees.takeUnsaved()
-        storage.unsavedIDs = []
-        guard !isReadOnly else { return }
+        // The ids stay until they are stored. A later save would otherwise store the cursor alone.
+        storage.unsavedIDs += trees.takeUnsaved()
+        let ids = storage.unsavedIDs
+        guard !isReadOnly else { return storage.unsavedIDs = [] }
         guard !ids.isEmpty || !storage.writes.isEmpty || saved != storage.stored else { return }
         if storage.advancesPass { try advanceMarker() }
 
@@ -121,6 +122,7 @@ extension SyncEngine {
         if saved != storage.stored { writes.append(row(saved)) }
         try store.commit(writes, isDurable: isDurable || storage.advancesPass)
         storage.stored = saved
+        storage.unsavedIDs = []
         storage.writes = []
         storage.advancesPass = false
         guard onDemandFolder != nil else { return }
