@@ -238,7 +238,7 @@ package actor NodeMaintenance {
     }
 
     /// A drained node leaves the control group, and may miss the placement that releases its chunks,
-    /// or a later one. So it asks other nodes until it has handed off its last chunk.
+    /// or a later one. While it has chunks, it reads the placement from other nodes.
     private func followFromOutside() async throws {
         let isLed = await replicas.look {
             $0.status(of: StateMachineFactory.control)?.leader != nil

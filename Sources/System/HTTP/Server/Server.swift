@@ -96,7 +96,7 @@ package import World
         precondition(settings.byteRateMin > 0 && settings.webSocket.byteCountMessageMax >= 125)
         (listener, self.endpoint) = try listen(at: endpoint, sharesPort: settings.sharesPort)
         if settings.certificate != nil {
-            // Accept a connection only once it has sent bytes, so that `answerIfPlain` can see them.
+            // `answerIfPlain` needs the first bytes, so the kernel holds a connection until they arrive.
             var seconds: Int32 = 1
             unsafe setsockopt(listener, Int32(IPPROTO_TCP), TCP_DEFER_ACCEPT, &seconds, 4)
         }
