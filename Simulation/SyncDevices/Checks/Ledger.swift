@@ -64,7 +64,9 @@ struct Ledger {
 
 /// A short form of a content for a run's history. It leaves out the filler of generated files.
 func summary(of bytes: [UInt8]) -> String {
-    let lines = Ledger.lines(of: bytes).filter { $0.first != UInt8(ascii: ".") }.prefix(12)
+    let all = Ledger.lines(of: bytes)
+    let written = all.filter { $0.first != UInt8(ascii: ".") }
+    let lines = (written.isEmpty ? all : written).prefix(12)
         .map { String(decoding: $0.prefix(24).map { $0 < 32 ? 94 : $0 }, as: UTF8.self) }
     return "[\(lines.joined(separator: " "))]"
 }

@@ -13,6 +13,8 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     private let server: ModelServer
     private let device: Device
     private(set) var interruptionCount = 0
+    /// The device's files when the last listing began, which is just after a scan.
+    private var scanned = FolderSnapshot()
 
     init(to server: ModelServer, from device: Device) {
         self.server = server
@@ -20,7 +22,8 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     }
 
     func tree(below folder: SyncID, page: String?) async throws -> TreePage {
-        try await send { try $0.tree(below: folder, page: page) }
+        if page == nil { scanned = device.snapshot }
+        return try await send { try $0.tree(below: folder, page: page) }
     }
 
     func changes(since cursor: String, wait: Duration) async throws -> ChangePage {
@@ -46,9 +49,9 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     }
 
     func deletedFiles() async throws -> [DeletedFile] {
-        // A user may edit a lookalike while the request is under way.
-        try await send { [device, before = device.snapshot] server in
-            if [before, device.snapshot].contains(where: server.hasLookalike) {
+        // A user may edit a lookalike between the scan and the answer.
+        try await send { [device, before = [scanned, device.snapshot]] server in
+            if (before + [device.snapshot]).contains(where: server.hasLookalike) {
                 device.world.hasLookalikes = true
             }
             return server.deletedFiles()

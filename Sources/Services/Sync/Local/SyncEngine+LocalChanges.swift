@@ -47,6 +47,10 @@ extension SyncEngine {
                 fail(operation.id, error)
             }
         }
+        // A folder that wasn't placed, or was removed, may leave its inode to a user's new folder.
+        let gone = intents.filter { trees[$0.operation.id].local == nil }
+            .map { $0.staged ?? $0.operation.local?.identity }
+        saved.unlockedFolders.removeAll { gone.contains($0.identity) }
         let relocked = relock(locked)
         try flush(touched + relocked, includingPrivateFolder: true)
         setIntent(nil, for: LocalIntent.key)

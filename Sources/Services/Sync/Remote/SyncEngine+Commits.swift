@@ -160,6 +160,13 @@ extension SyncEngine {
                     continue
                 }
                 complete(entry, item)
+                // If the server is restored before the next read, only this tells of the copy.
+                if entry.resolution == .keepBoth, entry.changeCount > 1,
+                    case .applied(let received?) = outcomes[index - 1],
+                    let copy = sanitized(received), trees[copy.id].remote == nil
+                {
+                    trees.setRemote(copy)
+                }
             case .refused(let error):
                 if error.kind == .notFound {
                     work.uploaded[operation.id] = nil

@@ -25,7 +25,9 @@ extension SyncEngine {
         let base = trees[operation.id].synced?.content ?? .unknown
         if base == .unknown {
             let isLost = refusal == nil && current.map { isLostByRewind(operation.id, $0) } == true
-            let isEdited = saved.rewind?.editedPaths.contains(displayPath(of: operation.id)) == true
+            let isEdited =
+                saved.rewind?.editedPaths.contains(displayPath(of: operation.id)) == true
+                || !deletions(replacedBy: [operation.id]).isEmpty
             // Once a device has been in sync, an old content at a new place is its user's doing.
             let earlier = versions.filter { $0.number < remote.version && saved.lastSynced == nil }
             // If both hold, either file may be the newer one, as after two restores in a row.
@@ -81,6 +83,7 @@ extension SyncEngine {
         }
         return rewind.lastSaved != .zero && version.saved <= rewind.lastSaved
             && !rewind.outdatedPaths.contains(path) && rewind.outdatedIDs?.contains(id) != true
+            && !rewind.unseenContents.contains(version.content.digest)
     }
 
     /// Call it before planning. After a rewind, ids are known only once the server has been listed.

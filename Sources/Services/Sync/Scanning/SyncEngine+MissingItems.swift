@@ -181,7 +181,9 @@ extension SyncEngine {
         let isUnderWay =
             missing.count >= settings.massDeletionCountMin
             && missing.values.contains { $0.notBefore > now }
+        let stuck = work.blocked.map(\.id) + work.waitingForObjects.keys
         let replaced = deletions(replacedBy: trees.differing)
+            .subtracting(deletions(replacedBy: stuck).filter(isInTheWay))
         var held: Set<SyncID> = []
         for (id, entry) in missing {
             guard let synced = trees[id].synced else { continue }
@@ -231,15 +233,14 @@ extension SyncEngine {
             guard trees.expectedAction(for: id) == .deleteRemote, let item = trees[id].synced,
                 item.kind != .folder
             else { return false }
-            return
-                (contents.contains(item.content) || stems.contains(stem(item.place))
-                || moved.contains(id) && names.contains(item.place.name)) && !isInTheWay(id)
+            return contents.contains(item.content) || stems.contains(stem(item.place))
+                || moved.contains(id) && names.contains(item.place.name)
         }
     }
 
     /// Whether another item needs the name of a deleted item, or of a deleted folder above it. The
     /// upload that the deletion would wait for may be waiting for that name.
-    private func isInTheWay(_ id: SyncID) -> Bool {
+    func isInTheWay(_ id: SyncID) -> Bool {
         deletedLineage(of: id).contains { id in
             trees[id].remote.flatMap {
                 trees.child(named: $0.item.place.name, in: $0.item.place.parent, on: .local)

@@ -136,6 +136,12 @@ extension SyncEngine {
         let changed = trees.takeUnsaved()
         if !changed.isEmpty { storage.advancesPass = true }
         storage.unsavedIDs += changed
+        // A blocked upload may release a deletion that waits for it.
+        if !scanner.missing.entries.isEmpty,
+            !Set(plan.blocked.map(\.id)).isSubset(of: work.blocked.map(\.id))
+        {
+            expectWork(at: now)
+        }
         work.blocked = plan.blocked
         return plan
     }

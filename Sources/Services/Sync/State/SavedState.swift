@@ -1,3 +1,4 @@
+internal import Crypto
 internal import Reconcile
 internal import World
 
@@ -21,6 +22,8 @@ struct SavedState: Equatable {
         var outdatedPaths: [String]
         /// The local files with unsynced changes, which mustn't be taken for old versions.
         var editedPaths: [String]
+        /// The remote contents that were still to be downloaded, whatever their paths are now.
+        var unseenContents: [Digest]
         /// The items at `outdatedPaths`, which may move. Nil until the server has been listed.
         var outdatedIDs: [SyncID]?
     }
@@ -138,13 +141,14 @@ extension SavedState.Rewind: StateValue {
     init(from reader: inout StateReader) throws {
         try self.init(
             lastSaved: reader.take(), outdatedPaths: reader.take(), editedPaths: reader.take(),
-            outdatedIDs: reader.take())
+            unseenContents: reader.take(), outdatedIDs: reader.take())
     }
 
     func write(to writer: inout StateWriter) {
         writer.put(lastSaved)
         writer.put(outdatedPaths)
         writer.put(editedPaths)
+        writer.put(unseenContents)
         writer.put(outdatedIDs)
     }
 }

@@ -135,12 +135,7 @@ extension SyncEngine {
     /// Rejoins with a server that was restored from a backup, and notes which files are newer here.
     func rejoinAfterRewind() throws {
         let outdated = (trees.differing + trees.outOfScope).filter {
-            let record = trees[$0]
-            return record.local != nil && record.synced != nil
-                && record.synced?.content != record.remote?.item.content
-        }
-        let unpaired = (trees.differing + trees.outOfScope).compactMap { id -> String? in
-            trees[id].synced == nil ? pathText(of: id, on: .remote) : nil
+            trees[$0].synced?.content != trees[$0].remote?.item.content
         }
         let edited = trees.allIDs.filter { id in
             guard let local = trees[id].local, local.item.kind != .folder else { return false }
@@ -149,8 +144,11 @@ extension SyncEngine {
         }
         saved.rewind = SavedState.Rewind(
             lastSaved: saved.lastSaved,
-            outdatedPaths: outdated.compactMap { pathText(of: $0, on: .local) } + unpaired,
-            editedPaths: edited.compactMap { pathText(of: $0, on: .local) })
+            outdatedPaths: outdated.flatMap { id in
+                Side.allCases.compactMap { pathText(of: id, on: $0) }
+            },
+            editedPaths: edited.compactMap { pathText(of: $0, on: .local) },
+            unseenContents: outdated.compactMap { trees[$0].remote?.item.content.digest })
         saved.marker.pairing = 0
         try rejoin()
     }

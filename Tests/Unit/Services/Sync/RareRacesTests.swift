@@ -150,4 +150,41 @@ import World
         story.expect(story.server.snapshot.tree.values.sorted(), ["mine", "theirs"])
         story.converge()
     }
+
+    @Test func aVersionThatADeviceNeverHadOutlastsARewindAndASwap() {
+        let story = Story(["x/f": "x", "y/f": "y"])
+        story.a.user.write("y/f", "newer")
+        story.sync(story.a)
+        story.b.user.swap("x", "y")
+        story.before("fetch", "commit", on: story.b) { story.b.network.isOffline = true }
+        story.run(story.b)
+        story.b.network.isOffline = false
+        story.server.rewind(to: story.server.state)
+        story.converge()
+    }
+
+    @Test func aConflictedCopyThatARewindUndoesIsMadeAgain() {
+        let story = Story(["f": "old"])
+        story.a.user.write("f", "theirs")
+        story.sync(story.a)
+        story.wait(5)
+        let backup = story.server.state
+        story.b.user.write("f", "mine")
+        story.before("fetch", on: story.b) { story.server.rewind(to: backup) }
+        story.run(story.b)
+        story.converge()
+        story.expect(story.server.snapshot.tree.values.contains("theirs"), true)
+    }
+
+    @Test func aFileThatIsMovedDuringARejoinIsNotTakenForAnOldVersion() {
+        let story = Story(["f": "first", "g": "first"])
+        story.a.user.write("f", "second")
+        story.sync(story.a)
+        story.b.user.write("f", "third")
+        story.b.database.erase()
+        story.before("tree", on: story.b) { story.b.user.move("g", to: "f") }
+        story.run(story.b)
+        story.converge()
+        story.expect(story.server.snapshot.tree.values.contains("first"), true)
+    }
 }
