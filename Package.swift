@@ -130,7 +130,7 @@ let package = Package(
             path: "Sources/Program/GenerateSchema"),
 
         module(
-            "Admin", in: "Tools", optimize: .none,
+            "Admin", in: "Program", optimize: .none,
             uses: [
                 "Accounts", "Archives", "Backup", "BackupDriver", "Cluster", "Coding",
                 "CommandLine",
@@ -140,51 +140,51 @@ let package = Package(
                 "Usage", "World",
             ]),
         module(
-            "BackupDriver", in: "Tools", optimize: .size,
+            "BackupDriver", in: "Workers", optimize: .size,
             uses: [
                 "Backup", "Cluster", "Control", "Crypto", "NativeClient", "Platform", "Replication",
                 "Schema", "World",
             ]),
         module(
-            "Client", in: "Tools",
+            "Client", in: "Clients",
             uses: [
                 "APIModel", "CCurl", "Chunking", "CLinuxFiles", "Coding", "Crypto", "Descriptors",
                 "IgnoreRules", "JSON", "Platform", "Vault", "World",
             ]),
         module(
-            "Commands", in: "Tools", optimize: .none,
+            "Commands", in: "Clients", optimize: .none,
             uses: [
                 "APIModel", "Client", "Coding", "CommandLine", "Crypto", "JSON", "Platform",
                 "Vault", "World",
             ]),
         module(
-            "Mount", in: "Tools", optimize: .size,
+            "Mount", in: "Clients", optimize: .size,
             uses: [
                 "CFUSE", "CommandLine", "Commands", "JSON", "MountStore", "Platform", "Sync",
                 "SyncClient", "Vault", "World",
             ]),
         module(
-            "MountStore", in: "Tools",
+            "MountStore", in: "Clients",
             uses: [
                 "Chunking", "CLinux", "CLinuxFiles", "Crypto", "Descriptors", "IgnoreRules",
                 "Names", "Reconcile",
                 "SQLite", "Sync", "Vault", "World",
             ]),
         module(
-            "NativeClient", in: "Tools", optimize: .size,
+            "NativeClient", in: "Services", optimize: .size,
             uses: ["Coding", "Descriptors", "Platform", "Requests", "Schema", "World"]),
         module(
-            "SyncClient", in: "Tools", optimize: .size,
+            "SyncClient", in: "Clients", optimize: .size,
             uses: [
                 "APIModel", "Chunking", "Client", "CLinux", "CLinuxFiles", "Coding", "CommandLine",
                 "Commands", "Crypto", "IgnoreRules", "JSON", "MountStore", "Platform", "Reconcile",
                 "Sync", "SyncDisk", "Vault", "World",
             ]),
         module(
-            "Vault", in: "Tools", optimize: .size,
+            "Vault", in: "Pure", optimize: .size,
             uses: ["Coding", "COpenSSL", "Crypto", "JSON", "Names"]),
         module(
-            "SyncDisk", in: "Tools",
+            "SyncDisk", in: "Clients",
             uses: ["CLinuxFiles", "Descriptors", "Reconcile", "SQLite", "Sync", "World"]),
         module(
             "Node", in: "Server", optimize: .size,
@@ -211,60 +211,61 @@ let package = Package(
             ]),
         // A protocol only translates. It can't import the state machines or their schema.
         module(
-            "REST", in: "Server",
+            "REST", in: "Protocols",
             uses: [
                 "APIModel", "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON",
                 "TextMerge", "Thumbnails", "Usage", "World",
             ]),
         module(
-            "DAV", in: "Server",
+            "DAV", in: "Protocols",
             uses: [
                 "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON", "Thumbnails",
                 "World", "XML",
             ]),
         module(
-            "S3", in: "Server",
+            "S3", in: "Protocols",
             uses: ["Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World", "XML"]),
         module(
-            "SCIM", in: "Server", optimize: .none,
+            "SCIM", in: "Protocols", optimize: .none,
             uses: ["Frontend", "HTTP", "Identity", "JSON", "World"]),
         module(
-            "Archives", in: "Server", optimize: .size,
+            "Archives", in: "Workers", optimize: .size,
             uses: [
                 "Backup", "Coding", "Crypto", "Encryption", "Outbound", "Platform", "Schema",
                 "Storage", "World", "XML",
             ]),
         module(
-            "Embeddings", in: "Server", optimize: .size,
+            "Embeddings", in: "Workers", optimize: .size,
             uses: ["Control", "JSON", "Outbound", "Schema", "World"]),
-        module("Frontend", in: "Server", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
         module(
-            "Mail", in: "Server", optimize: .none,
+            "Frontend", in: "Protocols", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
+        module(
+            "Mail", in: "Workers", optimize: .none,
             uses: [
                 "Coding", "Control", "Crypto", "Drive", "Files", "Identity", "Jobs", "Outbound",
                 "Platform", "Schema", "Telemetry", "World",
             ]),
         module(
-            "Scanner", in: "Server", optimize: .none,
+            "Scanner", in: "Workers", optimize: .none,
             uses: [
                 "Control", "Descriptors", "Files", "Identity", "Jobs", "KeyValue", "Schema",
                 "World",
             ]),
         module(
-            "Push", in: "Server", optimize: .none,
+            "Push", in: "Workers", optimize: .none,
             uses: [
                 "Coding", "Control", "Crypto", "Files", "Identity", "Jobs", "JSON", "Outbound",
                 "Schema", "Telemetry", "World",
             ]),
         module(
-            "Thumbnails", in: "Server", optimize: .size,
+            "Thumbnails", in: "Workers", optimize: .size,
             uses: [
                 "Control", "CSandbox", "Drive", "Files", "Identity", "Jobs", "OfficeText",
                 "Platform", "Schema",
                 "World",
             ]),
         module(
-            "Web", in: "Server", optimize: .none, excluding: ["Page"], plugins: ["EmbedWebPage"]),
+            "Web", in: "Protocols", optimize: .none, excluding: ["Page"], plugins: ["EmbedWebPage"]),
 
         module(
             "Backup", in: "Services", optimize: .size,
@@ -303,7 +304,7 @@ let package = Package(
                 "Replication", "Schema", "World",
             ]),
         module(
-            "Sync", in: "Services",
+            "Sync", in: "Clients",
             uses: ["Chunking", "Crypto", "IgnoreRules", "Names", "Reconcile", "TextMerge", "World"]),
         module(
             "Accounts", in: "Services", optimize: .size,
@@ -316,7 +317,7 @@ let package = Package(
             ]),
 
         module("Chunks", in: "Disk", uses: ["Coding", "Crypto", "KeyValue", "Placement", "World"]),
-        module("Encryption", in: "Disk", uses: ["Coding", "COpenSSL", "Crypto", "World"]),
+        module("Encryption", in: "System", uses: ["Coding", "COpenSSL", "Crypto", "World"]),
         module("Journal", in: "Disk", uses: ["Coding", "World"]),
         module(
             "TextIndex", in: "Disk", uses: ["Coding", "CSQLite", "CStemmer", "SQLite", "World"]),
@@ -396,11 +397,11 @@ let package = Package(
                 "StorageMachines", "SyncDevices", "Timeline",
             ], linking: [staticRuntime, staticFoundation]),
         support(
-            "Cases", at: "Simulation/Cases", optimize: .none,
+            "Cases", at: "Simulation/Hunts/Cases", optimize: .none,
             uses: ["Histories", "Raft", "RaftCluster", "Scripts"]),
         program(
             "cairn-chaos", at: "Simulation/cairn-chaos", uses: ["Chaos", "CommandLine", "Platform"]),
-        .target(name: "CEscapes", path: "Simulation/CEscapes"),
+        .target(name: "CEscapes", path: "Simulation/World/CEscapes"),
         support(
             "Chaos", at: "Simulation/Chaos", optimize: .none,
             uses: [
@@ -408,29 +409,29 @@ let package = Package(
                 "Platform", "RandomDraws", "Schema", "World",
             ], excluding: ["WrongClock"]),
         support(
-            "ControlModel", at: "Simulation/ControlModel",
+            "ControlModel", at: "Simulation/Models/ControlModel",
             uses: ["Control", "RandomDraws", "Schema"]),
         support(
-            "DriveModel", at: "Simulation/DriveModel",
+            "DriveModel", at: "Simulation/Models/DriveModel",
             uses: ["Crypto", "Drive", "KeyValue", "RandomDraws", "Schema"]),
         support(
-            "DriveShards", at: "Simulation/DriveShards",
+            "DriveShards", at: "Simulation/Hunts/DriveShards",
             uses: ["Drive", "DriveModel", "KeyValue", "RandomDraws", "Schema"]),
         support(
-            "JobWorkers", at: "Simulation/JobWorkers",
+            "JobWorkers", at: "Simulation/Hunts/JobWorkers",
             uses: [
                 "Cluster", "Control", "ControlModel", "Drive", "Files", "Identity", "Jobs",
                 "Journal",
                 "KeyValue", "Raft", "Replication", "Requests", "Schema", "Storage", "TextMerge",
                 "VirtualWorld", "World",
             ]),
-        support("Histories", at: "Simulation/Histories", optimize: .speed),
-        support("RandomDraws", at: "Simulation/RandomDraws", optimize: .speed),
+        support("Histories", at: "Simulation/Models/Histories", optimize: .speed),
+        support("RandomDraws", at: "Simulation/World/RandomDraws", optimize: .speed),
         support(
-            "RaftCluster", at: "Simulation/RaftCluster", optimize: .speed,
+            "RaftCluster", at: "Simulation/Hunts/RaftCluster", optimize: .speed,
             uses: ["Raft", "VirtualWorld"]),
         support(
-            "Scenarios", at: "Simulation/Scenarios",
+            "Scenarios", at: "Simulation/Hunts/Scenarios",
             uses: [
                 "Accounts", "Backup", "Chunking", "Cluster", "Control", "ControlModel", "Crypto",
                 "Drive", "DriveModel", "Files", "Histories", "Identity", "Journal", "JSON",
@@ -439,19 +440,19 @@ let package = Package(
                 "Storage", "StorageMachines", "Sync", "SyncDevices", "TextIndex", "VirtualWorld",
                 "World",
             ], excluding: ["Regressions"]),
-        support("Scripts", at: "Simulation/Scripts", optimize: .none),
+        support("Scripts", at: "Simulation/Hunts/Scripts", optimize: .none),
         support(
-            "StorageMachines", at: "Simulation/StorageMachines",
+            "StorageMachines", at: "Simulation/Hunts/StorageMachines",
             uses: [
                 "Chunks", "Coding", "Crypto", "KeyValue", "Placement", "Schema", "Storage",
                 "VirtualWorld", "World",
             ]),
         support(
-            "SyncDevices", at: "Simulation/SyncDevices",
+            "SyncDevices", at: "Simulation/Hunts/SyncDevices",
             uses: ["Chunking", "Crypto", "Reconcile", "Sync", "VirtualWorld", "World"]),
-        support("Timeline", at: "Simulation/Timeline", optimize: .none),
+        support("Timeline", at: "Simulation/Hunts/Timeline", optimize: .none),
         support(
-            "VirtualWorld", at: "Simulation/VirtualWorld", optimize: .speed,
+            "VirtualWorld", at: "Simulation/World/VirtualWorld", optimize: .speed,
             uses: ["CEscapes", "Crypto", "Encryption", "RandomDraws", "World"],
             // Exclusivity checks of the event loop alone would take a twentieth of a run.
             flags: ["-enforce-exclusivity=unchecked"]),
@@ -509,7 +510,7 @@ let package = Package(
         tests(of: "Chaos", in: "Unit/Simulation", uses: ["World"]),
         tests(of: "Chunking", in: "Unit/Pure", uses: ["Crypto"]),
         tests(
-            of: "NativeClient", in: "Unit/Tools",
+            of: "NativeClient", in: "Unit/Services",
             uses: ["Platform", "Schema", "TestCertificates", "World"]),
         tests(
             of: "Chunks", in: "Unit/Disk",
@@ -537,7 +538,7 @@ let package = Package(
                 "CommandSequences", "Crypto", "DriveModel", "DriveShards", "KeyValue", "RocksDB",
                 "Schema",
             ]),
-        tests(of: "Embeddings", in: "Unit/Server"),
+        tests(of: "Embeddings", in: "Unit/Workers"),
         tests(
             of: "Files", in: "Unit/Services",
             uses: [
@@ -547,9 +548,11 @@ let package = Package(
                 "TextMerge",
                 "World",
             ]),
-        tests(of: "DAV", in: "Unit/Server", uses: ["Files", "HTTP", "Identity", "World", "XML"]),
         tests(
-            of: "Encryption", in: "Unit/Disk", uses: ["Coding", "Crypto", "VirtualWorld", "World"]),
+            of: "DAV", in: "Unit/Protocols", uses: ["Files", "HTTP", "Identity", "World", "XML"]),
+        tests(
+            of: "Encryption", in: "Unit/System",
+            uses: ["Coding", "Crypto", "VirtualWorld", "World"]),
         tests(of: "Histories", in: "Unit/Simulation"),
         tests(of: "HTTP", in: "Unit/System", uses: ["COpenSSL", "Platform", "World"]),
         tests(
@@ -561,7 +564,7 @@ let package = Package(
             ]),
         tests(of: "IgnoreRules", in: "Unit/Pure"),
         tests(of: "Jobs", in: "Unit/Services", uses: ["JobWorkers"]),
-        tests(of: "Scanner", in: "Unit/Server", uses: ["Schema"]),
+        tests(of: "Scanner", in: "Unit/Workers", uses: ["Schema"]),
         tests(of: "Journal", in: "Unit/Disk", optimize: .size, uses: ["World"]),
         tests(of: "JSON", in: "Unit/Base"),
         tests(of: "KeyValue", in: "Unit/Base", uses: ["RocksDB"]),
@@ -569,7 +572,7 @@ let package = Package(
             of: "CommandLine", in: "Unit/System", uses: ["JSON", "World"],
             excluding: ["Snapshots"]),
         tests(
-            of: "MountStore", in: "Unit/Tools",
+            of: "MountStore", in: "Unit/Clients",
             uses: ["Chunking", "Crypto", "Platform", "Reconcile", "Sync", "Vault", "World"]),
         tests(of: "Names", in: "Unit/Pure"),
         tests(of: "Outbound", in: "Unit/System", uses: ["World"]),
@@ -592,7 +595,7 @@ let package = Package(
             uses: ["JSON", "KeyValue", "Raft", "Replication", "VirtualWorld", "World"]),
         tests(of: "Schema", in: "Unit/Base", uses: ["AllocationCounter"], excluding: ["Refused"]),
         tests(
-            of: "S3", in: "Unit/Server",
+            of: "S3", in: "Unit/Protocols",
             uses: ["Coding", "Crypto", "Files", "HTTP", "Identity", "World"]),
         tests(of: "Scripts", in: "Unit/Simulation"),
         tests(
@@ -609,17 +612,17 @@ let package = Package(
                 "StorageMachines", "VirtualWorld", "World",
             ]),
         tests(
-            of: "SyncDisk", in: "Unit/Tools", uses: ["CLinuxFiles", "Reconcile", "Sync", "World"]),
+            of: "SyncDisk", in: "Unit/Clients", uses: ["CLinuxFiles", "Reconcile", "Sync", "World"]),
         tests(
-            of: "Sync", in: "Unit/Services",
+            of: "Sync", in: "Unit/Clients",
             uses: ["Chunking", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
         tests(of: "Supervisor", in: "Unit/Base", uses: ["World"]),
         tests(of: "Telemetry", in: "Unit/System", uses: ["World"]),
         tests(of: "TextIndex", in: "Unit/Disk", uses: ["VirtualWorld", "World"]),
         tests(of: "TextMerge", in: "Unit/Pure"),
-        tests(of: "Thumbnails", in: "Unit/Server"),
+        tests(of: "Thumbnails", in: "Unit/Workers"),
         tests(of: "Timeline", in: "Unit/Simulation"),
-        tests(of: "Vault", in: "Unit/Tools", uses: ["Coding"]),
+        tests(of: "Vault", in: "Unit/Pure", uses: ["Coding"]),
         tests(of: "VirtualWorld", in: "Unit/Simulation", uses: ["World"]),
         tests(of: "World", in: "Unit/Base"),
         tests(of: "XML", in: "Unit/System"),

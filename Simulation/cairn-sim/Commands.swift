@@ -41,7 +41,7 @@ enum SimulatorFlags {
         help: "The scenario; without it, the seed decides. `cairn-sim scenarios` lists them.",
         reach: .flag)
     static let files = Key(
-        "files", Kind<String>.path, default: "Simulation/Scenarios/Regressions",
+        "files", Kind<String>.path, default: "Simulation/Hunts/Scenarios/Regressions",
         help: "A folder with scenarios that once failed.", reach: .flag)
     static let minutes = Key(
         optional: "minutes", .integer(1...100_000), help: "Stop after this time, if not earlier.",

@@ -187,7 +187,7 @@ class Scene:
 
 
 def test_the_table_has_every_operation():
-    sources = "".join(path.read_text() for part in ("DAV", "S3") for path in Path(ROOT, "Sources/Server", part).rglob("*.swift"))
+    sources = "".join(path.read_text() for part in ("DAV", "S3") for path in Path(ROOT, "Sources/Protocols", part).rglob("*.swift"))
     assert set(re.findall(r'"((?:dav|ocs|s3)_[a-z_]+)"', sources)) == set(re.findall(r"(?m)^\w+", TABLE)) | ANONYMOUS
 
 

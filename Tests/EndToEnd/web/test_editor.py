@@ -78,7 +78,7 @@ def test_the_page_transforms_and_composes_as_ottype_does():
         edits = ottype.transform(first, second, "left"), ottype.transform(first, second, "right"), ottype.compose(first, after)
         expected.append([*map(steps_of, edits), edited, text, edited])
     script = f"""
-        import {{ apply, compose, difference, invert, transform }} from "file://{ROOT}/Sources/Server/Web/Page/editor/text-edit.js";
+        import {{ apply, compose, difference, invert, transform }} from "file://{ROOT}/Sources/Protocols/Web/Page/editor/text-edit.js";
         const cases = await new Response(Deno.stdin.readable).json();
         console.log(JSON.stringify(cases.map(([text, first, second, after]) => [
             transform(first, second, true), transform(first, second, false), compose(first, after), apply(first, text),

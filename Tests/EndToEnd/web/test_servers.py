@@ -14,7 +14,7 @@ from web.pages import drop, row, url, wait_until_cached
 @pytest.fixture
 def upgrade(tmp_path):
     """Returns a function that restarts the first node with a release in which every script is different."""
-    release = shutil.copytree(f"{ROOT}/Sources/Server/Web/Page", tmp_path / "release")
+    release = shutil.copytree(f"{ROOT}/Sources/Protocols/Web/Page", tmp_path / "release")
     for script in release.rglob("*.js"):
         script.write_text(script.read_text() + "globalThis.isNewRelease = true;\n")
     yield lambda: cluster.run("restart", "1", CAIRN_WEB=str(release))

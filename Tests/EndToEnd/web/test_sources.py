@@ -14,7 +14,7 @@ from harness.machine import ROOT
 
 pytestmark = pytest.mark.smoke
 
-FOLDER = Path(ROOT, "Sources/Server/Web/Page").resolve()
+FOLDER = Path(ROOT, "Sources/Protocols/Web/Page").resolve()
 SOURCES = {path: path.read_text() for path in sorted(FOLDER.rglob("*")) if path.is_file()}
 TESTS = Path(__file__).parent
 SCRIPTS = [path for path in SOURCES if path.suffix == ".js"] + [TESTS / "units.js"]

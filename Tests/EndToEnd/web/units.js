@@ -1,28 +1,28 @@
 // Unit tests that need no browser. test_sources.py runs them.
-import { isCacheable } from "../../../Sources/Server/Web/Page/api/offline-cache.js";
+import { isCacheable } from "../../../Sources/Protocols/Web/Page/api/offline-cache.js";
 import {
     backupHealth,
     repairProgress,
     replicaHealth,
-} from "../../../Sources/Server/Web/Page/admin/health.js";
-import { accessText } from "../../../Sources/Server/Web/Page/sharing/access.js";
-import { decodeBlurHash } from "../../../Sources/Server/Web/Page/photos/blurhash.js";
-import { countText, kindOf, sizeText } from "../../../Sources/Server/Web/Page/base/format.js";
-import { MonthLayout } from "../../../Sources/Server/Web/Page/list/layouts.js";
-import { Listing } from "../../../Sources/Server/Web/Page/list/listing.js";
-import { Selection } from "../../../Sources/Server/Web/Page/list/selection.js";
+} from "../../../Sources/Protocols/Web/Page/admin/health.js";
+import { accessText } from "../../../Sources/Protocols/Web/Page/sharing/access.js";
+import { decodeBlurHash } from "../../../Sources/Protocols/Web/Page/photos/blurhash.js";
+import { countText, kindOf, sizeText } from "../../../Sources/Protocols/Web/Page/base/format.js";
+import { MonthLayout } from "../../../Sources/Protocols/Web/Page/list/layouts.js";
+import { Listing } from "../../../Sources/Protocols/Web/Page/list/listing.js";
+import { Selection } from "../../../Sources/Protocols/Web/Page/list/selection.js";
 import {
     modificationTime,
     parseCaptureTime,
-} from "../../../Sources/Server/Web/Page/uploads/exif.js";
-import { PhotoListing } from "../../../Sources/Server/Web/Page/photos/photo-listing.js";
-import { placeOf } from "../../../Sources/Server/Web/Page/navigation/places.js";
-import { searchFiltersOf } from "../../../Sources/Server/Web/Page/navigation/search-filters.js";
-import { incompleteText, snippetParts } from "../../../Sources/Server/Web/Page/list/search-hits.js";
-import { pageOfSnippet, wordPattern } from "../../../Sources/Server/Web/Page/viewer/highlight.js";
-import { thumbnailURL } from "../../../Sources/Server/Web/Page/api/client.js";
-import { batchFiles } from "../../../Sources/Server/Web/Page/uploads/send-files.js";
-import { uniqueName } from "../../../Sources/Server/Web/Page/uploads/remote-folders.js";
+} from "../../../Sources/Protocols/Web/Page/uploads/exif.js";
+import { PhotoListing } from "../../../Sources/Protocols/Web/Page/photos/photo-listing.js";
+import { placeOf } from "../../../Sources/Protocols/Web/Page/navigation/places.js";
+import { searchFiltersOf } from "../../../Sources/Protocols/Web/Page/navigation/search-filters.js";
+import { incompleteText, snippetParts } from "../../../Sources/Protocols/Web/Page/list/search-hits.js";
+import { pageOfSnippet, wordPattern } from "../../../Sources/Protocols/Web/Page/viewer/highlight.js";
+import { thumbnailURL } from "../../../Sources/Protocols/Web/Page/api/client.js";
+import { batchFiles } from "../../../Sources/Protocols/Web/Page/uploads/send-files.js";
+import { uniqueName } from "../../../Sources/Protocols/Web/Page/uploads/remote-folders.js";
 
 function assertEqual(found, wanted) {
     const [actualJSON, expectedJSON] = [JSON.stringify(found), JSON.stringify(wanted)];
@@ -300,7 +300,7 @@ Deno.test("the latest page opens offline, and older versions are deleted", async
         Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });
     }
     try {
-        await import("../../../Sources/Server/Web/Page/service-worker.js");
+        await import("../../../Sources/Protocols/Web/Page/service-worker.js");
         const dispatch = async (name, event) => {
             const promises = [];
             let response;

@@ -35,7 +35,7 @@ import Testing
 
     @Test func `what once failed is kept with a word on what it was`() throws {
         let files = try ScenarioCatalog(
-            folder: "\(checkout)/Simulation/Scenarios/Regressions"
+            folder: "\(checkout)/Simulation/Hunts/Scenarios/Regressions"
         )
         .files
         #expect(!files.isEmpty)
