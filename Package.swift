@@ -128,23 +128,16 @@ let package = Package(
         .plugin(
             name: "GenerateSchema", capability: .buildTool(), dependencies: ["schema-generator"],
             path: "Sources/Program/GenerateSchema"),
-
         module(
             "Admin", in: "Program", optimize: .none,
             uses: [
                 "Accounts", "Archives", "Backup", "BackupDriver", "Cluster", "Coding",
-                "CommandLine",
-                "Control", "Crypto", "Drive", "Embeddings", "Encryption", "JSON", "KeyValue",
-                "NativeClient", "Outbound",
-                "Placement", "Platform", "Raft", "Replication", "Requests", "Schema", "Storage",
-                "Usage", "World",
+                "CommandLine", "Control", "Crypto", "Drive", "Embeddings", "Encryption", "JSON",
+                "KeyValue", "NativeClient", "Outbound", "Placement", "Platform", "Raft",
+                "Replication", "Requests", "Schema", "Storage", "Usage", "World",
             ]),
-        module(
-            "BackupDriver", in: "Workers", optimize: .size,
-            uses: [
-                "Backup", "Cluster", "Control", "Crypto", "NativeClient", "Platform", "Replication",
-                "Schema", "World",
-            ]),
+
+        // Clients know only the REST API, so that they can be built without the server.
         module(
             "Client", in: "Clients",
             uses: [
@@ -167,12 +160,11 @@ let package = Package(
             "MountStore", in: "Clients",
             uses: [
                 "Chunking", "CLinux", "CLinuxFiles", "Crypto", "Descriptors", "IgnoreRules",
-                "Names", "Reconcile",
-                "SQLite", "Sync", "Vault", "World",
+                "Names", "Reconcile", "SQLite", "Sync", "Vault", "World",
             ]),
         module(
-            "NativeClient", in: "Services", optimize: .size,
-            uses: ["Coding", "Descriptors", "Platform", "Requests", "Schema", "World"]),
+            "Sync", in: "Clients",
+            uses: ["Chunking", "Crypto", "IgnoreRules", "Names", "Reconcile", "TextMerge", "World"]),
         module(
             "SyncClient", in: "Clients", optimize: .size,
             uses: [
@@ -181,46 +173,42 @@ let package = Package(
                 "Sync", "SyncDisk", "Vault", "World",
             ]),
         module(
-            "Vault", in: "Pure", optimize: .size,
-            uses: ["Coding", "COpenSSL", "Crypto", "JSON", "Names"]),
-        module(
             "SyncDisk", in: "Clients",
             uses: ["CLinuxFiles", "Descriptors", "Reconcile", "SQLite", "Sync", "World"]),
-        module(
-            "Node", in: "Server", optimize: .size,
-            uses: [
-                "Accounts", "Archives", "Backup", "Chunks", "Cluster", "Coding", "Control",
-                "Crypto", "Drive",
-                "Encryption", "Journal", "JSON", "KeyValue", "NativeClient", "Placement",
-                "Platform", "Raft", "Replication", "Requests", "RocksDB", "Schema", "Storage",
-                "Supervisor", "Telemetry", "Usage", "World",
-            ]),
 
+        // The server assembles the layers below, and owns the listeners.
         module(
             "Gateway", in: "Server", optimize: .size,
             uses: [
                 "APIModel", "Archives", "Backup", "BackupDriver", "Cluster", "Coding", "Control",
-                "Crypto", "CZlib", "DAV", "Embeddings", "Encryption", "Files",
-                "Frontend",
-                "HTTP", "Identity", "Jobs", "JSON", "Mail", "NativeClient", "Node", "Outbound",
-                "Platform",
-                "Push",
-                "Replication",
-                "REST", "S3", "SCIM",
-                "Scanner", "Schema", "Supervisor", "Telemetry", "Thumbnails", "Web", "World",
+                "Crypto", "CZlib", "DAV", "Embeddings", "Encryption", "Files", "Frontend", "HTTP",
+                "Identity", "Jobs", "JSON", "Mail", "NativeClient", "Node", "Outbound", "Platform",
+                "Push", "Replication", "REST", "S3", "SCIM", "Scanner", "Schema", "Supervisor",
+                "Telemetry", "Thumbnails", "Web", "World",
             ]),
-        // A protocol only translates. It can't import the state machines or their schema.
         module(
-            "REST", in: "Protocols",
+            "Node", in: "Server", optimize: .size,
             uses: [
-                "APIModel", "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON",
-                "TextMerge", "Thumbnails", "Usage", "World",
+                "Accounts", "Archives", "Backup", "Chunks", "Cluster", "Coding", "Control",
+                "Crypto", "Drive", "Encryption", "Journal", "JSON", "KeyValue", "NativeClient",
+                "Placement", "Platform", "Raft", "Replication", "Requests", "RocksDB", "Schema",
+                "Storage", "Supervisor", "Telemetry", "Usage", "World",
             ]),
+
+        // A protocol only translates. It can't import the state machines or their schema.
         module(
             "DAV", in: "Protocols",
             uses: [
                 "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON", "Thumbnails",
                 "World", "XML",
+            ]),
+        module(
+            "Frontend", in: "Protocols", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
+        module(
+            "REST", in: "Protocols",
+            uses: [
+                "APIModel", "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON",
+                "TextMerge", "Thumbnails", "Usage", "World",
             ]),
         module(
             "S3", in: "Protocols",
@@ -229,27 +217,29 @@ let package = Package(
             "SCIM", in: "Protocols", optimize: .none,
             uses: ["Frontend", "HTTP", "Identity", "JSON", "World"]),
         module(
+            "Web", in: "Protocols", optimize: .none, excluding: ["Page"], plugins: ["EmbedWebPage"]),
+
+        // Workers talk to outside programs and services.
+        module(
             "Archives", in: "Workers", optimize: .size,
             uses: [
                 "Backup", "Coding", "Crypto", "Encryption", "Outbound", "Platform", "Schema",
                 "Storage", "World", "XML",
             ]),
         module(
+            "BackupDriver", in: "Workers", optimize: .size,
+            uses: [
+                "Backup", "Cluster", "Control", "Crypto", "NativeClient", "Platform", "Replication",
+                "Schema", "World",
+            ]),
+        module(
             "Embeddings", in: "Workers", optimize: .size,
             uses: ["Control", "JSON", "Outbound", "Schema", "World"]),
-        module(
-            "Frontend", in: "Protocols", uses: ["Coding", "Files", "HTTP", "Identity", "World"]),
         module(
             "Mail", in: "Workers", optimize: .none,
             uses: [
                 "Coding", "Control", "Crypto", "Drive", "Files", "Identity", "Jobs", "Outbound",
                 "Platform", "Schema", "Telemetry", "World",
-            ]),
-        module(
-            "Scanner", in: "Workers", optimize: .none,
-            uses: [
-                "Control", "Descriptors", "Files", "Identity", "Jobs", "KeyValue", "Schema",
-                "World",
             ]),
         module(
             "Push", in: "Workers", optimize: .none,
@@ -258,15 +248,22 @@ let package = Package(
                 "Schema", "Telemetry", "World",
             ]),
         module(
-            "Thumbnails", in: "Workers", optimize: .size,
+            "Scanner", in: "Workers", optimize: .none,
             uses: [
-                "Control", "CSandbox", "Drive", "Files", "Identity", "Jobs", "OfficeText",
-                "Platform", "Schema",
+                "Control", "Descriptors", "Files", "Identity", "Jobs", "KeyValue", "Schema",
                 "World",
             ]),
         module(
-            "Web", in: "Protocols", optimize: .none, excluding: ["Page"], plugins: ["EmbedWebPage"]),
+            "Thumbnails", in: "Workers", optimize: .size,
+            uses: [
+                "Control", "CSandbox", "Drive", "Files", "Identity", "Jobs", "OfficeText",
+                "Platform", "Schema", "World",
+            ]),
 
+        // Services and Disk reach the outside only through `World`, so the simulator can run them.
+        module(
+            "Accounts", in: "Services", optimize: .size,
+            uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
         module(
             "Backup", in: "Services", optimize: .size,
             uses: [
@@ -277,26 +274,14 @@ let package = Package(
             "Cluster", in: "Services",
             uses: [
                 "Control", "Drive", "JSON", "KeyValue", "Placement", "Raft", "Replication",
-                "Requests",
-                "Schema", "World",
+                "Requests", "Schema", "World",
             ]),
-        module(
-            "Usage", in: "Services", optimize: .none,
-            uses: ["Cluster", "Control", "JSON", "Schema", "World"]),
-        module(
-            "Replication", in: "Services",
-            uses: ["Coding", "Crypto", "Journal", "KeyValue", "Raft", "Schema", "World"]),
-
         module(
             "Files", in: "Services",
             uses: [
                 "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity", "Jobs",
-                "KeyValue",
-                "Names", "Schema", "Storage", "TextIndex", "TextMerge", "World",
+                "KeyValue", "Names", "Schema", "Storage", "TextIndex", "TextMerge", "World",
             ]),
-        module(
-            "Jobs", in: "Services", optimize: .size,
-            uses: ["Cluster", "Identity", "Requests", "Schema", "World"]),
         module(
             "Identity", in: "Services",
             uses: [
@@ -304,36 +289,67 @@ let package = Package(
                 "Replication", "Schema", "World",
             ]),
         module(
-            "Sync", in: "Clients",
-            uses: ["Chunking", "Crypto", "IgnoreRules", "Names", "Reconcile", "TextMerge", "World"]),
+            "Jobs", in: "Services", optimize: .size,
+            uses: ["Cluster", "Identity", "Requests", "Schema", "World"]),
         module(
-            "Accounts", in: "Services", optimize: .size,
-            uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
+            "NativeClient", in: "Services", optimize: .size,
+            uses: ["Coding", "Descriptors", "Platform", "Requests", "Schema", "World"]),
+        module(
+            "Replication", in: "Services",
+            uses: ["Coding", "Crypto", "Journal", "KeyValue", "Raft", "Schema", "World"]),
         module(
             "Storage", in: "Services",
             uses: [
                 "Chunks", "Coding", "Crypto", "Encryption", "KeyValue", "Placement", "Schema",
                 "World",
             ]),
+        module(
+            "Usage", in: "Services", optimize: .none,
+            uses: ["Cluster", "Control", "JSON", "Schema", "World"]),
 
+        // The formats on disk.
         module("Chunks", in: "Disk", uses: ["Coding", "Crypto", "KeyValue", "Placement", "World"]),
-        module("Encryption", in: "System", uses: ["Coding", "COpenSSL", "Crypto", "World"]),
         module("Journal", in: "Disk", uses: ["Coding", "World"]),
         module(
             "TextIndex", in: "Disk", uses: ["Coding", "CSQLite", "CStemmer", "SQLite", "World"]),
 
+        // Pure modules have no I/O, clock or thread.
         module("APIModel", in: "Pure", uses: ["Coding", "Crypto", "JSON", "World"]),
         module("Chunking", in: "Pure", uses: ["Crypto"]),
         module("Control", in: "Pure", optimize: .size, uses: ["KeyValue", "Placement", "Schema"]),
         module("Drive", in: "Pure", uses: ["Crypto", "KeyValue", "Names", "Schema", "TextMerge"]),
-        module("Names", in: "Pure"),
         module("IgnoreRules", in: "Pure"),
+        module("Names", in: "Pure"),
         module("Placement", in: "Pure"),
         module("Raft", in: "Pure"),
         module("Reconcile", in: "Pure", uses: ["Crypto", "Names", "World"]),
         module("Requests", in: "Pure", uses: ["Schema"]),
         module("TextMerge", in: "Pure"),
+        module(
+            "Vault", in: "Pure", optimize: .size,
+            uses: ["Coding", "COpenSSL", "Crypto", "JSON", "Names"]),
 
+        // Wrappers of the operating system and of C libraries.
+        module("CommandLine", in: "System", optimize: .size, uses: ["JSON", "World"]),
+        module("Descriptors", in: "System"),
+        module("Encryption", in: "System", uses: ["Coding", "COpenSSL", "Crypto", "World"]),
+        module(
+            "HTTP", in: "System",
+            uses: ["CMicroHTTPD", "CombiningMarks", "CWslay", "Platform", "World"]),
+        module("OfficeText", in: "System", optimize: .size, uses: ["CArchive", "CExpat"]),
+        module("Outbound", in: "System", optimize: .size, uses: ["CCurl", "Coding", "World"]),
+        module("Platform", in: "System", uses: ["CEvent", "CLinux", "COpenSSL", "World"]),
+        module(
+            "RocksDB", in: "System",
+            uses: [
+                "Coding", "CRocksDB", "CRocksDBEncryption", "CRocksDBFailures", "Crypto",
+                "Encryption", "KeyValue",
+            ]),
+        module("SQLite", in: "System", uses: ["CSQLite"]),
+        module("Telemetry", in: "System", uses: ["World"]),
+        module("XML", in: "System", uses: ["CExpat", "CombiningMarks"]),
+
+        // What every layer may use.
         module("Coding", in: "Base", uses: ["CISAL", "CZstd"]),
         module("CombiningMarks", in: "Base"),
         module("Crypto", in: "Base", uses: ["COpenSSL", "World"]),
@@ -347,24 +363,6 @@ let package = Package(
             plugins: ["GenerateSchema"]),
         module("Supervisor", in: "Base", optimize: .size, uses: ["World"]),
         module("World", in: "Base"),
-
-        module("CommandLine", in: "System", optimize: .size, uses: ["JSON", "World"]),
-        module("Descriptors", in: "System"),
-        module(
-            "HTTP", in: "System",
-            uses: ["CMicroHTTPD", "CombiningMarks", "CWslay", "Platform", "World"]),
-        module("Platform", in: "System", uses: ["CEvent", "CLinux", "COpenSSL", "World"]),
-        module(
-            "RocksDB", in: "System",
-            uses: [
-                "Coding", "CRocksDB", "CRocksDBEncryption", "CRocksDBFailures", "Crypto",
-                "Encryption", "KeyValue",
-            ]),
-        module("OfficeText", in: "System", optimize: .size, uses: ["CArchive", "CExpat"]),
-        module("Outbound", in: "System", optimize: .size, uses: ["CCurl", "Coding", "World"]),
-        module("SQLite", in: "System", uses: ["CSQLite"]),
-        module("Telemetry", in: "System", uses: ["World"]),
-        module("XML", in: "System", uses: ["CExpat", "CombiningMarks"]),
 
         library("CArchive"),
         library("CArgon2"),
@@ -665,11 +663,24 @@ if Context.environment["CAIRN_FUZZ"] != nil {
     return needed
 }
 
-// The clients know only the REST API, so that they can be built without the server.
-for client in [
-    "Client", "Commands", "Mount", "MountStore", "Sync", "SyncClient", "SyncDisk", "Vault",
-] where requirements(of: client).contains("Schema") {
-    fatalError("\(client) depends on the server's Schema; use the types of APIModel instead")
+/// The folders of `Sources`, from top to bottom. A module uses only its own layer and those below.
+let layers = [
+    "Program", "Clients", "Server", "Protocols", "Workers", "Services", "Disk", "Pure", "System",
+    "Base", "CLibraries",
+]
+let buildTools = ["EmbedWebPage", "GenerateSchema", "schema-generator"]
+let depths = package.targets.reduce(into: [String: Int]()) { depths, target in
+    depths[target.name] = layers.firstIndex { target.path?.hasPrefix("Sources/\($0)/") == true }
+}
+for (name, depth) in depths {
+    for used in requirements(of: name) where !buildTools.contains(used) {
+        if depths[used] ?? -1 < depth {
+            fatalError("\(name) depends on \(used), which isn't in its layer or below it")
+        }
+        if layers[depth] == "Clients", used == "Schema" {
+            fatalError("\(name) depends on the server's Schema; use the types of APIModel instead")
+        }
+    }
 }
 
 // `make test MODULE=…`: one test target and its dependencies, so that nothing else is compiled.
