@@ -125,6 +125,21 @@ extension SyncEngine {
         setScanned(old, local)
     }
 
+    /// Brings back a file that was moved over an equal one, for which the server has a newer version.
+    /// The move looks like a deletion, and the download would then replace the last copy.
+    func keepFilesMovedOverOutdatedOnes() {
+        let moved = scanner.missing.entries.filter { id, entry in
+            guard let last = entry.last, trees.expectedAction(for: id) == .deleteRemote else {
+                return false
+            }
+            return trees.ids(with: last.identity).map { trees[$0] }.contains { target in
+                target.synced?.content == last.item.content
+                    && target.remote?.item.content != last.item.content
+            }
+        }
+        for id in moved.keys.sorted() { cancelDeletion(of: id) }
+    }
+
     /// Turns new files into moves of the missing files that had their contents.
     func matchByContent() {
         defer { scanner.mayMatchByContent = false }

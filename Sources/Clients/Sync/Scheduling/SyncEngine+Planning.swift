@@ -67,6 +67,7 @@ extension SyncEngine {
         guard try await holdRemovedFiles() else { return true }
         try makeWayForRemoteItems()
         matchByContent()
+        keepFilesMovedOverOutdatedOnes()
         if !isReadOnly { undoForbiddenDeletions() }
         var plan = makePlan()
         if !isReadOnly, screen(&plan.operations) {

@@ -187,4 +187,12 @@ import World
         story.converge()
         story.expect(story.server.snapshot.tree.values.contains("first"), true)
     }
+
+    @Test func aCopyThatIsMovedOverItsOutdatedOriginalStays() {
+        let story = Story(["f": "mine", "copy": "mine"])
+        story.a.user.write("f", "theirs")
+        story.sync(story.a)
+        story.b.user.move("copy", to: "f")
+        story.converge(to: ["f": "theirs", "copy": "mine"])
+    }
 }
