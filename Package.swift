@@ -25,7 +25,8 @@ enum Optimization: String {
 
 /// The modules that tests import with `@testable`. It makes them larger, so prefer `package`.
 let testable = [
-    "Chaos", "Chunks", "Cluster", "Crypto", "DAV", "Drive", "Files", "HTTP", "Identity", "Node",
+    "Assembly", "Chaos", "Chunks", "Cluster", "Crypto", "DAV", "Drive", "Files", "HTTP", "Identity",
+    "Node",
     "Replication", "Scanner", "Scenarios", "Storage", "StorageMachines", "TextMerge",
     "Thumbnails", "VirtualWorld",
 ]
@@ -115,11 +116,10 @@ let package = Package(
         module(
             "Application", in: "Program", optimize: .none,
             uses: [
-                "Accounts", "Admin", "Archives", "Backup", "Coding", "CommandLine",
-                "Commands",
-                "Encryption", "Gateway", "HTTP",
-                "Identity", "JSON", "Mount", "NativeClient", "Node", "OfficeText", "Platform",
-                "Replication", "Schema", "SyncClient", "Telemetry", "World",
+                "Accounts", "Admin", "Archives", "Assembly", "Backup", "Coding", "CommandLine",
+                "Commands", "Encryption", "Gateway", "HTTP", "Identity", "JSON", "Mount",
+                "NativeClient", "Node", "OfficeText", "Platform", "Replication", "Schema",
+                "Storage", "SyncClient", "Telemetry", "World",
             ]),
         .target(name: "AllocatorOptions", path: "Sources/Program/AllocatorOptions"),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
@@ -178,21 +178,29 @@ let package = Package(
 
         // The server assembles the layers below, and owns the listeners.
         module(
+            "Assembly", in: "Server", optimize: .size,
+            uses: [
+                "Accounts", "Backup", "BackupDriver", "Chunks", "Cluster", "Control", "Crypto",
+                "Drive", "Files", "Identity", "Jobs", "Journal", "JSON", "KeyValue", "NativeClient",
+                "Placement", "Raft", "Replication", "Requests", "Schema", "Storage", "Supervisor",
+                "Telemetry", "Usage", "World",
+            ]),
+        module(
             "Gateway", in: "Server", optimize: .size,
             uses: [
-                "APIModel", "Archives", "Backup", "BackupDriver", "Cluster", "Coding", "Control",
-                "Crypto", "CZlib", "DAV", "Embeddings", "Encryption", "Files", "Frontend", "HTTP",
-                "Identity", "Jobs", "JSON", "Mail", "NativeClient", "Node", "Outbound", "Platform",
-                "Push", "Replication", "REST", "S3", "SCIM", "Scanner", "Schema", "Supervisor",
-                "Telemetry", "Thumbnails", "Web", "World",
+                "APIModel", "Assembly", "Cluster", "Coding", "Control", "Crypto", "CZlib", "DAV",
+                "Embeddings", "Encryption", "Files", "Frontend", "HTTP", "Identity", "Jobs", "JSON",
+                "Mail", "Node", "Outbound", "Platform", "Push", "Replication", "REST", "S3",
+                "Scanner", "Schema", "SCIM", "Supervisor", "Telemetry", "Thumbnails", "Web",
+                "World",
             ]),
         module(
             "Node", in: "Server", optimize: .size,
             uses: [
-                "Accounts", "Archives", "Backup", "Chunks", "Cluster", "Coding", "Control",
-                "Crypto", "Drive", "Encryption", "Journal", "JSON", "KeyValue", "NativeClient",
-                "Placement", "Platform", "Raft", "Replication", "Requests", "RocksDB", "Schema",
-                "Storage", "Supervisor", "Telemetry", "Usage", "World",
+                "Accounts", "Archives", "Assembly", "Backup", "Chunks", "Cluster", "Coding",
+                "Control", "Crypto", "Encryption", "Journal", "JSON", "KeyValue", "NativeClient",
+                "Placement", "Platform", "Raft", "Replication", "RocksDB", "Schema", "Storage",
+                "Supervisor", "Telemetry", "World",
             ]),
 
         // A protocol only translates. It can't import the state machines or their schema.
@@ -229,8 +237,8 @@ let package = Package(
         module(
             "BackupDriver", in: "Workers", optimize: .size,
             uses: [
-                "Backup", "Cluster", "Control", "Crypto", "NativeClient", "Platform", "Replication",
-                "Schema", "World",
+                "Backup", "Cluster", "Control", "Crypto", "NativeClient", "Schema", "Supervisor",
+                "World",
             ]),
         module(
             "Embeddings", in: "Workers", optimize: .size,
@@ -499,10 +507,10 @@ let package = Package(
         tests(
             of: "cairn", in: "Process",
             uses: [
-                "Accounts", "APIModel", "Backup", "Chunking", "Client",
-                "CommandLine", "Control", "Crypto", "JSON", "NativeClient", "Node", "Platform",
-                "RealNodes", "Reconcile", "Replication", "Schema", "Sync", "SyncClient",
-                "TestCertificates", "World",
+                "Accounts", "APIModel", "Assembly", "Backup", "Chunking", "Client", "CommandLine",
+                "Control", "Crypto", "JSON", "NativeClient", "Node", "Platform", "RealNodes",
+                "Reconcile", "Replication", "Schema", "Sync", "SyncClient", "TestCertificates",
+                "World",
             ]),
         tests(of: "Cases", in: "Unit/Simulation", uses: ["Scripts"]),
         tests(of: "Chaos", in: "Unit/Simulation", uses: ["World"]),
@@ -599,9 +607,8 @@ let package = Package(
         tests(
             of: "Node", in: "Unit/Server",
             uses: [
-                "Cluster", "Control", "Drive", "Journal", "KeyValue", "NativeClient", "Platform",
-                "Raft", "Replication", "RocksDB", "Schema", "Telemetry", "TestCertificates",
-                "World",
+                "Assembly", "Cluster", "Control", "Drive", "Journal", "KeyValue", "NativeClient",
+                "Platform", "Raft", "Replication", "RocksDB", "Schema", "Telemetry", "World",
             ]),
         tests(
             of: "Storage", in: "Unit/Services",

@@ -13,6 +13,8 @@ package final class Machine: @unchecked Sendable {
     package let clock: MachineClock
     fileprivate let random: VirtualRandom
     package private(set) var process: Process?
+    /// What the machine's certificate proves to its peers.
+    package lazy var identity = (name: PeerName(name), key: [UInt8]())
     /// Called when a process has ended, so that other devices can drop their volatile state.
     package var whenDown: () -> Void = {}
     /// Called when a random disk fault is about to cut the power.

@@ -219,7 +219,7 @@ private final class VirtualListener: Listener, @unchecked Sendable {
             network: network, process: process, lane: lane,
             remote: Endpoint(host: name, port: 0), settings: settings)
         lane.run { [self] in
-            let shown = PeerName(process.machine.name)
+            let shown = process.machine.identity.name
             if let expected = near.expected, expected != shown {
                 let failure = TrustFailure.otherPeer(expected: expected, shown: shown)
                 return near.lane.run { near.finish(.untrusted(failure)) }
@@ -244,6 +244,7 @@ private final class VirtualLink: MessageConnection, @unchecked Sendable {
     let lane: any Lane
     let remote: Endpoint
     private(set) var peer = PeerName("")
+    private(set) var peerKey: [UInt8] = []
     var handler: (any ConnectionHandler)?
     var expected: PeerName?
     /// The arrival time of this end's last message that wasn't late. It keeps messages in order.
@@ -271,8 +272,8 @@ private final class VirtualLink: MessageConnection, @unchecked Sendable {
     static func join(_ near: VirtualLink, _ far: VirtualLink) {
         near.other = far
         far.other = near
-        near.peer = PeerName(far.process.machine.name)
-        far.peer = PeerName(near.process.machine.name)
+        (near.peer, near.peerKey) = far.process.machine.identity
+        (far.peer, far.peerKey) = near.process.machine.identity
         far.state = .open
         for link in [near, far] {
             link.process.whenEnded.append { [weak link] in

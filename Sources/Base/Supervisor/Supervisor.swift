@@ -23,22 +23,45 @@ package final class Supervisor: Sendable {
     private static let stuckTime = Duration.seconds(60)
 
     private let clock: any Clock
-    private let sleep: @Sendable (Duration) async -> Void
+    private let executor: (any TaskExecutor)?
+    private let wait: @Sendable (Duration) async -> Void
     private let log: @Sendable (Record) -> Void
     private let recordsByName = Mutex<[String: Record]>([:])
 
-    /// `log` gets each loop's failures, at most once a minute.
+    /// Tasks run on `executor`, or else on the shared thread pool. `sleep` ends early if its task is
+    /// cancelled. `log` gets each loop's failures, at most once a minute.
     package init(
-        clock: any Clock, sleep: @escaping @Sendable (Duration) async -> Void,
+        clock: any Clock, executor: (any TaskExecutor)? = nil,
+        sleep: @escaping @Sendable (Duration) async -> Void,
         log: @escaping @Sendable (Record) -> Void
     ) {
         self.clock = clock
-        self.sleep = sleep
+        self.executor = executor
+        wait = sleep
         self.log = log
     }
 
     package var records: [Record] {
         recordsByName.withLock { $0.values.sorted { $0.name < $1.name } }
+    }
+
+    /// Starts a task. Code that the simulator runs must start its tasks here, or on a lane.
+    @discardableResult
+    package func start(_ body: @escaping @Sendable () async -> Void) -> Task<Void, Never> {
+        Task.detached(executorPreference: executor) { await body() }
+    }
+
+    /// Returns false if the task is cancelled.
+    @discardableResult
+    package func sleep(_ duration: Duration) async -> Bool {
+        await wait(duration)
+        return !Task.isCancelled
+    }
+
+    /// Runs `step` every `interval`, until the task is cancelled.
+    package func run(_ name: String, every interval: Duration, step: () async throws -> Void) async
+    {
+        await run(name, step: step) { await sleep(interval) }
     }
 
     /// Runs `step` and `pause` in turns, until the task is cancelled.
@@ -65,6 +88,9 @@ package final class Supervisor: Sendable {
         }
     }
 
+    /// Drops the record of a loop that has ended for good.
+    package func forget(_ name: String) { recordsByName.withLock { $0[name] = nil } }
+
     private func record(_ error: any Error, of name: String) {
         let (now, text) = (clock.now(), "\(error)")
         let due = recordsByName.withLock { records -> Record? in
@@ -79,5 +105,16 @@ package final class Supervisor: Sendable {
             return record
         }
         if let due { log(due) }
+    }
+}
+
+extension Sequence {
+    /// Calls `body` for each element, even after a failure, and then throws the first error.
+    package func attemptEach(_ body: (Element) async throws -> Void) async throws {
+        var failure: (any Error)?
+        for element in self {
+            do { try await body(element) } catch { failure = failure ?? error }
+        }
+        if let failure { throw failure }
     }
 }

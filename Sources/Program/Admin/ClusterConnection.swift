@@ -201,7 +201,9 @@ final class ClusterConnection: ControlCommandClient {
     }
 
     func forBackups() throws -> BackupConnection {
-        try BackupConnection(addresses, token: token, timeout: timeout, on: loop)
+        BackupConnection(
+            addresses, secret: token.accountSecret, timeout: timeout,
+            via: try Dialer(pinning: token.authority, on: loop))
     }
 
     /// A client for requests that may wait for dead nodes or the cold store. The caller closes it.

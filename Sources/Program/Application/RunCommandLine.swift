@@ -1,8 +1,9 @@
 internal import Admin
+package import Assembly
 internal import CommandLine
-internal import Platform
-package import Node
+internal import Node
 internal import OfficeText
+internal import Platform
 internal import Replication
 
 /// Runs the command in the arguments of this process, and exits.

@@ -1,7 +1,8 @@
+internal import Assembly
 internal import Frontend
 internal import HTTP
-internal import Platform
 internal import Node
+internal import Platform
 internal import Synchronization
 internal import Telemetry
 internal import World
@@ -40,7 +41,7 @@ actor HTTPRouter: RequestHandler {
     func answer(_ request: Request) throws -> Response? {
         if services.service(for: request) != nil {
             apiRequests.add()
-            node.storage.countRequest()
+            node.running.storage.countRequest()
             return nil
         }
         let path = String(request.target.path)

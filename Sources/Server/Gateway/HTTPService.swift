@@ -1,5 +1,6 @@
-internal import Cluster
 internal import APIModel
+internal import Assembly
+internal import Cluster
 internal import DAV
 internal import Encryption
 internal import Files
@@ -12,12 +13,13 @@ package import Node
 internal import Outbound
 package import Platform
 internal import Push
-internal import Replication
 internal import REST
+internal import Replication
 internal import S3
 internal import SCIM
 internal import Scanner
 internal import Schema
+internal import Supervisor
 package import Telemetry
 internal import Thumbnails
 package import World
@@ -28,15 +30,8 @@ package final class HTTPService: Sendable {
     /// The first servers are those of the web page. The others serve only S3.
     private let mainServerCount: Int
     private let metricsServer: Server?
-    private let files: Files
-    private let jobs: BackgroundJobs
-    private let indexing: SearchIndexing
-    private let backups: BackupScheduler
-    private let backupTasks: [Task<Void, Never>]
-    private let alerting: Task<Void, Never>
-    private let sampling: Task<Void, Never>
-    private let usage: (recorder: UsageRecorder, task: Task<Void, Never>)
-    private let proxyWatching: Task<Void, Never>
+    private let services: NodeServices
+    private let loops: [Task<Void, Never>]
 
     package init(
         _ settings: GatewaySettings, _ folder: DataFolder, node: NodeServer,
@@ -45,48 +40,42 @@ package final class HTTPService: Sendable {
         let events = HTTPEventRecorder(registry: registry, logger: log.logger(for: "http"))
         let serverSettings = settings.server(
             oneOf: loops.count * (settings.listen + settings.s3Listen).count)
-        let admission = Admission(
-            settings.admissionOfNode, on: try EventLoop(name: "admission", mayBlock: false))
+        let running = node.running
+        services = try NodeServices(
+            running, admission: settings.admissionOfNode,
+            logins: Self.loginOptions(log.logger(for: "login")), log: log)
+        let (admission, authenticator) = (services.admission, services.authenticator)
         let history = ActivityHistory(clock: SystemClock.shared)
-        let authenticator = try Self.authenticator(of: node, admission, log.logger(for: "login"))
         let admitter = RequestAdmitter(
-            authenticator, isDrained: { node.readiness.obstacle == Readiness.drained })
+            authenticator, isDrained: { running.readiness.obstacle == Readiness.drained })
         let monitor = RequestMonitor(
             admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess)
-        var files = try Self.files(of: node, authenticator)
+        var files = services.files
         let queries = QueryEmbeddings(EmbeddingsHealth(authenticator))
         files.embedder = queries
-        files.regions = node.storage.regions
-        self.files = files
         let disk = try folder.files(in: ".")
-        indexing = try await SearchIndexing(files, queries, authenticator, node: node, disk)
         let workFolder = WorkFolder(in: folder.path, isInMemory: disk is EncryptedFileSystem)
         let thumbnails = try Thumbnails(in: folder.path, disk, workFolder, files, admission) {
             try EventLoop(name: $0, mayBlock: true)
         }
         let embedding = EmbeddingJobs(
             files: files, authenticator: authenticator, health: queries.health)
-        let (services, handlers) = try Self.services(
+        let (table, handlers) = try Self.services(
             of: node, files, thumbnails, workFolder, admitter, history)
         let scanner = ScanJobs(socket: settings.clamdSocket, files, authenticator)
         let mailer = Mailer(authenticator)
-        node.mail.setService { Array(try await mailer.answer($0).utf8) }
-        node.identityProvider.setService {
+        running.mail.setService { Array(try await mailer.answer($0).utf8) }
+        running.identityProvider.setService {
             try await authenticator.checked($0.provider, secret: $0.secret).encoded()
         }
-        node.backups.setService { try await BackupWorker.test($0, on: node, authenticator) }
         let mailJobs = MailJobs(mailer, files, logger: log.logger(for: "mail"))
         let pushJobs = PushJobs(
             files, authenticator, clock: SystemClock.shared, logger: log.logger(for: "push"))
-        jobs = try BackgroundJobs(
-            [scanner, EditingJobs(files: files), AlertJobs(authenticator: authenticator)] + handlers
-                + [embedding, mailJobs, pushJobs],
-            authenticator, node: node,
-            registry: registry,
-            logger: log.logger(for: "jobs")
-        )
+        try await services.begin(
+            with: [scanner] + handlers + [embedding, mailJobs, pushJobs], registry: registry
+        ) { queries.follow($0) }
         let listeners: [(Endpoint, ServiceTable)] =
-            settings.listen.map { ($0, services) } + settings.s3Listen.map { ($0, services.onlyS3) }
+            settings.listen.map { ($0, table) } + settings.s3Listen.map { ($0, table.onlyS3) }
         let page = WebPageSource(
             folder: settings.webFolder, on: try EventLoop(name: "page", mayBlock: true))
         mainServerCount = loops.count * settings.listen.count
@@ -99,28 +88,16 @@ package final class HTTPService: Sendable {
             MetricsRouter(node, admitter, admission, registry: registry, on: loops[0]),
             on: loops[0],
             logger: log.logger(for: "http"))
-        let backupLogger = log.logger(for: "backups")
-        let backups = BackupScheduler(node, authenticator, backupLogger)
-        let backupMonitor = BackupMonitor(node, authenticator, registry)
-        self.backups = backups
-        backupTasks = [Task { await backups.run() }, Task { await backupMonitor.run() }]
-        let alerts = AlertMonitor(node, authenticator, registry, log.logger(for: "login"))
-        let access = AccessMonitor(node: node, authenticator: authenticator)
-        alerting = Task {
-            async let carrying: Void = access.run()
-            await alerts.run()
-            await carrying
-        }
-        proxyWatching = Task {
-            await ProxySettingsWatcher.run(authenticator, node, servers)
-        }
-        let recorder = UsageRecorder(node, files.downloadCounter, log.logger(for: "usage"))
-        usage = (recorder, Task { await recorder.run() })
-        sampling = Task {
-            repeat {
-                await history.sampleSpace(of: node)
-            } while (try? await Task.sleep(for: .seconds(30))) != nil
-        }
+        self.loops = [
+            running.supervisor.start {
+                await ProxySettingsWatcher.run(authenticator, running, servers)
+            },
+            running.supervisor.start {
+                await running.supervisor.run("sampling disk space", every: .seconds(30)) {
+                    await history.sampleSpace(of: running)
+                }
+            },
+        ]
     }
 
     /// Starts a server on each loop for each address.
@@ -182,27 +159,16 @@ package final class HTTPService: Sendable {
     }
 
     /// Gives up the running jobs and backups. That takes commands, so the node must still be running.
-    package func stopJobs() async {
-        usage.task.cancel()
-        await usage.recorder.finish()
-        alerting.cancel()
-        await jobs.stop()
-        await backups.stop()
-        for task in backupTasks { task.cancel() }
-        await files.flushAuditedReads()
-    }
+    package func stopJobs() async { await services.stopJobs() }
 
     package func stop(within time: Duration) async {
-        sampling.cancel()
-        proxyWatching.cancel()
+        for loop in loops { loop.cancel() }
         for server in servers { await server.stop(within: time) }
         await metricsServer?.stop(within: time)
-        await indexing.stop()
+        await services.stop()
     }
 
-    private static func authenticator(
-        of node: NodeServer, _ admission: Admission, _ logger: Logger
-    ) throws -> Authenticator {
+    private static func loginOptions(_ logger: Logger) -> Authenticator.Options {
         var options = Authenticator.Options()
 
         options.providerTransport = { url, headers, body in
@@ -228,18 +194,7 @@ package final class HTTPService: Sendable {
                     "reason": .text(reason),
                 ])
         }
-        return Authenticator(
-            node.replicas.client, admission, clock: SystemClock.shared,
-            random: SystemRandom(), on: try EventLoop(name: "passwords", mayBlock: true), options)
-    }
-
-    private static func files(of node: NodeServer, _ authenticator: Authenticator) throws -> Files {
-        let lanes = try (0...EventLoop.coreCount).map {
-            try EventLoop(name: $0 == 0 ? "decompression" : "hashing-\($0)", mayBlock: true)
-        }
-        return Files(
-            node.replicas.client, node.storage.client, ChunkHasher(on: lanes), authenticator,
-            node.replicas.watch, clock: SystemClock.shared, epoch: node.cluster.low)
+        return options
     }
 
     private static func services(
@@ -250,14 +205,14 @@ package final class HTTPService: Sendable {
         let rest = RESTService(
             files, admitter, thumbnails,
             node: RESTService.Node(
-                gateways: { await node.gateways() },
-                publicURLs: { await node.publicURLs() },
+                gateways: { await node.running.gateways() },
+                publicURLs: { await node.running.publicURLs() },
                 clusterStatus: { await node.clusterStatus },
                 backgroundStatus: { await node.backgroundStatus },
                 history: { period in
-                    await history.sampleSpace(of: node)
+                    await history.sampleSpace(of: node.running)
                     return API.NodeHistory {
-                        $0.node = Int(clamping: node.node)
+                        $0.node = Int(clamping: node.running.node)
                         $0.samples = history.samples(ofLast: period == .day ? 24 * 60 : 60)
                     }
                 }))
@@ -278,7 +233,7 @@ package final class HTTPService: Sendable {
 }
 
 extension ActivityHistory {
-    fileprivate func sampleSpace(of node: NodeServer) async {
+    fileprivate func sampleSpace(of node: RunningNode) async {
         let report = await node.storage.report()
         setSpace(
             used: Int(clamping: report.byteCountOnDisk), free: Int(clamping: report.byteCountFree))

@@ -1,3 +1,4 @@
+internal import Assembly
 internal import Control
 internal import HTTP
 internal import Identity
@@ -9,7 +10,8 @@ internal import Supervisor
 /// Passes the cluster's public address and trusted proxies to the HTTP servers.
 enum ProxySettingsWatcher {
     /// Runs until it is cancelled. While the control group is unreachable, the last settings stay.
-    static func run(_ authenticator: Authenticator, _ node: NodeServer, _ servers: [Server]) async {
+    static func run(_ authenticator: Authenticator, _ node: RunningNode, _ servers: [Server]) async
+    {
         var current: ProxySettings?
         var readAt: UInt64?
         await node.supervisor.run("reading proxy settings", backoffMax: .milliseconds(100)) {

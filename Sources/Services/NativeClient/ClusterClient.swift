@@ -21,8 +21,8 @@ package actor ClusterClient {
         var lost: [ClientError.Attempt] = []
     }
 
-    private let loop: EventLoop
-    private let network: FramedNetwork
+    private let loop: any Lane
+    private let network: any MessageNetwork
     private let addresses: [Endpoint]
     private let secret: AccountSecret?
     private let expected: PeerName?
@@ -69,21 +69,33 @@ package actor ClusterClient {
         timeout: Duration = .seconds(10), silenceMax: Duration = .seconds(2),
         isRecovering: Bool = false, on loop: EventLoop
     ) throws(TLSError) {
+        self.init(
+            addresses, secret: token.accountSecret, expecting: expected, timeout: timeout,
+            silenceMax: silenceMax, isRecovering: isRecovering,
+            via: try Dialer(pinning: token.authority, on: loop))
+    }
+
+    /// Without a secret, the client can send only the requests that nodes make.
+    package init(
+        _ addresses: [Endpoint], secret: AccountSecret?, expecting expected: PeerName? = nil,
+        timeout: Duration = .seconds(10), silenceMax: Duration = .seconds(2),
+        isRecovering: Bool = false, via dialer: Dialer
+    ) {
         precondition(!addresses.isEmpty)
         self.addresses = addresses
         self.expected = expected
         self.timeout = timeout
         self.silenceMax = silenceMax
         self.isRecovering = isRecovering
-        self.loop = loop
-        network = FramedNetwork(over: TCPNetwork(tls: try TLS(pinning: token.authority)))
-        secret = token.accountSecret
+        loop = dialer.lane
+        network = dialer.network
+        self.secret = secret
         var settings = GroupClient.Settings()
         settings.needsLinks = true
         // A client uses few groups, but may have any number of callers.
         settings.requestCountMax = 1 << 17
         requests = GroupClient(
-            settings, slots: SlotMap { _ in 1 }, seed: UInt64.random(in: 0 ... .max))
+            settings, slots: SlotMap { _ in 1 }, seed: dialer.random.next())
     }
 
     /// Closes the client. It can't be used afterwards.
@@ -307,7 +319,7 @@ package actor ClusterClient {
 }
 
 extension AccessToken {
-    fileprivate var accountSecret: AccountSecret? {
+    package var accountSecret: AccountSecret? {
         guard kind == .admin else { return nil }
         return AccountSecret(account: account, secret: FixedBytes(array: secret))
     }

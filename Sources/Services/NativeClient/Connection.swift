@@ -1,4 +1,3 @@
-internal import Platform
 internal import Schema
 internal import World
 
@@ -18,7 +17,7 @@ final class Connection: ConnectionHandler, @unchecked Sendable {
     let deadline: Instant
     private let secret: AccountSecret?
     private let isRecovering: Bool
-    private let loop: EventLoop
+    private let loop: any Lane
     private let ended: (Connection, String) -> Void
     private let opened: (Connection, Result<ClientAccepted, ClientError>) -> Void
     private let answered: (ClientAnswer) -> Void
@@ -35,8 +34,8 @@ final class Connection: ConnectionHandler, @unchecked Sendable {
     private var frame: [UInt8] = []
 
     init(
-        to endpoint: Endpoint, expecting expected: PeerName?, over network: FramedNetwork,
-        secret: AccountSecret?, isRecovering: Bool, deadline: Instant, on loop: EventLoop,
+        to endpoint: Endpoint, expecting expected: PeerName?, over network: any MessageNetwork,
+        secret: AccountSecret?, isRecovering: Bool, deadline: Instant, on loop: any Lane,
         opened: @escaping (Connection, Result<ClientAccepted, ClientError>) -> Void,
         answered: @escaping (ClientAnswer) -> Void,
         ended: @escaping (Connection, String) -> Void

@@ -1,7 +1,7 @@
 internal import Cluster
 package import NativeClient
-package import Platform
 package import Schema
+internal import Supervisor
 internal import Synchronization
 package import World
 
@@ -9,22 +9,30 @@ package import World
 package final class BackupConnection: ControlClient {
     /// Reaches any node.
     let client: ClusterClient
-    private let token: AccessToken
+    let lane: any Lane
+    private let secret: AccountSecret?
     private let timeout: Duration
-    private let loop: EventLoop
+    private let dialer: Dialer
     private let connections = Mutex<[Endpoint: ClusterClient]>([:])
 
     package init(
-        _ addresses: [Endpoint], token: AccessToken, timeout: Duration, on loop: EventLoop
-    ) throws {
-        self.token = token
+        _ addresses: [Endpoint], secret: AccountSecret?, timeout: Duration, via dialer: Dialer
+    ) {
+        self.secret = secret
         self.timeout = timeout
-        self.loop = loop
-        client = try ClusterClient(addresses, token: token, timeout: timeout, on: loop)
+        self.dialer = dialer
+        lane = dialer.lane
+        client = ClusterClient(addresses, secret: secret, timeout: timeout, via: dialer)
+    }
+
+    func pause(_ duration: Duration) async throws {
+        await lane.wait(duration)
+        try Task.checkCancellation()
     }
 
     package func close() async {
-        for client in connections.withLock({ Array($0.values) }) + [client] { await client.close() }
+        let open = connections.withLock { $0.sorted { "\($0.key)" < "\($1.key)" }.map(\.value) }
+        for client in open + [client] { await client.close() }
     }
 
     package func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
@@ -32,19 +40,19 @@ package final class BackupConnection: ControlClient {
     }
 
     /// A cached client for one node, suited to transferring megabytes over a slow network.
-    func connection(to endpoint: Endpoint) throws -> ClusterClient {
-        try connections.withLock { connections in
+    func connection(to endpoint: Endpoint) -> ClusterClient {
+        connections.withLock { connections in
             if let client = connections[endpoint] { return client }
-            let client = try ClusterClient(
-                [endpoint], token: token, timeout: timeout, silenceMax: .seconds(10), on: loop)
+            let client = ClusterClient(
+                [endpoint], secret: secret, timeout: timeout, silenceMax: .seconds(10), via: dialer)
             connections[endpoint] = client
             return client
         }
     }
 
     /// Asks a node for its status with a short timeout. Returns nil if the node is down.
-    func status(of endpoint: Endpoint) async throws -> NodeStatus? {
-        let client = try ClusterClient([endpoint], token: token, timeout: .seconds(2), on: loop)
+    func status(of endpoint: Endpoint) async -> NodeStatus? {
+        let client = ClusterClient([endpoint], secret: secret, timeout: .seconds(2), via: dialer)
         let answer = try? await client.ask(.status(ClientStatus()))
         await client.close()
         if case .status(let status) = answer { return status }

@@ -2,7 +2,6 @@ package import Backup
 internal import Cluster
 internal import Control
 internal import NativeClient
-internal import Platform
 package import Schema
 internal import World
 
@@ -49,7 +48,7 @@ package struct ClusterBackup: Sendable {
     /// Throws `StandbyPromoted` if the archive has a promotion's mark; see `fencingIfPromoted`.
     package func make(isLogOnly: Bool, fallsBack: Bool = false) async throws -> CreatedBackup {
         var (attempt, isFallback) = (1, false)
-        let deadline = ContinuousClock.now + Self.shardsPatience
+        let deadline = cluster.lane.clock.now() + Self.shardsPatience
         while true {
             do {
                 return try await makeOnce(
@@ -62,13 +61,13 @@ package struct ClusterBackup: Sendable {
                 say("The last backup can't be continued, so this is a full backup.")
                 isFallback = true
                 continue
-            } catch BackupRun.Failure.groupsChanged where ContinuousClock.now < deadline {
-                try await Task.sleep(for: .seconds(2))
+            } catch BackupRun.Failure.groupsChanged where cluster.lane.clock.now() < deadline {
+                try await cluster.pause(.seconds(2))
                 continue
             } catch  where attempt < Self.attemptCountMax && Self.isRetryable(error) {
                 // Wait before retrying: a node that is busy, or has just started, is ready a moment
                 // later.
-                if error is NoReplicaError { try await Task.sleep(for: .seconds(1)) }
+                if error is NoReplicaError { try await cluster.pause(.seconds(1)) }
             }
             attempt += 1
         }
@@ -93,7 +92,7 @@ package struct ClusterBackup: Sendable {
         let groupNext = try await cluster.cluster().shardNext
         let run = try archive.next(
             of: id, try await groups(), groupNext: groupNext, isLogOnly: isLogOnly,
-            made: UInt64(max(0, SystemClock.shared.wallTime().nanosecondsSince1970)), region: region
+            made: UInt64(max(0, cluster.lane.clock.wallTime().nanosecondsSince1970)), region: region
         )
         return try await carryOut(run, members, isFallback: isFallback)
     }
@@ -146,12 +145,12 @@ package struct ClusterBackup: Sendable {
         let nodes = try await cluster.nodes().inRegion(region).filter { $0.row.state != .removed }
         let source = ClusterChunkSource(
             cluster: cluster, region: region, nodes: nodes.compactMap(\.row.addressForClients))
-        var told = ContinuousClock.now
+        var told = cluster.lane.clock.now()
         return try await ChunkBackup(from: source, to: archive, isVerified: isVerified)
             .copy(for: &manifest) { copiedCount, count in
-                guard ContinuousClock.now - told > .seconds(10) else { return }
+                guard cluster.lane.clock.now() - told > .seconds(10) else { return }
                 say("copied \(copiedCount) of \(count) new chunks")
-                told = .now
+                told = cluster.lane.clock.now()
             }
     }
 
@@ -198,7 +197,7 @@ package struct ClusterBackup: Sendable {
                 return log
             }
             guard let log = found else { throw NoReplicaError(group: group) }
-            if log.entries.isEmpty, !log.isReleased { try await Task.sleep(for: BackupRun.pause) }
+            if log.entries.isEmpty, !log.isReleased { try await cluster.pause(BackupRun.pause) }
             return .log(log)
         }
         let member = ask.group.flatMap { members.first(of: $0) }
@@ -234,7 +233,7 @@ package struct ClusterBackup: Sendable {
         var candidates: [UInt64: [(leads: Bool, member: Endpoint)]] = [:]
         for node in try await cluster.nodes() where node.row.state != .removed {
             guard let address = node.row.addressForClients,
-                let status = try await cluster.status(of: address), status.isReady
+                let status = await cluster.status(of: address), status.isReady
             else { continue }
             for group in status.groups where group.voters.contains(where: { $0.id == status.node })
             {

@@ -51,5 +51,5 @@ struct ClusterChunkSource: ChunkSource {
         return chunks.map { _ in true }
     }
 
-    func pause() async throws { try await Task.sleep(for: .seconds(1)) }
+    func pause() async throws { try await cluster.pause(.seconds(1)) }
 }

@@ -2,6 +2,7 @@ import Accounts
 import NativeClient
 import Replication
 import Control
+import Assembly
 import Foundation  // Folders and files.
 import Glibc
 import Platform

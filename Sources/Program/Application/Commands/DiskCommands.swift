@@ -1,4 +1,5 @@
 internal import Admin
+internal import Assembly
 internal import CommandLine
 internal import Encryption
 internal import JSON

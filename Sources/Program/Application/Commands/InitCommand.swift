@@ -1,8 +1,9 @@
 internal import Admin
-internal import Encryption
-internal import NativeClient
-internal import JSON
+internal import Assembly
 internal import CommandLine
+internal import Encryption
+internal import JSON
+internal import NativeClient
 internal import Node
 
 func makeCluster(_ settings: Settings) async throws {

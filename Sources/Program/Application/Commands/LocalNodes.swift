@@ -1,4 +1,5 @@
 internal import Admin
+internal import Assembly
 internal import Backup
 internal import Encryption
 internal import NativeClient

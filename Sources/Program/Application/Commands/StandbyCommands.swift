@@ -1,5 +1,6 @@
 internal import Admin
 internal import Archives
+internal import Assembly
 internal import Backup
 internal import CommandLine
 internal import Encryption
@@ -137,7 +138,7 @@ struct StandbyCommands {
                 }
             } catch { failure = "\(error)" }
             do {
-                if try await follower.testRestore(every: settings[Self.testInterval]),
+                if try await follower.testRestore(every: settings[Self.testInterval], in: folder),
                     follower.status.testError == nil
                 {
                     Terminal.say("The test restore has succeeded.\n")

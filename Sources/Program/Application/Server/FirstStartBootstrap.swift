@@ -1,6 +1,7 @@
 internal import Accounts
-internal import Coding
 internal import Admin
+internal import Assembly
+internal import Coding
 internal import CommandLine
 internal import Glibc
 internal import Node
@@ -59,11 +60,11 @@ struct FirstStartBootstrap {
         do {
             guard let setup = try SetupLink(folder, node) else { return }
             while true {
-                while node.readiness.obstacle != nil {
+                while node.running.readiness.obstacle != nil {
                     try await Task.sleep(for: .milliseconds(100))
                 }
                 do {
-                    let url = try await LocalControlClient(node.replicas).publicURL
+                    let url = try await LocalControlClient(node.running.replicas).publicURL
                     guard let link = try await setup.activate() else { return }
                     return Terminal.put(
                         try instructions(for: link, at: url ?? self.url(of: endpoint)))

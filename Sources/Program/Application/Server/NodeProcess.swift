@@ -1,11 +1,12 @@
 internal import Admin
-internal import NativeClient
+internal import Assembly
 internal import CommandLine
 internal import Gateway
+internal import NativeClient
+internal import Node
 internal import Platform
 internal import Replication
 internal import Schema
-internal import Node
 internal import Telemetry
 internal import World
 
@@ -54,7 +55,8 @@ struct NodeProcess {
             registry: registry, log: log,
             on: loops)
         // A full disk must not stop the node. Admin commands then need --address.
-        try? LocalAdminAccess(in: folder.path).write(address: node.nativeEndpoint.reachableLocally)
+        try? LocalAdminAccess(in: folder.path).write(
+            address: node.running.nativeEndpoint.reachableLocally)
         var adminSocket: AdminSocket?
         do { adminSocket = try folder.openAdminSocket() } catch {
             logger.warning(
@@ -65,11 +67,11 @@ struct NodeProcess {
         logger.info(
             "started",
             [
-                "storage": .text("\(node.storage.endpoint)"),
+                "storage": .text("\(node.running.storage.endpoint)"),
                 "clients": .text(clients.endpoints.map(\.description).joined(separator: " ")),
                 "metrics": .text(clients.metricsEndpoint?.description ?? ""),
-                "nodes": .text("\(node.nodeEndpoint)"),
-                "admin": .text("\(node.nativeEndpoint)"),
+                "nodes": .text("\(node.running.nodeEndpoint)"),
+                "admin": .text("\(node.running.nativeEndpoint)"),
             ])
         let setup = Task {
             await apply(clusterSettings, on: node)
@@ -105,9 +107,10 @@ struct NodeProcess {
     private func apply(_ clusterSettings: [PutSetting], on node: NodeServer) async {
         while !clusterSettings.isEmpty, !Task.isCancelled {
             var pause = Duration.milliseconds(100)
-            if node.readiness.obstacle == nil {
+            if node.running.readiness.obstacle == nil {
                 do {
-                    return try await LocalControlClient(node.replicas).apply(clusterSettings)
+                    return try await LocalControlClient(node.running.replicas).apply(
+                        clusterSettings)
                 } catch {
                     logger.warning("--set not applied yet", ["reason": .text("\(error)")])
                     pause = .seconds(5)
@@ -133,24 +136,25 @@ struct NodeProcess {
     }
 
     private var nodeSettings: NodeServer.Settings {
-        var node = NodeServer.Settings(
+        var running = RunningNode.Settings(
             nodeListen: settings[ServerConfigKeys.nodeListen],
             adminListen: settings[ServerConfigKeys.adminListen],
             storageListen: settings[ServerConfigKeys.storageListen],
             host: settings[ServerConfigKeys.advertise])
+        running.software = "cairn \(version)"
+        running.versions = ServerConfigKeys.versions(settings)
+        running.limits.cacheByteCount = cacheByteCount
+        running.wrap = wrap
+        var node = NodeServer.Settings(running)
         node.peers = settings[ServerConfigKeys.peers]
-        node.software = "cairn \(version)"
         node.slowAfter = settings[ServerConfigKeys.slowAfter]
         node.traces = settings[ServerConfigKeys.otlpEndpoint].map { collector in
             .init(collector: collector, every: UInt64(settings[ServerConfigKeys.traceEvery]))
         }
         node.certificateLife = settings[ServerConfigKeys.certificateLife]
-        node.versions = ServerConfigKeys.versions(settings)
         node.edgeCache = settings[ServerConfigKeys.cacheDisk].map {
             EdgeCacheFolder(path: $0, byteCountMax: settings[ServerConfigKeys.cacheSize])
         }
-        node.cacheByteCount = cacheByteCount
-        node.wrap = wrap
         return node
     }
 
@@ -169,8 +173,8 @@ struct NodeProcess {
         else { return }
         let token = try AccessToken(parsing: text)
         guard token.kind == .join else { throw WrongToken() }
-        let endpoints = [nodeSettings.nodeListen, nodeSettings.adminListen]
-        let further = [nodeSettings.storageListen] + settings[ServerConfigKeys.clientListen]
+        let endpoints = [nodeSettings.node.nodeListen, nodeSettings.node.adminListen]
+        let further = [nodeSettings.node.storageListen] + settings[ServerConfigKeys.clientListen]
         // Check the listen addresses before joining, or the cluster would wait for a node that has
         // joined but can't start.
         for endpoint in endpoints + further + (settings[ServerConfigKeys.s3Listen] ?? [])
@@ -179,18 +183,18 @@ struct NodeProcess {
             try TCPNetwork.requireFree(endpoint)
         }
         if endpoints.contains(where: { $0.port == 0 }) { throw NoFixedPort() }
-        let addresses = endpoints.map(nodeSettings.advertised)
+        let addresses = endpoints.map(nodeSettings.node.advertised)
         // Refuse to join a remote cluster with a loopback address: its nodes couldn't reach this
         // one.
         if !seeds.contains(where: \.isLoopback), let own = addresses.first(where: \.isLoopback) {
             throw UnreachableAddress(address: own)
         }
         // Ports that the system chooses are reported after the node has started.
-        let known = further.prefix(2).prefix { $0.port != 0 }.map(nodeSettings.advertised)
+        let known = further.prefix(2).prefix { $0.port != 0 }.map(nodeSettings.node.advertised)
         var joining = ClusterJoin(addresses: addresses + known)
         joining.nodeName = settings[ServerConfigKeys.name]
         joining.roles = NodeRoles(settings[ServerConfigKeys.roles])
-        joining.versions = nodeSettings.versions
+        joining.versions = nodeSettings.node.versions
         let record = try await joining.join(seeds, with: token, as: folder, on: loop)
         logger.info("joined", ["node": .text("\(record.node)")])
     }

@@ -1,3 +1,4 @@
+internal import Assembly
 internal import HTTP
 internal import JSON
 internal import Node
@@ -12,7 +13,7 @@ enum HealthChecks {
         let path = request.target.path
         guard ["/health", "/health/live", "/health/ready"].contains(path) else { return nil }
         try requireRead(request)
-        if path != "/health/live", let obstacle = node.readiness.obstacle {
+        if path != "/health/live", let obstacle = node.running.readiness.obstacle {
             throw HTTPError(status: 503, code: "not_ready", message: obstacle)
         }
         return path == "/health" ? json(object([("status", .string("healthy"))])) : .text("ok\n")
@@ -34,7 +35,7 @@ enum HealthChecks {
         let isForwarded = ["X-Forwarded-For", "Forwarded"].contains { request.header($0) != nil }
         let isBelieved = RequestOrigin(of: request).address != request.remote.host
         let description = object([
-            ("cluster", .string(node.cluster.hex)), ("tls", .boolean(request.isSecure)),
+            ("cluster", .string(node.running.cluster.hex)), ("tls", .boolean(request.isSecure)),
             ("forwarded", .boolean(isForwarded)),
             ("unheeded_proxy", isForwarded && !isBelieved ? .string(request.remote.host) : .null),
             ("upgrade", .boolean(request.header("Upgrade") != nil)),

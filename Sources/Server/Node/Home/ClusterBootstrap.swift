@@ -1,4 +1,5 @@
 internal import Accounts
+internal import Assembly
 internal import Cluster
 internal import Control
 internal import Journal
@@ -15,7 +16,7 @@ package import World
 /// interruption, the next attempt starts over.
 package struct ClusterBootstrap {
     /// The name of the first account.
-    package static let administrator = "admin"
+    package static let administrator = Replicas.administrator
     /// The start of 2026. A new cluster believes its first date. If that were decades ago, its first
     /// trash and versions would expire as soon as the clock is set.
     private static let earliestDate: Int64 = 1_767_225_600_000_000_000
@@ -67,8 +68,8 @@ package struct ClusterBootstrap {
             versionMax: versions.max, key: FixedBytes(array: try request.keyHash),
             certificate: NodeCertificate(
                 fingerprint: FixedBytes(array: issued.fingerprint), expires: issued.expires))
-        let account = try await begin(
-            folder, record, identity, tls: TLS(certificates.credentials), secret)
+        let account = try await folder.startUnreachable(record, speaking: versions)
+            .found(cluster.bytes16, as: identity, secret: secret)
         record.hasStarted = true
         let token = AccessToken(
             .admin, authority: authority.fingerprint, account: account, secret: secret)
@@ -76,36 +77,6 @@ package struct ClusterBootstrap {
         if wantsSetupLink { try SetupLink.markPending(in: folder) }
         try folder.finishInitialization(with: record)
         return Result(cluster: cluster, token: token)
-    }
-
-    /// Runs the node, unreachable from outside, until the commands that initialize the cluster are
-    /// done.
-    private func begin(
-        _ folder: DataFolder, _ record: NodeRecord, _ identity: Schema.NodeIdentity, tls: TLS,
-        _ secret: [UInt8]
-    ) async throws -> UInt64 {
-        let replicas = try await Replicas.start(
-            folder, record, speaking: versions, at: Endpoint(host: "127.0.0.1", port: 0), tls: tls,
-            whenFailed: { _ in }, whenNoticed: { _ in })
-        try await replicas.waitForLeaders(of: Replicas.firstGroups)
-        let control = LocalControlClient(replicas)
-        try await control.command(
-            .initCluster(InitCluster(cluster: record.cluster.bytes16, node: identity)))
-        let all = OpenSlots(first: 0, slotCount: ControlLimits.slotCount)
-        _ = try await replicas.client.command(
-            group: StateMachineFactory.firstShard, encoded(DriveCommand(body: .openSlots(all))),
-            until: SystemClock.shared.now() + .seconds(60))
-        let account = try await control.command(
-            .createAccount(
-                CreateAccount(
-                    name: Self.administrator, displayName: "Administrator", isAdministrator: true)))
-        guard let number = account.number else {
-            preconditionFailure("a created account has an ID")
-        }
-        try await control.command(
-            .administratorToken(secret, of: number, "used by `cairn admin` on the server"))
-        try await replicas.stop()
-        return number
     }
 
     private var now: WallTime { SystemClock.shared.wallTime() }

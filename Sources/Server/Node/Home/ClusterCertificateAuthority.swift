@@ -1,3 +1,4 @@
+internal import Assembly
 package import Cluster
 internal import Crypto
 package import Raft
@@ -64,7 +65,7 @@ package struct ClusterCertificateAuthority: Sendable {
     package func issue(
         for request: SigningRequest, to node: NodeID, at now: WallTime, life: Duration = nodeLife
     ) throws -> IssuedCertificate {
-        let name = SubjectName.uri(Self.peerName(of: node, in: cluster).text)
+        let name = SubjectName.uri(cluster.peerName(of: node).text)
         return try issue(for: request, to: "node \(node)", [name], at: now, life: life)
     }
 
@@ -78,11 +79,6 @@ package struct ClusterCertificateAuthority: Sendable {
         return IssuedCertificate(
             pem: try certificate.pem(), fingerprint: certificate.fingerprint.array,
             expires: UInt64(clamping: certificate.validity.to.nanosecondsSince1970))
-    }
-
-    /// The name in a node's certificate.
-    package static func peerName(of node: NodeID, in cluster: ClusterID) -> PeerName {
-        PeerName("cairn://\(cluster.hex)/node/\(node)")
     }
 
     private static func validity(_ life: Duration, from now: WallTime) -> ValidityPeriod {

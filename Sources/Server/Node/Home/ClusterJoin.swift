@@ -1,4 +1,5 @@
 internal import Accounts
+package import Assembly
 internal import Cluster
 internal import Journal
 package import NativeClient
@@ -53,31 +54,10 @@ package struct ClusterJoin {
         // Check that the certificates are usable before saving anything.
         _ = try TLS(certificates.credentials)
         try folder.write(certificates)
-        var peers: [NodeID: Endpoint] = [:]
-        for node in joined.nodes { peers[NodeID(node.node)] = node.addresses.first?.endpoint }
-        var record = NodeRecord(
-            cluster: ClusterID(cluster), node: NodeID(joined.node), incarnation: incarnation,
-            store: StoreID(high: try Secrets.word(), low: try Secrets.word()), isFounder: false,
-            peers: peers)
-        for node in joined.nodes {
-            record.clientAddresses[NodeID(node.node)] = node.addresses.dropFirst().first?.endpoint
-        }
+        let record = NodeRecord(
+            joined, ClusterID(cluster), incarnation: incarnation,
+            store: StoreID(high: try Secrets.word(), low: try Secrets.word()))
         try folder.write(record)
         return record
-    }
-}
-
-extension ClusterID {
-    package init(_ bytes: FixedBytes<16>) {
-        func word(_ start: Int) -> UInt64 {
-            (start..<(start + 8)).reduce(0) { $0 << 8 | UInt64(bytes[$1]) }
-        }
-        self.init(high: word(0), low: word(8))
-    }
-
-    package var bytes16: FixedBytes<16> {
-        FixedBytes { place in
-            UInt8(truncatingIfNeeded: (place < 8 ? high : low) >> UInt64(56 - 8 * (place % 8)))
-        }
     }
 }

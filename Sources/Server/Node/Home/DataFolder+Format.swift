@@ -1,3 +1,4 @@
+internal import Assembly
 internal import JSON
 internal import Platform
 package import Replication

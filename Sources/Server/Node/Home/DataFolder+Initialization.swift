@@ -1,3 +1,4 @@
+internal import Assembly
 internal import Crypto
 internal import NativeClient
 internal import Platform

@@ -1,4 +1,5 @@
 internal import Accounts
+package import Assembly
 package import Encryption
 internal import Journal
 package import NativeClient
@@ -238,13 +239,9 @@ package struct DataFolder: Sendable {
             throw UnusableFolder.lostAlone(replicas, record.node)
         }
         var record = record
-        record.former.append(
-            NodeRecord.FormerStore(
-                incarnation: record.incarnation, store: record.store, isFounder: record.isFounder))
-        record.incarnation = Incarnation(try Secrets.word() | 1)
-        record.store = StoreID(high: try Secrets.word(), low: try Secrets.word())
-        record.hasStarted = false
-        record.isFounder = false
+        record.startAgain(
+            as: Incarnation(try Secrets.word() | 1),
+            store: StoreID(high: try Secrets.word(), low: try Secrets.word()))
         try SmallFile.makeFolder(replicas)
         try setAside()
         try write(record)
@@ -342,7 +339,7 @@ package struct DataFolder: Sendable {
             ? try AdminSocket.tokens(in: path).owner.map { try AccessToken(parsing: $0) }
             : try folder.ownersToken()
         guard let token else { throw UnusableFolder.signsNothing(path, record.node) }
-        return (ClusterCertificateAuthority.peerName(of: record.node, in: record.cluster), token)
+        return (record.cluster.peerName(of: record.node), token)
     }
 
     /// Nil on a node without the CA's key.

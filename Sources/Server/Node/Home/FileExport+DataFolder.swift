@@ -1,3 +1,4 @@
+internal import Assembly
 internal import Chunks
 internal import Cluster
 internal import Crypto

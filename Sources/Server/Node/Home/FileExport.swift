@@ -1,3 +1,4 @@
+internal import Assembly
 package import Backup
 internal import Cluster
 internal import Control

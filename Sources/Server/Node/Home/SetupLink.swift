@@ -1,4 +1,5 @@
 internal import Accounts
+internal import Assembly
 package import Coding
 internal import Platform
 internal import Schema

@@ -1,3 +1,4 @@
+internal import Assembly
 internal import Cluster
 internal import Platform
 internal import Raft
@@ -14,23 +15,20 @@ internal import World
 ///    for the request (`PeerRPCClient`): it is signed with the node's key.
 actor CertificateRenewer {
     private let folder: DataFolder
-    private let node: NodeID
-    private let admission: NodeCertificateIssuer
-    private let peerCalls: PeerRPCClient
+    private let node: RunningNode
+    private let signer: (any CertificateSigner)?
     private let reload: @Sendable () throws -> Void
     private var plan: CertificateRenewalScheduler
     /// A certificate that this node signed and hasn't yet registered with the cluster.
     private var unknown: NodeRegistry.SignedCertificate?
 
     init(
-        _ folder: DataFolder, _ record: NodeRecord, _ certificates: DataFolder.Certificates,
-        _ admission: NodeCertificateIssuer, _ peerCalls: PeerRPCClient,
+        _ folder: DataFolder, _ node: RunningNode, _ certificates: DataFolder.Certificates,
         reload: @escaping @Sendable () throws -> Void
     ) throws {
         self.folder = folder
-        node = record.node
-        self.admission = admission
-        self.peerCalls = peerCalls
+        self.node = node
+        signer = node.platform.signer
         self.reload = reload
         plan = CertificateRenewalScheduler(
             try CertificateRenewalTimes(certificate: certificates.certificate))
@@ -38,12 +36,13 @@ actor CertificateRenewer {
 
     /// Renews the node's certificate if it is due, and returns whether there is a new one. Call
     /// this periodically.
-    func look(asking addresses: [Endpoint]) async throws -> Bool {
+    func look() async throws -> Bool {
         let clock = SystemClock.shared
         guard plan.begins(at: clock.now(), clock.wallTime()) else {
             // The cluster refuses the record while its date is wrong, which must not stop renewals.
             if let issued = unknown {
-                try await admission.registry.record(issued.record, of: node.rawValue)
+                try await NodeRegistry(LocalControlClient(node.replicas)).record(
+                    issued.record, of: node.node)
                 unknown = nil
             }
             return false
@@ -52,13 +51,13 @@ actor CertificateRenewer {
         plan.age = try CertificateRenewalTimes(certificate: certificates.certificate)
         // An operator may have replaced the certificate already.
         guard plan.age.isDue(at: clock.wallTime()) else { return false }
-        let request = try SigningRequest(key: certificates.key)
+        let request = try SigningRequest(key: certificates.key).der
         // Invariant 1: a node with the CA's key signs its own certificate.
-        let issued = try admission.sign(request, for: node)
+        let issued = try signer?.sign(request, for: NodeID(node.node))
         if let issued {
             certificates.certificate = issued.text
         } else {
-            certificates.certificate = try await peerCalls.renew(request, at: addresses)
+            certificates.certificate = try await node.requestCertificate(request)
         }
         // Invariant 2: test the new certificate before it replaces the old one.
         _ = try TLS(certificates.credentials)

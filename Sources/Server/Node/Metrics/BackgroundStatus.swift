@@ -1,3 +1,4 @@
+internal import Assembly
 internal import Cluster
 package import JSON
 internal import Platform

@@ -1,3 +1,4 @@
+internal import Assembly
 internal import Backup
 internal import Cluster
 internal import Control
@@ -39,8 +40,8 @@ extension NodeServer {
                 let figures = summarizeTiers(of: region, view, map, problems)
                 tiers.append((regions.name(of: region), figures.json.content))
             }
-            let backups = await backupHealth()
-            let regional = await backupHealth(of: regions)
+            let backups = await running.backupHealth()
+            let regional = await running.backupHealth(of: regions)
             let alarms =
                 regional.isEmpty
                 ? [backups?.alarm]
@@ -169,6 +170,7 @@ extension NodeServer {
         return NodeProblems(
             problems: await health().reported(countMax: 12), storage: await storage.report(),
             ledGroups: led.prefix(64).map { LedGroup(group: $0) }, ledGroupCount: UInt32(led.count),
-            jobs: await jobs.take(), searchLag: storage.searchIndexes.withLock { $0 }?.lag())
+            jobs: await running.jobs.take(), searchLag: storage.searchIndexes.withLock { $0 }?.lag()
+        )
     }
 }

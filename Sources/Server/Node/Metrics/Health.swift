@@ -315,3 +315,14 @@ package struct Health: Sendable {
                 missedNodes: missed))
     }
 }
+
+extension Health.Severity {
+    var wire: HealthSeverity {
+        switch self {
+        case .info: .info
+        case .warning: .warning
+        case .high: .high
+        case .critical: .critical
+        }
+    }
+}

@@ -1,7 +1,8 @@
+internal import Assembly
+package import Cluster
 internal import Journal
 package import Platform
 internal import Raft
-package import Cluster
 package import Replication
 package import Schema
 internal import Storage

@@ -1,3 +1,4 @@
+internal import Assembly
 internal import Backup
 internal import Platform
 internal import World

@@ -1,3 +1,4 @@
+package import Assembly
 package import Backup
 package import Schema
 

@@ -1,4 +1,5 @@
 import NativeClient
+import Node
 import Replication
 import Journal
 import Platform
@@ -11,7 +12,7 @@ import Testing
 import World
 
 // The count of unauthenticated requests is internal to the module.
-@testable import Node
+@testable import Assembly
 
 /// Tests for the service that native clients and joining nodes connect to.
 @Suite struct NativeServiceTests {
@@ -26,31 +27,24 @@ import World
                 certificate: try authority.issue(for: request, to: 1, at: now).pem, key: key,
                 authority: try authority.certificate, authorityKey: authorityKey)
             let folder = try DataFolder(path)
-            try SmallFile.makeFolder(folder.replicas)
+            try folder.write(certificates)
             let record = NodeRecord(
                 cluster: cluster, node: 1, incarnation: 1, store: StoreID(high: 1, low: 1),
                 isFounder: true)
+            try folder.write(record)
             let anyPort = Endpoint(host: "127.0.0.1", port: 0)
-            let replicas = try await Replicas.start(
-                folder, record, at: anyPort, tls: TLS(certificates.credentials),
-                whenFailed: { _ in },
-                whenNoticed: { _ in })
             let registry = MetricsRegistry()
             let log = Log(
                 clock: SystemClock.shared, metrics: registry,
                 to: FileDescriptorLogSink.standardError,
                 delivery: .immediate)
-            let slow = SlowCommandLog(
-                log.logger(for: "commands"), threshold: .seconds(60), registry)
-            let service = NativeService(
-                record, replicas, NodeMetrics(registry, slow: slow), software: "test",
-                admission: try NodeCertificateIssuer(
-                    certificates, of: cluster, replicas, life: .seconds(60)),
-                registry: registry, isReady: { true }, look: { NodeMetricsSnapshot(node: 1) })
             let loop = try EventLoop(name: "native", mayBlock: true)
-            let endpoint = try service.listen(
-                at: anyPort, tls: TLS(forClients: certificates.credentialsForClients), on: loop,
-                refused: { _, _ in })
+            let settings = RunningNode.Settings(
+                nodeListen: anyPort, adminListen: anyPort, storageListen: anyPort, host: nil)
+            let node = try await NodeServer(
+                folder, NodeServer.Settings(settings), on: loop, log: log, registry: registry,
+                whenReady: {}, whenFailed: { _ in })
+            let (service, endpoint) = (node.running.native, node.running.nativeEndpoint)
             let token = AccessToken(
                 .join, authority: authority.fingerprint,
                 secret: [UInt8](repeating: 0, count: AccessToken.secretByteCount))
@@ -82,8 +76,7 @@ import World
             #expect(first.count == 1 && second.count == 1 && first.first !== second.first)
             await late.close()
             await client.close()
-            service.stop()
-            try await replicas.stop()
+            await node.stop()
         }
     }
 }

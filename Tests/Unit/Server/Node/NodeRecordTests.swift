@@ -1,5 +1,5 @@
 import Journal
-import Node
+import Assembly
 import Raft
 import Replication
 import Testing

@@ -1,5 +1,5 @@
 import Raft
-import Node
+import Assembly
 import Testing
 import World
 

@@ -1,4 +1,4 @@
-import Node
+import Assembly
 import Testing
 import TestSupport
 import World

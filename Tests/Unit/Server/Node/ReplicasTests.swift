@@ -1,10 +1,10 @@
+import Assembly
 import Journal
 import Node
 import Platform
 import Raft
 import Schema
 import TestSupport
-import TestCertificates
 import Testing
 import World
 
@@ -35,14 +35,18 @@ import World
     {
         try await withFolder { path in
             let folder = try DataFolder(path)
-            try SmallFile.makeFolder(folder.replicas)
+            let cluster = ClusterID(high: 1, low: 1)
+            let now = SystemClock.shared.wallTime()
+            let (authority, _) = try ClusterCertificateAuthority.make(for: cluster, at: now)
+            let (request, key) = try SigningRequest.make()
+            try folder.write(
+                DataFolder.Certificates(
+                    certificate: try authority.issue(for: request, to: 1, at: now).pem, key: key,
+                    authority: try authority.certificate, authorityKey: nil))
             let record = NodeRecord(
-                cluster: ClusterID(high: 1, low: 1), node: 1, incarnation: 1,
+                cluster: cluster, node: 1, incarnation: 1,
                 store: StoreID(high: 1, low: 1), isFounder: true)
-            let replicas = try await Replicas.start(
-                folder, record, at: Endpoint(host: "127.0.0.1", port: 0),
-                tls: Cluster("a").tls("1"),
-                whenFailed: { _ in }, whenNoticed: { _ in })
+            let replicas = try await folder.startUnreachable(record)
             let fault = Fault(in: replicas.host)
             await replicas.look { $0.observer = fault }
             let reason = "node 1: the disk is gone"

@@ -10,7 +10,7 @@ import TestSupport
 import Testing
 import World
 
-@testable import Node
+@testable import Assembly
 
 /// Reads a drive from the state that a backup has captured while the drive's slot was moving.
 @Suite struct RestoredDriveTests {

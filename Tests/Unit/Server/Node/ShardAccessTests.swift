@@ -1,7 +1,7 @@
 import Schema
 import Testing
 
-@testable import Node
+@testable import Assembly
 
 @Suite struct ShardAccessTests {
     @Test func `an administrator may manage a shard's dead jobs, but can't reach its files`() {

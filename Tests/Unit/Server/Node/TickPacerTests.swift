@@ -1,4 +1,4 @@
-import Node
+import Assembly
 import Synchronization
 import Testing
 import World

@@ -1,4 +1,5 @@
 internal import Accounts
+package import Assembly
 internal import Glibc
 internal import JSON
 internal import Platform

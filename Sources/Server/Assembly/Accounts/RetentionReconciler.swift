@@ -1,0 +1,116 @@
+internal import Cluster
+internal import Control
+internal import Replication
+internal import Schema
+internal import Supervisor
+internal import World
+
+/// Tells drives about `rewind.time`, legal holds, purges, erased accounts and full disks.
+struct RetentionReconciler {
+    private static let spaceInterval = Duration.seconds(10)
+
+    let replicas: Replicas
+
+    private var control: LocalControlClient { LocalControlClient(replicas) }
+    private var deadline: Instant { replicas.now + .seconds(10) }
+
+    func settle(_ account: AccountInfo, _ quota: UInt64, _ rewindTime: UInt64) async throws {
+        if account.row.erasure?.examined != nil { try await erase(account.account) }
+        let id = SharedWithMeDrives.drive(ofAccount: account.account)
+        if let drive = try await drive(of: account.account) {
+            // Any command makes a drive notice that the date was set back.
+            let offset = await replicas.look { $0.clockState.offset }
+            if let known = drive.retention, known.time == rewindTime,
+                drive.clockResets.offset >= offset,
+                known.holdChanged >= account.row.holds?.changed ?? 0,
+                known.purged == account.row.purged
+                    || known.purgedThrough ?? 0 >= account.row.purged ?? 0
+            {
+                return
+            }
+        } else {
+            guard account.row.isOnHold else { return }
+            let create = CreateDrive(drive: id, owner: account.account, byteCountMax: quota)
+            _ = try await replicas.client.command(drive: id, .createDrive(create), until: deadline)
+        }
+        try await send(
+            SetRetention(
+                drive: id, time: rewindTime, hold: account.row.driveHold, purged: account.row.purged
+            ))
+    }
+
+    private func erase(_ erased: UInt64) async throws {
+        var query = AccountsQuery(after: 0, countMax: 1_000)
+        while case .accounts(let page) = try await control.ask(.accounts(query)),
+            let last = page.accounts.last
+        {
+            for account in page.accounts.map(\.account) {
+                let row = try await drive(of: account)
+                guard row?.auditNext != nil || row?.downloadNext != nil else { continue }
+                try await send(
+                    SetRetention(
+                        drive: SharedWithMeDrives.drive(ofAccount: account), erased: erased))
+            }
+            query.after = last.account
+        }
+        let advance = EraseData(step: .advance, account: erased)
+        while try await control.command(.eraseData(advance)).count == 1 {}
+    }
+
+    // MARK: Full disks
+
+    /// Shortens the retention of all drives while this node's disk is nearly full. It takes two
+    /// measurements in a row, so that a passing shortage drops nothing.
+    func watchSpace(of storage: NodeStorage, under supervisor: Supervisor) async {
+        var previous = 1.0
+        await supervisor.run("freeing space") {
+            let share = await storage.report().retainedShare
+            defer { previous = share }
+            if max(share, previous) < 1 { try await evict(keeping: max(share, previous)) }
+        } pause: {
+            await replicas.pause(Self.spaceInterval, hasWork: previous < 1)
+        }
+    }
+
+    private func evict(keeping share: Double) async throws {
+        let rewindTime = try await control.number(of: .rewindTime)
+        let (now, proven) = await replicas.look { ($0.timeAgreed, $0.clockState.proven) }
+        // Data is kept for the unproven time too.
+        let keptTime = rewindTime + now - min(now, proven)
+        let cut = now - min(now, UInt64(Double(keptTime) * share))
+        for shard in try await control.shards() where shard.row.slotCount > 0 {
+            var next: UInt64? = 0
+            while let first = next {
+                let query = JobsQuery(
+                    question: .drives(JobDrivesQuery(first: first, countMax: 500)))
+                let bytes = try await replicas.client.query(
+                    group: shard.shard, encoded(ShardQuery(question: .jobs(query))), until: deadline
+                )
+                guard case .jobs(let page) = try ShardQueryAnswer(decoding: bytes).answer else {
+                    throw DriveError(code: .malformed)
+                }
+                for found in page.drives where found.retainedSince ?? .max <= cut {
+                    try await send(SetRetention(drive: found.drive, evicted: cut))
+                }
+                next = page.next
+            }
+        }
+    }
+
+    // MARK: Drives
+
+    /// Nil if the drive doesn't exist yet, or was deleted.
+    private func drive(of account: UInt64) async throws -> DriveRow? {
+        let answer = try await replicas.client.query(
+            drive: SharedWithMeDrives.drive(ofAccount: account), by: Actor(user: account),
+            .driveStat(DriveStatQuery()), until: deadline)
+        if case .refused(let refused) = answer, refused.code != .noDrive { throw refused }
+        return if case .driveStat(let found) = answer { found.drive } else { nil }
+    }
+
+    private func send(_ set: SetRetention) async throws {
+        let answer = try await replicas.client.command(
+            drive: set.drive, .setRetention(set), until: deadline)
+        if let refused = answer.refused, refused.code != .noDrive { throw refused }
+    }
+}

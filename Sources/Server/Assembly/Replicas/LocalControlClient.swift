@@ -1,0 +1,100 @@
+internal import Cluster
+internal import Replication
+package import Control
+package import Schema
+internal import World
+
+/// The node's own client of the control group. It acts as the cluster itself.
+package struct LocalControlClient: ControlCommandClient {
+    private let replicas: Replicas
+    /// The timeout for requests. It spans several elections.
+    private static let patience = Duration.seconds(5)
+
+    package init(_ replicas: Replicas) {
+        self.replicas = replicas
+    }
+
+    /// Executes a command. Throws the group's refusal as a `ControlError`, or else a `Failure`.
+    @discardableResult
+    package func command(
+        _ body: ControlCommandBody, origin: String? = nil
+    ) async throws -> ControlAnswer {
+        let answer = try await replicas.client.command(
+            control: body, by: 0, from: origin, until: replicas.now + Self.patience)
+        if let refused = answer.refused { throw refused }
+        return answer
+    }
+
+    package func ask(
+        _ question: ControlQueryQuestion
+    ) async throws -> ControlQueryAnswerAnswer {
+        try await ask(question, within: Self.patience)
+    }
+
+    package func ask(
+        _ question: ControlQueryQuestion, within time: Duration
+    ) async throws -> ControlQueryAnswerAnswer {
+        let deadline = replicas.now + time
+        let answer = try await replicas.client.query(control: question, by: 0, until: deadline)
+        if case .refused(let error) = answer { throw error }
+        return answer
+    }
+
+    /// Reads from this node's replica, which may be stale.
+    package func queryLocal(_ question: ControlQueryQuestion) async throws
+        -> ControlQueryAnswerAnswer
+    {
+        try await ask(question) { try await replicas.queryLocal(StateMachineFactory.control, $0) }
+    }
+
+    /// Whether this node is drained and no longer in the control group. The node isn't notified:
+    /// the last state in its own replica is *draining*.
+    func hasReleased(of own: UInt64) async -> Bool {
+        let isHeard = await replicas.look { host in
+            host.status(of: StateMachineFactory.control).map { $0.isVoter || $0.leader != nil }
+                ?? true
+        }
+        guard !isHeard,
+            case .nodes(let found)? = try? await queryLocal(.node(NodeQuery(node: own))),
+            let state = found.nodes.first?.row.state
+        else { return false }
+        return state == .draining || state == .drained
+    }
+
+    /// Changes the settings that have other values.
+    package func apply(_ wanted: [PutSetting]) async throws {
+        for put in wanted {
+            guard let setting = Setting.named(put.name), try await value(of: setting) != put.value
+            else { continue }
+            try await command(.putSetting(put), origin: "cairn server --set")
+        }
+    }
+
+    package var publicURL: String? {
+        get async throws { try await value(of: .clusterURL).text.flatMap { $0.isEmpty ? nil : $0 } }
+    }
+
+    private func value(of setting: Setting) async throws -> SettingValue {
+        guard case .settings(let answer) = try await ask(.settings(SettingsQuery())) else {
+            throw ControlError(code: .noSetting, name: setting.name)
+        }
+        return answer[setting]
+    }
+
+    package func number(of setting: Setting) async throws -> UInt64 {
+        try await value(of: setting).number ?? 0
+    }
+
+    package func flag(of setting: Setting) async throws -> Bool {
+        try await value(of: setting).flag ?? false
+    }
+}
+
+/// A client of the control group for a node that has no replica of it.
+struct RemoteControlClient: ControlClient {
+    let replicas: Replicas
+
+    func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
+        try await ask(question) { try await replicas.queryRemote(StateMachineFactory.control, $0) }
+    }
+}
