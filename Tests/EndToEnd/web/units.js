@@ -18,8 +18,14 @@ import {
 import { PhotoListing } from "../../../Sources/Protocols/Web/Page/photos/photo-listing.js";
 import { placeOf } from "../../../Sources/Protocols/Web/Page/navigation/places.js";
 import { searchFiltersOf } from "../../../Sources/Protocols/Web/Page/navigation/search-filters.js";
-import { incompleteText, snippetParts } from "../../../Sources/Protocols/Web/Page/list/search-hits.js";
-import { pageOfSnippet, wordPattern } from "../../../Sources/Protocols/Web/Page/viewer/highlight.js";
+import {
+    incompleteText,
+    snippetParts,
+} from "../../../Sources/Protocols/Web/Page/list/search-hits.js";
+import {
+    pageOfSnippet,
+    wordPattern,
+} from "../../../Sources/Protocols/Web/Page/viewer/highlight.js";
 import { thumbnailURL } from "../../../Sources/Protocols/Web/Page/api/client.js";
 import { batchFiles } from "../../../Sources/Protocols/Web/Page/uploads/send-files.js";
 import { uniqueName } from "../../../Sources/Protocols/Web/Page/uploads/remote-folders.js";
