@@ -17,9 +17,14 @@ extension SyncEngine {
         id == trees.root ? scanner.top : trees[id].local?.identity
     }
 
-    func folderID(with identity: FileIdentity) -> SyncID? {
+    func folderID(with identity: FileIdentity) -> SyncID? { folderIDs(with: identity).first }
+
+    /// Without birth times, a new folder may have the identity of one whose deletion no scan has
+    /// seen yet.
+    func folderIDs(with identity: FileIdentity) -> [SyncID] {
         identity == scanner.top
-            ? trees.root : trees.ids(with: identity).first { trees[$0].local?.item.kind == .folder }
+            ? [trees.root]
+            : trees.ids(with: identity).filter { trees[$0].local?.item.kind == .folder }
     }
 
     /// The drive that holds an item, or that a new item goes to.

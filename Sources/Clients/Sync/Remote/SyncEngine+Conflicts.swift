@@ -25,15 +25,12 @@ extension SyncEngine {
         let base = trees[operation.id].synced?.content ?? .unknown
         if base == .unknown {
             let isLost = refusal == nil && current.map { isLostByRewind(operation.id, $0) } == true
-            let isEdited =
-                saved.rewind?.editedPaths.contains(displayPath(of: operation.id)) == true
-                || !deletions(replacedBy: [operation.id]).isEmpty
             // Once a device has been in sync, an old content at a new place is its user's doing.
             let earlier = versions.filter { $0.number < remote.version && saved.lastSynced == nil }
             // If both hold, either file may be the newer one, as after two restores in a row.
             if try await localFile(operation.id, isAmong: earlier) != isLost {
                 if isLost { return try saveLocalContent(operation, after: nil) }
-                if !isEdited { return .local(operation.overwritingLocal) }
+                if !mayBeUsersChange(operation.id) { return .local(operation.overwritingLocal) }
             }
         } else if refusal == nil, let version = versions.first(where: { $0.content == base }),
             let request = try await merge(operation, local, remote, base: version)
@@ -42,6 +39,16 @@ extension SyncEngine {
         }
         if let refusal { return try setAside(operation, because: refusal) }
         return try keepBoth(operation, local.item, remote, savedBy: current?.device)
+    }
+
+    /// Whether a user has edited a file, or may have moved it here from a place that now loses it.
+    private func mayBeUsersChange(_ id: SyncID) -> Bool {
+        let content = trees[id].local?.item.content
+        return saved.rewind?.editedPaths.contains(displayPath(of: id)) == true
+            || trees.differing.lazy.map { self.trees[$0] }.contains { other in
+                other.remote?.item.content == content && other.local?.item.content != content
+                    && (other.local != nil || other.synced != nil)
+            }
     }
 
     private func localFile(_ id: SyncID, isAmong versions: [ServerVersion]) async throws -> Bool {

@@ -255,7 +255,7 @@ extension SyncEngine {
 
     /// Whether another item needs the name of a deleted item, or of a deleted folder above it. The
     /// upload that the deletion would wait for may be waiting for that name.
-    func isInTheWay(_ id: SyncID) -> Bool {
+    private func isInTheWay(_ id: SyncID) -> Bool {
         deletedLineage(of: id).contains { id in
             trees[id].remote.flatMap {
                 trees.child(named: $0.item.place.name, in: $0.item.place.parent, on: .local)

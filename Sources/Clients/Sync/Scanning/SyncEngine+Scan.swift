@@ -106,7 +106,8 @@ extension SyncEngine {
         while true {
             var hasProgressed = false
             while let next = scan.stack.popLast() {
-                if visit(next, &scan) { hasProgressed = true } else { lost.append(next) }
+                let isFound = folderIDs(with: next.identity).contains { visit(next, as: $0, &scan) }
+                if isFound { hasProgressed = true } else { lost.append(next) }
                 guard scan.entryCount > 4096 else { continue }
                 scan.entryCount = 0
                 await Task.yield()
@@ -126,8 +127,8 @@ extension SyncEngine {
     }
 
     /// Returns false if the folder isn't at the path that the local tree has for it.
-    private func visit(_ visit: Scan.Visit, _ scan: inout Scan) -> Bool {
-        guard let id = folderID(with: visit.identity), let path = path(of: id) else { return false }
+    private func visit(_ visit: Scan.Visit, as id: SyncID, _ scan: inout Scan) -> Bool {
+        guard let path = path(of: id) else { return false }
         do {
             if !visit.part.needsListing, !scanner.unreadable.contains(visit.identity),
                 let listing = try statuses(of: visit.part.names.keys, in: id)

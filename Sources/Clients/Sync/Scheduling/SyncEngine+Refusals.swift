@@ -209,9 +209,7 @@ extension SyncEngine {
     func hold(_ items: [(id: SyncID, reason: String)], _ cause: Holds.Cause) {
         guard !items.isEmpty else { return }
         let all = items.flatMap { [$0.id] + trees.descendants(of: $0.id, on: .local) }
-        for id in deletions(replacedBy: all).sorted() where !isInTheWay(id) {
-            cancelDeletion(of: id)
-        }
+        for id in deletions(replacedBy: all).sorted() { cancelDeletion(of: id) }
         var holds: [Holds.Hold] = []
         for (id, reason) in items {
             work.forbidden[id] = nil

@@ -21,6 +21,17 @@ func environment(_ name: String) -> String? {
         #expect(isClean)
     }
 
+    /// These seeds found bugs that need too many coincidences for a story.
+    @Test(
+        arguments: [
+            9_001_206_444, 9_001_411_308, 9_001_607_034, 9_001_703_540, 9_001_804_987,
+            9_001_842_554, 9_001_846_597, 9_002_004_026,
+        ]
+            as [UInt64])
+    func aSeedThatOnceFailedIsClean(seed: UInt64) {
+        #expect(SyncHunt.run(seed: seed).world.flaw == nil)
+    }
+
     @Test(arguments: 1...5 as ClosedRange<UInt64>)
     func aSeedGivesTheSameRunEachTime(seed: UInt64) {
         let digests = (0..<2).map { _ in
