@@ -12,7 +12,8 @@ package import World
 ///    So nodes that join in a row count as one change.
 /// 2. An unreachable node still counts. So an outage or a restart only postpones changes.
 /// 3. Nothing is planned while a slot is moving, or while a shard's voters are changing.
-/// 4. A shard that doesn't start is removed. It has no slots, and its first node may be gone.
+/// 4. A shard that doesn't start is removed, even if an operator has added it. It has no slots,
+///    its first node may be gone, and it would hold up drains and backups.
 ///    Planning then pauses, twice as long after each failure in a row. A change of the nodes' states
 ///    or of the policy ends the pause.
 ///
@@ -105,7 +106,7 @@ package struct ShardBalancer: Sendable {
 
     /// The rest of the pause after a shard has failed to start (invariant 4).
     package func pauseLeft(at now: Instant) -> Duration? {
-        guard let pause, now < pause.end else { return nil }
+        guard let pause, policy.isAutomatic, now < pause.end else { return nil }
         return pause.end - now
     }
 
@@ -135,13 +136,13 @@ package struct ShardBalancer: Sendable {
     }
 
     private mutating func begin(_ view: View) -> Request? {
-        guard view.leadsControl, policy.isAutomatic else { return nil }
+        guard view.leadsControl else { return nil }
         let stuck = startingSince.filter { view.now - $0.value >= settings.startTime }.keys.min()
         if let stuck {
             let remove = RemoveShard(shard: stuck, revision: view.map.shards[stuck]?.revision)
             return .command(.removeShard(remove))
         }
-        guard pauseLeft(at: view.now) == nil else { return nil }
+        guard policy.isAutomatic, pauseLeft(at: view.now) == nil else { return nil }
         guard let steadySince, view.now - steadySince >= policy.settleTime else { return nil }
         basis = Basis(map: view.map, mayShrink: view.now - steadySince >= policy.shrinkTime)
         guard basis != settled else { return nil }

@@ -207,6 +207,16 @@ import World
         #expect(bench.counts == [2048, 2048])
     }
 
+    @Test func `a shard that never starts is removed even if shards are managed by hand`() {
+        var bench = Bench(nodeCount: 4)
+        bench.map.policy.isAutomatic = false
+        bench.map.shards[2] = ShardRow(
+            state: .starting, members: [ShardMember(node: 4, role: .voter)], slotCount: 0,
+            revision: 1)
+        bench.run(seconds: 70)
+        #expect(bench.map.shards.keys.sorted() == [0, 1])
+    }
+
     @Test func `attempts to start a shard become rare, until the nodes change`() {
         var bench = Bench(nodeCount: 4)
         bench.shardsStart = false
