@@ -6,7 +6,7 @@ internal import Raft
 package import Replication
 package import Schema
 internal import Storage
-internal import Supervisor
+package import Supervisor
 internal import Telemetry
 internal import World
 
@@ -17,7 +17,7 @@ package struct NodeMetricsSnapshot: Sendable {
     package var obstacle: String?
     package var host = HostStatistics()
     package var tasks = ClusterBackgroundTasks.Statistics()
-    var loops: [Supervisor.Record] = []
+    package var loops: [Supervisor.Record] = []
     package var loads: [ShardLoad] = []
     /// The store's statistics, under RocksDB's names.
     package var store: [String: Double] = [:]

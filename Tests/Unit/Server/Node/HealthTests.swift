@@ -1,5 +1,7 @@
 import Node
 import Replication
+import Supervisor
+import TestSupport
 import Testing
 import World
 
@@ -65,5 +67,24 @@ import World
         let health = Health(look)
         #expect(health.state == .well)
         #expect(health.problems.map(\.severity) == [.info])
+    }
+
+    @Test func `a background task is reported once it has failed for a minute`() async {
+        struct Broken: Error {}
+        let clock = ManualClock()
+        let supervisor = Supervisor(clock: clock, sleep: { _ in }, log: { _ in })
+        var look = NodeMetricsSnapshot(node: 1)
+        for isStuck in [false, true] {
+            await supervisor.start {
+                await supervisor.run("quotas") {
+                    throw Broken()
+                } pause: {
+                    unsafe withUnsafeCurrentTask { unsafe $0?.cancel() }
+                }
+            }.value
+            look.loops = supervisor.records
+            #expect(Health(look).problems.map(\.part) == (isStuck ? ["background"] : []))
+            clock.advance(by: .seconds(60))
+        }
     }
 }
