@@ -442,10 +442,17 @@ let package = Package(
                 "Accounts", "Backup", "Chunking", "Cluster", "Control", "ControlModel", "Crypto",
                 "Drive", "DriveModel", "Files", "Histories", "Identity", "Journal", "JSON",
                 "KeyValue", "Raft", "RandomDraws", "Reconcile", "Replication", "Requests", "Schema",
-                "Scripts",
-                "Storage", "StorageMachines", "Sync", "SyncDevices", "TextIndex", "VirtualWorld",
-                "World",
+                "Scripts", "Servers", "Storage", "StorageMachines", "Sync", "SyncDevices",
+                "TextIndex", "VirtualWorld", "World",
             ], excluding: ["Regressions"]),
+        support(
+            "Servers", at: "Simulation/Hunts/Servers",
+            uses: [
+                "Accounts", "Assembly", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive",
+                "Files", "Identity", "Journal", "KeyValue", "NativeClient", "Raft", "Replication",
+                "Schema", "Storage", "StorageMachines", "Supervisor", "Telemetry", "VirtualWorld",
+                "World",
+            ]),
         support("Scripts", at: "Simulation/Hunts/Scripts", optimize: .none),
         support(
             "StorageMachines", at: "Simulation/Hunts/StorageMachines",
@@ -608,7 +615,8 @@ let package = Package(
             of: "Node", in: "Unit/Server",
             uses: [
                 "Assembly", "Cluster", "Control", "Drive", "Journal", "KeyValue", "NativeClient",
-                "Platform", "Raft", "Replication", "RocksDB", "Schema", "Telemetry", "World",
+                "Platform", "Raft", "Replication", "RocksDB", "Schema", "Supervisor", "Telemetry",
+                "World",
             ]),
         tests(
             of: "Storage", in: "Unit/Services",

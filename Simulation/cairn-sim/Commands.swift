@@ -62,7 +62,14 @@ enum SimulatorFlags {
         "json", Kind<Bool>.boolean, default: false, help: "Print one JSON object.", reach: .flag)
 
     static let seeds = Key(
-        required: "seeds", .seeds, help: "The runs, from the first to the last.", reach: .flag)
+        "seeds", .seeds, default: 1...10, help: "One seed, or a range from the first to the last.",
+        reach: .flag)
+    static let faults = Key(
+        optional: "faults", Kind<ServerPlans.Faults>.choice("KIND"),
+        help: "Inject only these faults into whole servers.", reach: .flag)
+    static let nodes = Key(
+        optional: "nodes", .integer(1...9), help: "Begin with this many whole servers.",
+        reach: .flag)
     static let logsCalls = Key(
         "calls", Kind<Bool>.boolean, default: false,
         help: "Show every call of the sync engines.", reach: .flag)
@@ -139,7 +146,8 @@ extension Kind<ClosedRange<UInt64>> {
             "FIRST..LAST", noun: "a range of seeds such as 1..1000",
             parse: { text throws(Refusal) in
                 let ends = text.split(separator: ".").map { UInt64($0) }
-                guard ends.count == 2, let first = ends[0], let last = ends[1], first <= last
+                guard (1...2).contains(ends.count), let first = ends[0],
+                    let last = ends[ends.count - 1], first <= last
                 else { throw Refusal("must be a range of seeds such as 1..1000") }
                 return first...last
             },
@@ -285,13 +293,15 @@ let program = Program<SimulatorSubcommand>(
             action: .explore),
         Command(
             "run",
-            summary: "Run a simulated cluster with each of many seeds.",
-            discussion: "Each seed draws a plan: nodes, callers, faults. Without a scenario, the "
-                + "files of scenarios that once failed come first, then all kinds in turn. The "
-                + "first run that fails ends it. Exit codes: 0 all runs are clean, 1 one is not, "
-                + "64 wrong usage.",
+            summary: "Run simulated clusters under partitions, crashes and other faults.",
+            discussion: "Each seed draws a plan: nodes, features, faults. With --seeds alone, the "
+                + "plans that once failed come first, and then all scenarios in turn. Otherwise "
+                + "the scenario is `servers`. The first run that fails ends it. Exit codes: 0 all "
+                + "runs are clean, 1 one is not, 64 wrong usage.",
             examples: [
-                Example("cairn-sim run --seeds 1..1000", "A thousand seeds."),
+                Example("cairn-sim run", "Ten runs of whole servers."),
+                Example("cairn-sim run --faults partitions --nodes 5", "Partition five servers."),
+                Example("cairn-sim run --seeds 1..1000", "A thousand seeds of all scenarios."),
                 Example(
                     "cairn-sim run --seeds 1..1000000 --scenario disks --minutes 30",
                     "Half an hour of bad disks."),
@@ -300,7 +310,8 @@ let program = Program<SimulatorSubcommand>(
                 HelpSection(
                     "Runs",
                     [
-                        SimulatorFlags.seeds, SimulatorFlags.scenario, SimulatorFlags.minutes,
+                        SimulatorFlags.seeds, SimulatorFlags.scenario, SimulatorFlags.faults,
+                        SimulatorFlags.nodes, SimulatorFlags.minutes,
                         SimulatorFlags.keepsGoing, SimulatorFlags.isBrief, SimulatorFlags.digests,
                         SimulatorFlags.files, SimulatorFlags.json,
                     ])
@@ -330,7 +341,10 @@ let program = Program<SimulatorSubcommand>(
                 HelpSection("Output", [SimulatorFlags.html]),
                 HelpSection(
                     "Runs",
-                    [SimulatorFlags.scenario, SimulatorFlags.isBrief, SimulatorFlags.files]),
+                    [
+                        SimulatorFlags.scenario, SimulatorFlags.faults, SimulatorFlags.nodes,
+                        SimulatorFlags.isBrief, SimulatorFlags.files,
+                    ]),
             ],
             action: .replay),
         Command(
@@ -347,7 +361,8 @@ let program = Program<SimulatorSubcommand>(
                 HelpSection(
                     "Runs",
                     [
-                        SimulatorFlags.scenario, SimulatorFlags.isBrief, SimulatorFlags.minutes,
+                        SimulatorFlags.scenario, SimulatorFlags.faults, SimulatorFlags.nodes,
+                        SimulatorFlags.isBrief, SimulatorFlags.minutes,
                         SimulatorFlags.files,
                     ])
             ],
@@ -361,7 +376,10 @@ let program = Program<SimulatorSubcommand>(
             sections: [
                 HelpSection(
                     "Runs",
-                    [SimulatorFlags.scenario, SimulatorFlags.isBrief, SimulatorFlags.files])
+                    [
+                        SimulatorFlags.scenario, SimulatorFlags.faults, SimulatorFlags.nodes,
+                        SimulatorFlags.isBrief, SimulatorFlags.files,
+                    ])
             ],
             action: .digest),
         Command(

@@ -69,28 +69,52 @@ func refuse(_ error: ScenarioCatalogError) -> Never {
     Terminal.exit(.failed)
 }
 
-func catalog() throws(ScenarioCatalogError) -> ScenarioCatalog {
+/// The scenario that the flags select. `--faults` and `--nodes` stand for whole servers.
+func scenario() -> String? {
+    guard serverPlans() != ServerPlans() else { return settings[SimulatorFlags.scenario] }
+    guard settings[SimulatorFlags.scenario] ?? "servers" == "servers" else {
+        Terminal.say("cairn-sim: --faults and --nodes are only for the scenario `servers`\n")
+        Terminal.exit(.wrongUsage)
+    }
+    return "servers"
+}
+
+func serverPlans() -> ServerPlans {
+    var plans = ServerPlans()
+    (plans.faults, plans.nodeCount) = (
+        settings[SimulatorFlags.faults], settings[SimulatorFlags.nodes]
+    )
+    return plans
+}
+
+func catalog(for servers: ServerPlans = ServerPlans()) throws(ScenarioCatalogError)
+    -> ScenarioCatalog
+{
     do throws(ScenarioCatalogError) {
-        return try ScenarioCatalog(folder: settings[SimulatorFlags.files])
+        return try ScenarioCatalog(folder: settings[SimulatorFlags.files], servers: servers)
     } catch {
         // Outside the source folder there are no scenario files, unless the user names a folder.
         guard case .file = error, settings.source(of: SimulatorFlags.files) == .default else {
             throw error
         }
-        return try ScenarioCatalog()
+        return try ScenarioCatalog(servers: servers)
     }
 }
 
 func run() -> Bool {
     do throws(ScenarioCatalogError) {
         var order = RunCommand.RunOptions(seeds: settings[SimulatorFlags.seeds])
-        order.scenario = settings[SimulatorFlags.scenario]
+        order.scenario = scenario()
+        if settings.source(of: SimulatorFlags.seeds) == .default {
+            order.scenario = order.scenario ?? "servers"
+        }
+        if order.scenario == "servers" { order.progress = { Terminal.say($0) } }
         order.keepsGoing = settings[SimulatorFlags.keepsGoing]
         order.isBrief = settings[SimulatorFlags.isBrief]
         order.printsDigests = settings[SimulatorFlags.digests]
         order.durationMax = settings[SimulatorFlags.minutes].map { .seconds(60 * $0) }
         let isForPeople = !settings[SimulatorFlags.json]
-        let summary = try RunCommand.run(order, from: try catalog()) {
+        let summary = try RunCommand.run(order, from: try catalog(for: serverPlans())) {
             if isForPeople { Terminal.put($0) }
         }
         Terminal.put(isForPeople ? summary.text : summary.json)
@@ -118,7 +142,7 @@ func subject() -> NamedSimulationPlan {
     do throws(ScenarioCatalogError) {
         switch settings[SimulatorFlags.subject] {
         case .seed(let seed):
-            let plan = try catalog().plan(seed, of: settings[SimulatorFlags.scenario])
+            let plan = try catalog(for: serverPlans()).plan(seed, of: scenario())
             return settings[SimulatorFlags.isBrief] ? plan.brief : plan
         case .file(let path): return NamedSimulationPlan(try ScenarioCatalog.file(at: path))
         }
@@ -132,7 +156,9 @@ func replay() -> Bool {
     if settings[SimulatorFlags.html] {
         Terminal.put(Timeline(report.lines).page(title: title))
     } else {
-        for line in ["# " + title] + report.lines + [report.flaw?.description ?? "clean"] {
+        for line in ["# " + title] + report.lines + report.availability + [
+            report.flaw?.description ?? "clean"
+        ] {
             put(line)
         }
     }

@@ -161,20 +161,6 @@ extension SimulatedCluster {
         }
     }
 
-    func stall(_ node: Node, for duration: Duration, syncDuration: Duration) {
-        let disk = node.machine.disk
-        disk.settings.stallsUntil = simulator.now + duration
-        disk.settings.stallDuration = syncDuration...syncDuration
-    }
-
-    func fill(_ node: Node, for duration: Duration) {
-        let disk = node.machine.disk
-        let before = disk.settings.byteCountMax
-        guard before > 0 else { return }
-        disk.settings.byteCountMax = 0
-        simulator.schedule(after: duration) { disk.settings.byteCountMax = before }
-    }
-
     func pause(for duration: Duration) {
         pausedUntil = max(pausedUntil, simulator.now + duration)
     }

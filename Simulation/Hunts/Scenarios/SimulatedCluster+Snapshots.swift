@@ -34,7 +34,8 @@ extension SimulatedCluster {
         let others = nodes.filter { $0 !== leader }
         pause(for: .milliseconds(2_200))
         continueFault(after: .milliseconds(50)) { [self] in
-            network.partition(leader, from: others, for: .milliseconds(1_500))
+            network.partition(
+                [leader.machine], from: others.map(\.machine), for: .milliseconds(1_500))
         }
         for number in 1...12 {
             continueFault(after: .milliseconds(50 + 5 * number)) {
@@ -51,8 +52,8 @@ extension SimulatedCluster {
                 host.changeMembership(group, plan) { _ in }
             }
         }
-        continueFault(after: .milliseconds(900)) { [self] in
-            for other in others { fill(other, for: .milliseconds(600)) }
+        continueFault(after: .milliseconds(900)) {
+            for other in others { other.machine.fillDisk(for: .milliseconds(600)) }
         }
     }
 

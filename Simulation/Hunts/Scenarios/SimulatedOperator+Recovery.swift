@@ -185,7 +185,7 @@ extension SimulatedOperator {
         let separation = Duration.milliseconds(1_500)
         for node in loss.lost {
             cluster.find(node)
-            cluster.network.partition(node, from: others, for: separation)
+            cluster.network.partition([node.machine], from: others.map(\.machine), for: separation)
         }
         simulator.schedule(after: separation) { [self] in
             for group in cluster.groupNumbers {

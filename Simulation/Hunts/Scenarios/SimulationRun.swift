@@ -19,6 +19,10 @@ package struct SimulationRun {
         package internal(set) var nanoseconds: UInt64 = 0
         package internal(set) var operationCount = 0
         package internal(set) var faults: [String: Int] = [:]
+        /// What the users and the operator of whole servers have done, and how often.
+        package internal(set) var actions: [String: Int] = [:]
+        /// A chart of when users could read and write, if the plan has the feature `probes`.
+        package internal(set) var availability: [String] = []
         package internal(set) var coverage = CoverageCounters()
         /// The longest wait of a caller after all faults ended.
         package internal(set) var longestWait: Duration = .zero
@@ -55,7 +59,9 @@ package struct SimulationRun {
     private static let auditDuration: Duration = .seconds(4)
 
     package static func report(of plan: Plan, keepsTimeline: Bool = false) -> Report {
-        report(of: plan, keepsTimeline: keepsTimeline) { _ in }
+        plan.hasServers
+            ? reportOfServers(plan, keepsTimeline: keepsTimeline)
+            : report(of: plan, keepsTimeline: keepsTimeline) { _ in }
     }
 
     /// `prepare` changes the cluster in ways that no plan would, for tests of the checkers.

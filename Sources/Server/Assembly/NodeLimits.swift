@@ -17,6 +17,8 @@ package struct NodeLimits: Sendable {
     package var storageNode = StorageNode.Settings()
     package var storageClient = StorageClient.Limits()
     package var maintenance = StorageMaintenance.Settings()
+    /// Shortens the setting `gc.interval`, whose minimum is a minute.
+    package var garbageIntervalMax: Duration?
     package var files = Files.Settings()
     package var jobs = JobWorker.Settings()
     package var passwordCost = PasswordHash.Cost.recommended

@@ -106,7 +106,7 @@ package final class RunningNode: Sendable {
         let supervisor = Self.supervisor(on: platform, logger: reconciler)
         let chunks = log.logger(for: "storage")
         let storage = try await NodeStorage.start(
-            record, replicas, supervisor, settings.limits, at: settings.storageListen,
+            record, replicas, supervisor, at: settings.storageListen,
             edgeCache: settings.edgeCache, logger: chunks, refused: refused)
         await storage.maintenance.observeFailures {
             chunks.warning("maintenance failed", ["step": .text($0.rawValue), "reason": .text($1)])

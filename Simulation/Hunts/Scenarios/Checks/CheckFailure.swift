@@ -19,6 +19,8 @@ package struct CheckFailure: Equatable, Sendable, CustomStringConvertible {
         case linearizability
         /// An acknowledged write is missing at the end.
         case durability
+        /// Somebody has read or written without a right.
+        case access
         /// A caller still waits, or waited too long, although the cluster is healthy.
         case progress
         /// Groups or members weren't changed as requested, or removed ones left data behind.

@@ -9,6 +9,8 @@ package enum RunCommand {
         package var isBrief = false
         /// Prints a line for each run.
         package var printsDigests = false
+        /// Gets a line after each run.
+        package var progress: @Sendable (String) -> Void = { _ in }
         /// The limit in real time. Nil for no limit.
         package var durationMax: Duration?
 
@@ -28,6 +30,10 @@ package enum RunCommand {
         func run(_ plan: NamedSimulationPlan) -> Bool {
             let report = SimulationRun.report(of: plan.plan)
             summary.duration = clock.now - start
+            order.progress(
+                "seed \(plan.plan.seed): \(plan.plan.nodeCount) nodes, \(plan.plan.faults.count) faults, "
+                    + "\(report.operationCount) requests, \(report.flaw == nil ? "clean" : "FAILED")\n"
+            )
             if order.printsDigests {
                 print("\(plan.plan.seed) \(plan.scenario) \(report.digestText)\n")
             }

@@ -1,4 +1,5 @@
 internal import JSON
+internal import Servers
 internal import VirtualWorld
 
 /// The combined results of many runs.
@@ -27,6 +28,7 @@ package struct SimulationRunsSummary: Sendable {
     package private(set) var nanoseconds: UInt64 = 0
     package private(set) var operationCount = 0
     package private(set) var faults: [String: Int] = [:]
+    package private(set) var actions: [String: Int] = [:]
     package private(set) var coverage = CoverageCounters()
     /// The longest wait of a caller after the cluster was healed.
     package private(set) var longestWait: Duration = .zero
@@ -42,6 +44,7 @@ package struct SimulationRunsSummary: Sendable {
         nanoseconds += report.nanoseconds
         operationCount += report.operationCount
         faults.merge(report.faults, uniquingKeysWith: +)
+        actions.merge(report.actions, uniquingKeysWith: +)
         coverage.add(report.coverage)
         longestWait = max(longestWait, report.longestWait)
         guard let flaw = report.flaw else { return nil }
@@ -56,6 +59,7 @@ package struct SimulationRunsSummary: Sendable {
     package var text: String {
         let files = fileCount == 0 ? "" : ", \(fileCount) files"
         let faults = faults.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
+        if Array(seedCounts.keys) == [Scenario.servers.rawValue] { return textOfServers(faults) }
         let reached = CoveragePoint.allCases.filter { coverage[$0] > 0 }
             .map { "\($0) \(coverage[$0])" }
         let missing = coverage.missing.map { "\($0)" }
@@ -70,6 +74,21 @@ package struct SimulationRunsSummary: Sendable {
             reached: \(reached.isEmpty ? "nothing" : reached.joined(separator: ", "))
             never reached: \(missing.isEmpty ? "none" : missing.joined(separator: ", "))
 
+            """
+    }
+
+    private func textOfServers(_ faults: [String]) -> String {
+        let actions = actions.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
+        let promises = Promise.allCases.map { promise in
+            let count = failures.count { $0.flaw.checker == CheckFailure.Checker(promise) }
+            return "\(promise.rawValue): \(count == 0 ? "held" : "broken in \(count)")\n"
+        }
+        return """
+            \(seedCount) seeds, \(failures.count) failed
+            \((simulatedHours * 60).text(places: 0)) minutes simulated in \(seconds.text(places: 1)) s
+            Injected: \(faults.isEmpty ? "no faults" : faults.joined(separator: ", "))
+            Users and operator: \(actions.joined(separator: ", "))
+            \(promises.joined())
             """
     }
 

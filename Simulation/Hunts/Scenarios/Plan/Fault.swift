@@ -27,6 +27,10 @@ package struct Fault: Equatable, Sendable {
         case cutOneWay = "cut-one-way"
         /// A node is partitioned from all other nodes for a while.
         case isolate
+        /// The first `amount` of the fault's nodes and the others can't reach each other for a while.
+        case partition
+        /// All cuts of the network end.
+        case heal
         /// A node can receive but not send for a while.
         case mute
         /// The leader of a group is isolated with a longer log than the others will have.
@@ -132,7 +136,8 @@ package struct Fault: Equatable, Sendable {
             case .blackout: ParameterShape(nodes: 0, for: .milliseconds(5)...(.seconds(3)))
             case .cut, .cutOneWay: ParameterShape(nodes: 2, for: .milliseconds(50)...(.seconds(4)))
             case .isolate, .mute: ParameterShape(nodes: 1, for: .milliseconds(50)...(.seconds(4)))
-            case .strand: ParameterShape(nodes: 0)
+            case .partition: ParameterShape(nodes: .max, for: .milliseconds(500)...(.seconds(8)))
+            case .strand, .heal: ParameterShape(nodes: 0)
             case .interruptSnapshot:
                 ParameterShape(nodes: 0, for: .milliseconds(5)...(.milliseconds(80)), by: 0...1)
             case .interruptInstallation:
@@ -190,6 +195,9 @@ package struct Fault: Equatable, Sendable {
         }
     }
 
+    /// Stands for the node that leads the first shard when the fault strikes.
+    static let leader = 0
+
     package var at: Duration
     package var kind: Kind
     /// The numbers of the affected nodes, from 1.
@@ -219,11 +227,11 @@ package struct Fault: Equatable, Sendable {
         if let amounts = kind.shape.amounts {
             fault.amount = Int.random(in: amounts, using: &random)
         }
+        if kind == .partition { fault.amount = Int.random(in: 1...nodeCount / 2, using: &random) }
         return fault
     }
 
     func carryOut(on cluster: SimulatedCluster) {
-        let network = cluster.network
         let named = nodes.filter { $0 <= cluster.nodes.count }.map { cluster.nodes[$0 - 1] }
         // Skip the fault if it targets nodes that the cluster no longer has, because the test plan
         // was shrunk.
@@ -239,33 +247,18 @@ package struct Fault: Equatable, Sendable {
         case .stop: cluster.stop(named[0], for: duration)
         case .upgrade: cluster.upgrade(named[0], for: duration)
         case .blackout: for node in cluster.nodes { cluster.crash(node, for: duration) }
-        case .cut: network.partition(named[0], from: [named[1]], for: duration)
-        case .cutOneWay: network.cut(named[0], named[1], for: duration)
-        case .isolate:
-            let others = cluster.nodes.filter { $0 !== named[0] }
-            network.partition(named[0], from: others, for: duration)
-        case .mute:
-            for other in cluster.nodes where other !== named[0] {
-                network.cut(named[0], other, for: duration)
-            }
+        case .partition, .heal, .cut, .cutOneWay, .isolate, .mute, .drift, .jump, .leap, .slow,
+            .freeze,
+            .stall, .fill:
+            strike(named.map(\.machine), among: cluster.nodes.map(\.machine), cluster.network)
         case .strand: cluster.strandLeader()
         case .interruptSnapshot:
             cluster.interruptNextSnapshot(for: duration, losesPower: amount % 2 == 1)
         case .interruptInstallation:
             cluster.interruptNextInstallation(after: .milliseconds(amount), for: duration)
-        case .drift: named[0].machine.clock.setDrift(amount)
-        case .jump: named[0].machine.clock.wallOffset += .milliseconds(amount)
-        case .leap: named[0].machine.clock.wallOffset += .seconds(60 * amount)
         case .wrongDate:
             cluster.setClocks(
                 offBy: .seconds((amount < 0 ? -3_600 : 3_600) << abs(amount)), for: duration)
-        case .slow:
-            let machine = named[0].machine
-            machine.slowness = Double(amount)
-            machine.simulator.schedule(after: duration) { machine.slowness = 1 }
-        case .freeze: named[0].machine.freeze(for: duration)
-        case .stall:
-            cluster.stall(named[0], for: duration, syncDuration: .milliseconds(amount))
         case .rotLog: for _ in 0..<amount { named[0].machine.disk.rot(in: "journal") }
         case .rotSnapshots: for _ in 0..<amount { named[0].machine.disk.rot(in: "snapshots") }
         case .rotState: cluster.rotState(of: named[0], rowCount: amount)
@@ -278,9 +271,8 @@ package struct Fault: Equatable, Sendable {
         case .loseWrite: named[0].machine.disk.play(.loses, in: "journal")
         case .misdirect: named[0].machine.disk.play(.misdirects, in: "journal")
         case .lie: cluster.lie(named[0], about: .milliseconds(amount), for: duration)
-        case .fill: cluster.fill(named[0], for: duration)
         case .fillThenCrash:
-            cluster.fill(named[0], for: duration)
+            named[0].machine.fillDisk(for: duration)
             cluster.crash(named[0], after: .milliseconds(amount), for: .milliseconds(amount))
         case .wipe: cluster.wipe(named[0], for: duration)
         case .rollback: cluster.rollBack(named[0], for: duration)
@@ -298,24 +290,58 @@ package struct Fault: Equatable, Sendable {
         case .transfer: cluster.admin.transfer(amount, to: named[0])
         }
     }
+
+    /// Carries out a fault that needs only machines and their network.
+    func strike(_ named: [Machine], among all: [Machine], _ network: VirtualNetwork) {
+        let others = all.filter { $0 !== named.first }
+        switch kind {
+        case .partition:
+            network.partition(named.prefix(amount), from: named.dropFirst(amount), for: duration)
+        case .heal: network.healAll()
+        case .cut: network.partition([named[0]], from: [named[1]], for: duration)
+        case .cutOneWay: network.cut(named[0], named[1], for: duration)
+        case .isolate: network.partition([named[0]], from: others, for: duration)
+        case .mute: for other in others { network.cut(named[0], other, for: duration) }
+        case .drift: named[0].clock.setDrift(amount)
+        case .jump: named[0].clock.wallOffset += .milliseconds(amount)
+        case .leap: named[0].clock.wallOffset += .seconds(60 * amount)
+        case .slow:
+            named[0].slowness = Double(amount)
+            network.simulator.schedule(after: duration) { named[0].slowness = 1 }
+        case .freeze: named[0].freeze(for: duration)
+        case .stall:
+            named[0].disk.settings.stallsUntil = network.simulator.now + duration
+            named[0].disk.settings.stallDuration = .milliseconds(amount) ... .milliseconds(amount)
+        case .fill: named[0].fillDisk(for: duration)
+        default: preconditionFailure("\(kind) needs a cluster")
+        }
+    }
+}
+
+extension Machine {
+    func fillDisk(for duration: Duration) {
+        let before = disk.settings.byteCountMax
+        guard before > 0 else { return }
+        disk.settings.byteCountMax = 0
+        simulator.schedule(after: duration) { [disk] in disk.settings.byteCountMax = before }
+    }
 }
 
 extension VirtualNetwork {
-    /// Cuts the links between a node and the others, in both directions.
+    /// Cuts the links between two sides, in both directions.
     func partition(
-        _ node: SimulatedCluster.Node, from others: [SimulatedCluster.Node], for duration: Duration
+        _ side: some Sequence<Machine>, from others: some Sequence<Machine>, for duration: Duration
     ) {
-        for other in others {
-            cut(node, other, for: duration)
-            cut(other, node, for: duration)
+        for machine in side {
+            for other in others {
+                cut(machine, other, for: duration)
+                cut(other, machine, for: duration)
+            }
         }
     }
 
-    fileprivate func cut(
-        _ source: SimulatedCluster.Node, _ target: SimulatedCluster.Node, for duration: Duration
-    ) {
-        let (source, target) = (source.machine.name, target.machine.name)
-        cut(from: source, to: target)
-        simulator.schedule(after: duration) { self.heal(from: source, to: target) }
+    fileprivate func cut(_ source: Machine, _ target: Machine, for duration: Duration) {
+        cut(from: source.name, to: target.name)
+        simulator.schedule(after: duration) { self.heal(from: source.name, to: target.name) }
     }
 }

@@ -1,6 +1,11 @@
 internal import World
 
-/// A plan as text, with one setting per line. Only differences from a calm run are written:
+internal import Servers
+
+/// A plan as text, with one setting per line. Only differences from a calm run are written.
+///
+/// A plan without clients runs whole servers; `Simulation/README.md` describes it. A plan with clients
+/// runs single groups or drives, and has these lines:
 ///
 ///     seed 17
 ///     nodes 5
@@ -30,7 +35,7 @@ internal import World
 ///     stop 22s                        callers stop sending new requests
 ///     end 34s                         the cluster has to be idle
 ///
-/// `#` begins a comment. The first comment says what the plan once found.
+/// `#` begins a comment. In `Regressions`, the first comment says what the plan once found.
 extension Plan {
     package var text: String {
         let calm = Plan(seed: seed)
@@ -41,6 +46,9 @@ extension Plan {
             }
         }
         add("nodes", \.nodeCount)
+        if hasServers {
+            lines.append((["features"] + features.map(\.rawValue).sorted()).joined(separator: " "))
+        }
         add("witnesses", \.witnessCount)
         add("spares", \.spareCount)
         add("old", \.oldCount)
@@ -66,7 +74,8 @@ extension Plan {
             lines.append("die \(die.name) \(self[keyPath: die.path])")
         }
         lines += faults.map(\.text)
-        for (name, path) in Self.times where self[keyPath: path] != calm[keyPath: path] {
+        for (name, path) in Self.times
+        where hasServers ? name != "end" : self[keyPath: path] != calm[keyPath: path] {
             lines.append("\(name) \(self[keyPath: path].unitText)")
         }
         return lines.joined(separator: "\n") + "\n"
@@ -78,26 +87,39 @@ extension Plan {
 
     package init(_ text: String) throws(PlanParseError) {
         self.init(seed: 0)
-        let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-        for (place, line) in lines.enumerated() {
-            let line = line.prefix { $0 != "#" }
-            do throws(PlanParseError) {
-                try take(line.split(separator: " ").map(String.init))
-            } catch {
+        let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
+            line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace).map(String.init)
+        }
+        func has(_ word: String) -> Bool { lines.contains { $0.first == word } }
+        hasServers = !has("client")
+        if hasServers, !has("features") { features = [.probes, .sharing] }
+        // The number of nodes is needed to check the faults.
+        let ordered = lines.enumerated().sorted {
+            ($0.element.first == "at" ? 1 : 0, $0.offset) < (
+                $1.element.first == "at" ? 1 : 0, $1.offset
+            )
+        }
+        for (place, words) in ordered {
+            do throws(PlanParseError) { try take(words) } catch {
                 throw PlanParseError(line: place + 1, error.reason)
             }
         }
         sortFaults()
-        guard !clients.isEmpty else { throw PlanParseError("a plan needs a client") }
+        if hasServers {
+            let last = faults.map { $0.at + ($0.isOpenEnded ? .seconds(5) : $0.duration) }.max()
+            if !has("heal") { healAt = (last ?? .zero) + .seconds(1) }
+            if !has("stop") { stopAt = healAt + .seconds(4) }
+            endAt = max(endAt, stopAt)
+            for (index, fault) in faults.enumerated() where fault.isOpenEnded {
+                let end = faults[index...].first { $0.kind == .heal }?.at ?? healAt
+                faults[index].duration = max(end - fault.at, .milliseconds(1))
+            }
+        }
         guard healAt <= stopAt, stopAt <= endAt, endAt <= .seconds(86_400) else {
             throw PlanParseError("heal, stop and end have to follow each other within a day")
         }
         guard witnessCount < nodeCount else {
             throw PlanParseError("one of \(nodeCount) nodes at least has to be no witness")
-        }
-        let count = nodeCount + spareCount
-        for fault in faults where !fault.nodes.allSatisfy({ 1...count ~= $0 }) {
-            throw PlanParseError("there are \(count) nodes, and this names another: \(fault.text)")
         }
     }
 
@@ -117,7 +139,22 @@ extension Plan {
             }
             return count
         }
+        let ofServers = ["seed", "nodes", "features", "encrypted", "die", "at", "heal", "stop"]
+        guard !hasServers || ofServers.contains(first) else {
+            throw PlanParseError(
+                Fault.Kind(rawValue: first) == nil
+                    ? "nothing is called `\(first)` in a plan without clients; there are \(ofServers.joined(separator: ", "))"
+                    : "a fault needs a time, as in `at 5s \(words.joined(separator: " "))`")
+        }
         switch first {
+        case "features" where hasServers:
+            for word in words.dropFirst() {
+                guard let feature = Feature(rawValue: word) else {
+                    let names = Feature.allCases.map(\.rawValue).joined(separator: ", ")
+                    throw PlanParseError("no feature is called `\(word)`; there are \(names)")
+                }
+                features.insert(feature)
+            }
         case "seed": seed = try argument { UInt64($0) }
         case "nodes": nodeCount = try count(1...9)
         case "witnesses": witnessCount = try count(0...8)
@@ -142,14 +179,20 @@ extension Plan {
         case "leases" where words.count == 1: usesLeases = true
         case "client": clients.append(try count(0...1_000_000))
         case "die":
-            guard words.count == 3, let die = Self.dice.first(where: { $0.name == words[1] }),
+            let dice = Self.dice.filter { !hasServers || $0.name != "rot" }
+            guard words.count == 3, let die = dice.first(where: { $0.name == words[1] }),
                 let probability = Double(words[2]), 0...1 ~= probability
             else {
-                let names = Self.dice.map(\.name).joined(separator: ", ")
+                let names = dice.map(\.name).joined(separator: ", ")
                 throw PlanParseError("a die has a name and a probability; the names are \(names)")
             }
             self[keyPath: die.path] = probability
-        case "at": faults.append(try Fault(words))
+        case "at":
+            let (fault, count) = (try Fault(words, ofServers: hasServers), nodeCount + spareCount)
+            guard fault.nodes.allSatisfy({ $0 <= count }) else {
+                throw PlanParseError("there are \(count) nodes, and this names another")
+            }
+            faults.append(fault)
         default:
             guard let time = Self.times.first(where: { $0.name == first }) else {
                 throw PlanParseError("nothing is called `\(first)` in a plan")
@@ -161,45 +204,63 @@ extension Plan {
 
 extension Fault {
     package var text: String {
-        var words = ["at", at.unitText, kind.rawValue] + nodes.map { "n\($0)" }
+        var words =
+            ["at", at.unitText, kind.rawValue]
+            + nodes.map { $0 == Self.leader ? "leader" : "n\($0)" }
+        if kind == .partition { words.insert("|", at: 3 + amount) }
         if kind.shape.durations != nil { words += ["for", duration.unitText] }
         if kind.shape.amounts != nil { words += ["by", "\(amount)"] }
         return words.joined(separator: " ")
     }
 
+    /// Whether the plan has left the duration open. The fault then lasts until the next `heal`.
+    fileprivate var isOpenEnded: Bool { kind.shape.durations != nil && duration == .zero }
+
     /// Parses a line such as `at 1.25s crash n2 for 800ms`.
-    fileprivate init(_ words: [String]) throws(PlanParseError) {
+    fileprivate init(_ words: [String], ofServers: Bool) throws(PlanParseError) {
         guard words.count >= 3, let at = Duration(unitText: words[1]) else {
             throw PlanParseError("a fault is written as in `at 1.25s crash n2 for 800ms`")
         }
-        guard let kind = Kind(rawValue: words[2]) else {
-            let kinds = Kind.allCases.map(\.rawValue).joined(separator: ", ")
+        let known = ofServers ? Kind.ofServers : Kind.allCases
+        guard let kind = Kind(rawValue: words[2]), known.contains(kind) else {
+            let kinds = known.map(\.rawValue).joined(separator: ", ")
             throw PlanParseError("no fault is called `\(words[2])`; there are \(kinds)")
         }
         self.init(at: at, kind)
         var rest = words[3...]
-        while let node = rest.first, node.hasPrefix("n"), let number = Int(node.dropFirst()) {
-            nodes.append(number)
+        while let word = rest.first {
+            if word.hasPrefix("n"), let number = Int(word.dropFirst()), number > 0 {
+                nodes.append(number)
+            } else if word == "leader", ofServers {
+                nodes.append(Self.leader)
+            } else if word == "|", kind == .partition, amount == 0 {
+                amount = nodes.count
+            } else {
+                break
+            }
             rest.removeFirst()
         }
         while rest.count >= 2 {
             switch (rest.removeFirst(), rest.removeFirst()) {
             case ("for", let text) where kind.shape.durations != nil:
-                duration = Duration(unitText: text) ?? .zero
+                duration = Duration(unitText: text) ?? .seconds(-1)
             case ("by", let text) where kind.shape.amounts != nil:
                 amount = Int(text) ?? .min
             case (let word, _): throw PlanParseError("`\(word)` is not for \(kind.rawValue)")
             }
         }
         let isWhole =
-            rest.isEmpty && nodes.count == kind.shape.nodeCount && Set(nodes).count == nodes.count
-            && (kind.shape.durations == nil || duration > .zero)
+            rest.isEmpty
+            && (kind == .partition
+                ? amount > 0 && amount < nodes.count : nodes.count == kind.shape.nodeCount)
+            && Set(nodes).count == nodes.count
+            && (kind.shape.durations == nil || duration > .zero || ofServers && isOpenEnded)
             && (kind.shape.amounts.map { $0 ~= amount } ?? true)
         guard isWhole else {
             var example = Fault(at: at, kind)
-            example.nodes = Array((1...).prefix(kind.shape.nodeCount))
+            example.nodes = Array((1...).prefix(min(3, kind.shape.nodeCount)))
             example.duration = kind.shape.durations?.upperBound ?? .zero
-            example.amount = kind.shape.amounts?.upperBound ?? 0
+            example.amount = kind.shape.amounts?.upperBound ?? 1
             throw PlanParseError("\(kind.rawValue) is written as in `\(example.text)`")
         }
     }

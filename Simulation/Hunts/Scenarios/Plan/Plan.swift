@@ -1,4 +1,5 @@
 package import VirtualWorld
+package import Servers
 internal import World
 
 /// The cluster, callers, probabilities and scheduled faults of one run. The same plan always gives
@@ -7,6 +8,10 @@ package struct Plan: Equatable, Sendable {
     /// Seeds all random choices during the run: delays, faults, and callers' requests.
     package var seed: UInt64
     package var nodeCount = 3
+    /// Whether whole servers run, with users and an operator who make use of `features`. Such a plan
+    /// has no clients, and needs none of the settings for groups.
+    package var hasServers = false
+    package var features: Set<Feature> = []
     /// How many of the cluster's nodes, counted from the last, are witnesses (voters without data)
     /// in all groups.
     package var witnessCount = 0
@@ -91,7 +96,7 @@ package struct Plan: Equatable, Sendable {
     /// snapshots only end earlier, because a member needs time to fall behind.
     package var brief: Plan {
         // Teams take a fixed number of steps, and waiting between them costs little.
-        if hasSharing { return self }
+        if hasSharing || hasServers { return self }
         var plan = self
         if faults.contains(where: { $0.kind == .interruptSnapshot }) {
             (plan.healAt, plan.stopAt, plan.endAt) = (.seconds(6), .seconds(7), .seconds(19))

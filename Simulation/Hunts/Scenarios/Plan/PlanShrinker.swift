@@ -1,3 +1,4 @@
+internal import Servers
 internal import VirtualWorld
 internal import World
 
@@ -108,6 +109,8 @@ package struct PlanShrinker {
         least(\.keyCount, from: 1)
         attempt { $0.valueByteCount = 0 }
         least(\.spareCount, from: 0)
+        for feature in Feature.allCases { attempt { $0.features.remove(feature) } }
+        if plan.hasServers { attempt { $0.nodeCount = 1 } }
         attempt { $0.usesLeases = false }
         attempt { $0.isEncrypted = false }
         if plan.nodeCount > 3 { attempt { $0.nodeCount = 3 } }

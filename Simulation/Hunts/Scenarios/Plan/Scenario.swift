@@ -34,9 +34,12 @@ package enum Scenario: String, CaseIterable, Sendable {
     case sharing
     case alone
     case dates
+    case servers
 
     package var summary: String {
         switch self {
+        case .servers:
+            "Whole servers with users and an operator, under partitions, crashes and other faults."
         case .calm: "Nothing goes wrong."
         case .files:
             "People upload, read and share files, while storage nodes fail and data moves."
@@ -97,13 +100,14 @@ package enum Scenario: String, CaseIterable, Sendable {
             true
         case .calm, .disks, .rot, .liars, .full, .wipes, .rollbacks, .groups, .quorum, .setbacks,
             .idle, .drives, .moves, .reconcilers, .backups, .upgrades, .files, .traps, .accounts,
-            .sync, .sharing, .alone, .dates:
+            .sync, .sharing, .alone, .dates, .servers:
             false
         }
     }
 
     /// The plan for a seed.
     package func plan(seed: UInt64) -> Plan {
+        guard self != .servers else { return ServerPlans().plan(seed: seed) }
         var plan = drawPlan(seed: seed)
         plan.isEncrypted = Machine.encrypts(seed: seed)
         return plan

@@ -7,6 +7,7 @@ package struct NamedSimulationPlan: Sendable {
     package let path: String?
     package var plan: Plan
     private var isBrief = false
+    fileprivate var flags = ""
 
     package init(_ scenario: Scenario, seed: UInt64) {
         self.scenario = scenario.rawValue
@@ -26,7 +27,7 @@ package struct NamedSimulationPlan: Sendable {
 
     /// The argument for `replay` and `shrink` that selects this plan.
     package var reference: String {
-        path ?? "\(plan.seed) --scenario \(scenario)\(isBrief ? " --brief" : "")"
+        path ?? "\(plan.seed) --scenario \(scenario)\(flags)\(isBrief ? " --brief" : "")"
     }
 
     /// The same plan, shortened.
@@ -51,15 +52,20 @@ package struct ScenarioCatalog: Sendable {
 
     package static let ending = ".scenario"
     package let files: [File]
+    private let servers: ServerPlans
 
     /// Also loads the scenario files in `folder`, if it is given.
-    package init(folder: String? = nil) throws(ScenarioCatalogError) {
+    package init(folder: String? = nil, servers: ServerPlans = ServerPlans())
+        throws(ScenarioCatalogError)
+    {
+        self.servers = servers
         var paths: [String] = []
         do throws(TextFileError) {
             if let folder { paths = try TextFile.paths(at: folder, endings: [Self.ending]) }
         } catch { throw .file(error) }
         var files: [File] = []
         for path in paths { files.append(try Self.file(at: path)) }
+        if let file = files.first(where: \.summary.isEmpty) { throw .noComment(file.path) }
         self.files = files
     }
 
@@ -71,11 +77,10 @@ package struct ScenarioCatalog: Sendable {
         let name = path.split(separator: "/").last.map(String.init) ?? path
         let comment = text.split(separator: "\n").first { $0.hasPrefix("#") }?
             .drop { $0 == "#" || $0 == " " }
-        guard let comment, !comment.isEmpty else { throw .noComment(path) }
         do throws(PlanParseError) {
             return File(
                 name: name.hasSuffix(Self.ending) ? String(name.dropLast(Self.ending.count)) : name,
-                path: path, summary: String(comment), plan: try Plan(text))
+                path: path, summary: String(comment ?? ""), plan: try Plan(text))
         } catch {
             throw .plan(path, error)
         }
@@ -85,6 +90,12 @@ package struct ScenarioCatalog: Sendable {
     package func plan(_ seed: UInt64, of scenario: String?) throws(ScenarioCatalogError)
         -> NamedSimulationPlan
     {
+        if scenario == Scenario.servers.rawValue {
+            var named = NamedSimulationPlan(
+                scenario: "servers", path: nil, plan: servers.plan(seed: seed))
+            named.flags = servers.flags
+            return named
+        }
         guard let scenario else {
             let all = Scenario.allCases
             return NamedSimulationPlan(all[Int(seed % UInt64(all.count))], seed: seed)

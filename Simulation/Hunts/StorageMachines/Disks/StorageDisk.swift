@@ -1,9 +1,9 @@
 internal import Chunks
 internal import Crypto
-internal import KeyValue
-internal import Storage
-internal import VirtualWorld
-internal import World
+package import KeyValue
+package import Storage
+package import VirtualWorld
+package import World
 
 /// The volumes and the chunk index of one storage node, and the checks of that node alone. They see
 /// a loss before other replicas and repair hide it.
@@ -112,14 +112,14 @@ final class StorageDisk: @unchecked Sendable {
 }
 
 extension InMemoryDisk {
-    convenience init(in simulator: Simulator) {
+    package convenience init(in simulator: Simulator) {
         var hooks = SimulationHooks()
         hooks.time = { simulator.time.nanoseconds }
         hooks.earliestPowerCutTime = { simulator.now.nanoseconds }
         self.init(hooks)
     }
 
-    func losePower(at time: Instant, using random: inout SeededGenerator) {
+    package func losePower(at time: Instant, using random: inout SeededGenerator) {
         let extreme = random.next() % 4
         losePower(at: time.nanoseconds) { count in
             extreme == 0 ? 0 : extreme == 1 ? count - 1 : Int.random(in: 0..<count, using: &random)
@@ -137,7 +137,7 @@ extension StorageNode.Settings {
     }
 
     /// Draws limits so small that a few short chunks reach them.
-    init(drawing random: inout SeededGenerator) {
+    package init(drawing random: inout SeededGenerator) {
         self.init()
         let block = AlignedBuffer.alignment
         chunks.reservedByteCount = random.pick(0, 16 * block)
@@ -154,7 +154,9 @@ extension StorageNode.Settings {
 }
 
 extension SeededGenerator {
-    mutating func pick<Value>(_ values: Value...) -> Value { values[index(below: values.count)] }
+    package mutating func pick<Value>(_ values: Value...) -> Value {
+        values[index(below: values.count)]
+    }
 
     mutating func index(below count: Int) -> Int { Int.random(in: 0..<count, using: &self) }
 }

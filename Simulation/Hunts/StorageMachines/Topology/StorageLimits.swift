@@ -1,11 +1,11 @@
-internal import Storage
+package import Storage
 internal import VirtualWorld
 internal import World
 
 /// The settings of storage clients and of maintenance in one run.
-struct StorageLimits {
-    var maintenance = StorageMaintenance.Settings()
-    var client = StorageClient.Limits()
+package struct StorageLimits {
+    package var maintenance = StorageMaintenance.Settings()
+    package var client = StorageClient.Limits()
     /// The memory of a maintenance client.
     var maintenanceByteCountMax = 32 << 20
     /// The number of unsent bytes at which a connection pauses its sender. Nil keeps the default.
@@ -14,7 +14,7 @@ struct StorageLimits {
     var lateNewsProbability = 0.2
 
     /// Creates settings that suit a run of a few seconds.
-    init() {
+    package init() {
         maintenance.comparisonInterval = .seconds(5)
         maintenance.comparisonIntervalShort = .seconds(1)
         maintenance.scrubInterval = .seconds(60)

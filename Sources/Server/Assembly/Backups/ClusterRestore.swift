@@ -20,6 +20,7 @@ package struct ClusterRestore {
     package var nodeName: String
     /// The addresses for other nodes and for clients.
     package var addresses: [Endpoint]
+    package var limits = NodeLimits()
 
     package init(nodeName: String, addresses: [Endpoint]) {
         self.nodeName = nodeName
@@ -52,7 +53,7 @@ package struct ClusterRestore {
         restored.groups = manifest.groups.map(\.group) + empty
         restored.blocked = try blockDrives(in: empty, applier)
         let member = Member(NodeID(restored.node), incarnation: Incarnation(identity.incarnation))
-        var chunks = try RestoredChunkWriter(archive, to: disk, clock: clock)
+        var chunks = try RestoredChunkWriter(archive, to: disk, clock: clock, limits)
         try chunks.restore(manifest, in: store)
         // Opening the drives aborts slot moves, so it is done only to search for lost files.
         let drives =

@@ -21,9 +21,12 @@ struct RestoredChunkWriter {
     /// Restored chunks are made durable in batches of this many bytes.
     private static let byteCountAtOnce = 16 << 20
 
-    init(_ archive: BackupArchive, to disk: StorageNode.Disk, clock: any Clock) throws {
+    init(
+        _ archive: BackupArchive, to disk: StorageNode.Disk, clock: any Clock, _ limits: NodeLimits
+    ) throws {
         self.clock = clock
-        store = try ChunkStore(files: disk.files, index: disk.openIndex())
+        store = try ChunkStore(
+            files: disk.files, index: disk.openIndex(), limits.storageNode.chunks)
         self.archive = archive
     }
 

@@ -33,13 +33,15 @@ package final class StandbyFollower {
     /// `copy` holds the metadata, and `disk` the chunks.
     package init(
         _ status: StandbyStatus, copy: BackupArchive, disk: StorageNode.Disk, clock: any Clock,
+        limits: NodeLimits = NodeLimits(),
         save: @escaping (StandbyStatus) throws -> Void
     ) throws {
         self.status = status
         self.clock = clock
         self.save = save
         mirror = BackupMirror(copy)
-        chunks = try ChunkStore(files: disk.files, index: disk.openIndex())
+        chunks = try ChunkStore(
+            files: disk.files, index: disk.openIndex(), limits.storageNode.chunks)
     }
 
     /// Runs one round, and records its outcome in the status. Returns the name of the backup that

@@ -23,18 +23,20 @@ package final class Replicas: Sendable {
     /// Reports changes to drives.
     package let watch: DriveChangeNotifier
     let platform: any NodePlatform
+    let limits: NodeLimits
     package let pacer: TickPacer
     private let waiting: PendingCalls
 
     private init(
         _ client: LocalClient, _ tasks: ClusterBackgroundTasks, _ waiting: PendingCalls,
-        _ watch: DriveChangeNotifier, _ platform: any NodePlatform
+        _ watch: DriveChangeNotifier, _ platform: any NodePlatform, _ limits: NodeLimits
     ) {
         self.watch = watch
         self.client = client
         self.tasks = tasks
         self.waiting = waiting
         self.platform = platform
+        self.limits = limits
         pacer = TickPacer(by: platform.clock)
     }
 
@@ -116,7 +118,7 @@ package final class Replicas: Sendable {
                 take()?.resume(throwing: error)
             }
         }
-        return Replicas(client, tasks, waiting, watch, platform)
+        return Replicas(client, tasks, waiting, watch, platform, limits)
     }
 
     /// The groups that a new cluster has on its first node.

@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Crypto
+internal import Identity
 internal import Schema
 internal import Storage
 internal import Synchronization
@@ -37,7 +38,9 @@ final class ColdStores: Sendable {
             do { objects = try platform.objectStore(row, secrets) } catch {
                 objects = InvalidStore(error: error)
             }
-            let bucket = ColdBucket(objects, key: secrets.key.array, clock: platform.clock)
+            let bucket = ColdBucket(objects, key: secrets.key.array, clock: platform.clock) {
+                platform.world.random.bytes(count: $0)
+            }
             buckets[region] = (secrets, bucket)
             return bucket
         }

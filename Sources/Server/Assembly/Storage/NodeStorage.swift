@@ -25,7 +25,8 @@ package final class NodeStorage: Sendable {
     private let control: LocalControlClient
     private let groups: StorageMaintenance.Groups
     private let node: UInt64
-    private let platform: any NodePlatform
+    private let replicas: Replicas
+    private var platform: any NodePlatform { replicas.platform }
     /// The public keys of the cluster's nodes. No other peer may request chunks.
     private let members: MemberPublicKeys
     package let searchIndexes = Mutex<SearchIndexAccess?>(nil)
@@ -46,7 +47,7 @@ package final class NodeStorage: Sendable {
     private static let byteCountMaxForMaintenance = 32 << 20
 
     static func start(
-        _ record: NodeRecord, _ replicas: Replicas, _ supervisor: Supervisor, _ drawn: NodeLimits,
+        _ record: NodeRecord, _ replicas: Replicas, _ supervisor: Supervisor,
         at endpoint: Endpoint, edgeCache: EdgeCache?, logger: Logger,
         refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) async throws -> NodeStorage {
@@ -58,13 +59,13 @@ package final class NodeStorage: Sendable {
         let (places, unavailable) = try platform.openDisks(logger)
         let disk = try await StorageNode.start(
             node, places, unavailable: unavailable, on: lane, makeLane: platform.world.makeLane,
-            drawn.storageNode)
+            replicas.limits.storageNode)
         let listening = try await disk.listen(
             at: endpoint, over: network, isMember: members.has, refused: refused)
         @Sendable func peerName(_ node: UInt64) -> PeerName? {
             cluster.peerName(of: NodeID(node))
         }
-        let limits = drawn.storageClient
+        let limits = replicas.limits.storageClient
         let client = StorageClient(
             node, local: disk, on: lane, over: network, byteCountMax: byteCountMax,
             limits: limits, edgeCache: edgeCache, peerName: peerName)
@@ -112,10 +113,11 @@ package final class NodeStorage: Sendable {
                 return .nanoseconds(state.proven == 0 ? date : state.unprovenTime(at: date))
             }
         }
-        let maintenance = StorageMaintenance(of: disk, maintenanceClient, asked, drawn.maintenance)
+        let maintenance = StorageMaintenance(
+            of: disk, maintenanceClient, asked, replicas.limits.maintenance)
         let storage = NodeStorage(
             client, regions, listening, disk, maintenance, control, asked, node, members, cluster,
-            platform)
+            replicas)
         await disk.serve(until: clock.now())
         supervisor.start { await maintenance.run() }
         let pools = [disk.pool, maintenanceClient.pool, maintenanceClient.downloadPool]
@@ -153,10 +155,11 @@ package final class NodeStorage: Sendable {
         else { throw ControlError(code: .malformed) }
         let lostTime = Duration.nanoseconds(Int64(clamping: values[.nodeLostTime].number ?? 0))
         await disk.serve(until: began + lostTime * 2 / 3)
-        await maintenance.change { settings in
+        await maintenance.change { [limit = replicas.limits.garbageIntervalMax] settings in
             func number(_ setting: Setting) -> Int { Int(clamping: values[setting].number ?? 0) }
             settings.scrubInterval = .nanoseconds(number(.scrubTime))
-            settings.garbageCollectionInterval = .nanoseconds(number(.garbageCollectionInterval))
+            settings.garbageCollectionInterval = min(
+                .nanoseconds(number(.garbageCollectionInterval)), limit ?? .seconds(Int32.max))
             settings.repairRate = number(.repairRate)
             settings.repairRateBusy = number(.repairRateBusy)
             settings.warmAfter = .nanoseconds(number(.warmAfter))
@@ -196,7 +199,7 @@ package final class NodeStorage: Sendable {
         _ maintenance: StorageMaintenance, _ control: LocalControlClient,
         _ groups: StorageMaintenance.Groups,
         _ node: UInt64, _ members: MemberPublicKeys, _ cluster: ClusterID,
-        _ platform: any NodePlatform
+        _ replicas: Replicas
     ) {
         self.groups = groups
         self.client = client
@@ -208,7 +211,7 @@ package final class NodeStorage: Sendable {
         self.node = node
         self.members = members
         self.cluster = cluster
-        self.platform = platform
+        self.replicas = replicas
     }
 
     /// Counts a user's request to this node. Background chunk maintenance yields when there are

@@ -49,17 +49,34 @@ import Testing
         ("client 1\nat 1s cut n1 n1 for 1s", "line 2: cut is written as in"),
         ("client 1\nat 1s drift n1 by 1000000", "line 2: drift is written as in"),
         ("client 1\nat 1 crash n1 for 1s", "line 2: a fault is written as in"),
-        ("client 1\nat 1s kill n4 for 1s", "there are 3 nodes, and this names another"),
+        ("client 1\nat 1s kill n4 for 1s", "line 2: there are 3 nodes, and this names another"),
         ("client 1\ndie luck 0.5", "line 2: a die has a name and a probability; the names are"),
         ("client 1\ndie loss 2", "line 2: a die has a name and a probability"),
         ("client many", "line 1: `client many` is not understood"),
         ("client 1\nnodes 0", "line 2: nodes has to be in 1...9"),
         ("client 1\nheal 40s", "heal, stop and end have to follow each other"),
-        ("seed 1", "a plan needs a client"),
+        ("nodes 5\ngroups 2", "line 2: nothing is called `groups` in a plan without clients"),
+        ("crash leader", "line 1: a fault needs a time, as in `at 5s crash leader`"),
+        ("at 1s partition n1 n2", "line 1: partition is written as in `at 1s partition n1 | n2 n3"),
+        ("at 1s partition n1 | n4", "line 1: there are 3 nodes"),
+        ("at 1s crash n1 for ever", "line 1: crash is written as in"),
+        ("at 1s wipe n1", "line 1: no fault is called `wipe`; there are partition, "),
+        ("features team", "line 1: no feature is called `team`"),
     ]) func `what is not a plan is refused with the line and what would be right`(
         text: String, start: String
     ) {
         let error = #expect(throws: PlanParseError.self) { try Plan(text) }
         #expect(error?.description.hasPrefix(start) == true, "\(error?.description ?? "")")
+    }
+
+    @Test func `a fault without a duration lasts until the next heal`() throws {
+        let plan = try Plan(
+            "at 2s partition n1 n2 | n3 n4 n5\nat 9s heal\nat 10s crash leader\nnodes 5")
+        #expect(
+            plan.faults.map(\.text) == [
+                "at 2s partition n1 n2 | n3 n4 n5 for 7s", "at 9s heal",
+                "at 10s crash leader for 6s",
+            ])
+        #expect(try Plan(plan.text) == plan)
     }
 }

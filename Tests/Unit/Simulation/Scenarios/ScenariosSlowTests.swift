@@ -25,6 +25,18 @@ import Testing
         #expect(report.digest == SimulationRun.report(of: plan).digest)
     }
 
+    @Test func `only the majority of partitioned servers serves, in every run alike`() throws {
+        let plan = try Plan("at 1s partition n1 | n2 n3 for 6s")
+        let report = SimulationRun.report(of: plan)
+        #expect(report.flaw == nil)
+        // The columns of the fifth second.
+        #expect(
+            report.availability.dropFirst(2).map { $0.dropFirst(20).prefix(2) } == [
+                "..", "..", "##", "##", "##", "##",
+            ])
+        #expect(report.digest == SimulationRun.report(of: plan).digest)
+    }
+
     @Test func `an entry that crashes all replicas is skipped, and all checks hold`() throws {
         let plan = try Plan(
             "client 60\nclient 60\nat 1s poison for 2s by 0\nheal 3s\nstop 8s\nend 20s\n")

@@ -1,0 +1,40 @@
+internal import Accounts
+internal import Assembly
+internal import Chunks
+internal import Drive
+internal import Files
+internal import Journal
+internal import Raft
+internal import Replication
+internal import Storage
+internal import StorageMachines
+internal import VirtualWorld
+
+extension NodeLimits {
+    /// Draws limits that a few small files and a minute of work reach.
+    init(drawing random: inout SeededGenerator) {
+        self.init()
+        passwordCost = .negligible
+        files.smallByteCountMax = 300
+        files.chunkByteCount = 4_000
+        (files.answerTime, files.chunkTime) = (.seconds(3), .seconds(4))
+        storageNode = StorageNode.Settings(drawing: &random)
+        storageNode.listCountMax = 1_000
+        let storage = StorageLimits()
+        (maintenance, storageClient) = (storage.maintenance, storage.client)
+        maintenance.deletedTime = .seconds(random.pick(2, 20))
+        maintenance.limits.codedByteCountMin = 1_000
+        garbageIntervalMax = .seconds(random.pick(2, 5))
+        // Together these must be shorter than `condemnedTime`.
+        (drive.checkTimeMax, drive.clockSkewMax) = (3_000_000_000, 1_000_000_000)
+        drive.uploadTime = 30_000_000_000
+        drive.sweptItemCount = random.pick(2, 500)
+        drive.rewind.batchCount = random.pick(2, 1_000)
+        drive.exportedRowCount = random.pick(10, 2_000)
+        journal.segmentByteCount = 4 << 20
+        journal.batchByteCountMax = 2 << 20
+        host.flushTicks = random.pick(10, host.flushTicks)
+        host.raft.keptByteCount = random.pick(4 << 10, host.raft.keptByteCount)
+        host.raft.stragglerByteCountMax = random.pick(16 << 10, host.raft.stragglerByteCountMax)
+    }
+}

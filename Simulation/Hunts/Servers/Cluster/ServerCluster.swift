@@ -1,0 +1,223 @@
+internal import Accounts
+internal import Assembly
+internal import Backup
+internal import Cluster
+internal import Identity
+internal import Journal
+internal import KeyValue
+internal import NativeClient
+internal import Raft
+internal import Replication
+package import Schema
+internal import Supervisor
+package import VirtualWorld
+internal import World
+
+/// The machines of a run, and the commands that make clusters of them.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+package final class ServerCluster: @unchecked Sendable {
+    package let simulator: Simulator
+    package let network: VirtualNetwork
+    package private(set) var servers: [SimulatedServer] = []
+    /// The first promise that was broken, and how.
+    package private(set) var flaw: (promise: Promise, text: String)?
+    /// How often the users and the operator have done each thing.
+    package private(set) var counts: [String: Int] = [:]
+    /// Whether disks fail or fill up, so that a node may have to exit.
+    package var hasDiskErrors = false
+    /// Whether a date has been wrong, so that the run can't tell when data expires.
+    package var hasWrongClocks = false
+    let limits: NodeLimits
+    let bucket = Bucket()
+    let archive: SharedArchive
+    /// Users and the operator work on a machine that never fails, and reaches all nodes.
+    let lane: VirtualLane
+    let world: World
+    var random: SeededGenerator
+    private let isEncrypted: Bool
+    private var adminToken: AccountSecret?
+
+    init(_ simulator: Simulator, nodeCount: Int, isEncrypted: Bool) {
+        self.simulator = simulator
+        self.isEncrypted = isEncrypted
+        network = VirtualNetwork(simulator: simulator)
+        archive = SharedArchive(simulator)
+        random = simulator.draws(for: "users")
+        var draws = simulator.draws(for: "limits")
+        limits = NodeLimits(drawing: &draws)
+        let process = Machine(name: "office", simulator: simulator).boot { _ in }
+        (lane, world) = (process.makeLane("users", mayBlock: true), process.world(on: network))
+        for _ in 0..<nodeCount { _ = addServer() }
+    }
+
+    var members: [SimulatedServer] { servers.filter { $0.record != nil && !$0.isRetired } }
+
+    /// The node that was last elected to lead the first shard.
+    package internal(set) var leader: SimulatedServer?
+
+    func addServer() -> SimulatedServer {
+        servers.append(makeServer("n\(servers.count + 1)"))
+        return servers[servers.count - 1]
+    }
+
+    func makeServer(_ name: String) -> SimulatedServer {
+        SimulatedServer(name, in: self, isEncrypted: isEncrypted)
+    }
+
+    func fail(_ promise: Promise, _ text: String) {
+        guard flaw == nil else { return }
+        flaw = (promise, text)
+        simulator.annotate("violation: \(text)")
+    }
+
+    func count(_ what: String) { counts[what, default: 0] += 1 }
+    func sleep(_ duration: Duration) async { await lane.sleep(duration) }
+
+    // MARK: Making nodes
+
+    private func identity(of server: SimulatedServer) -> Schema.NodeIdentity {
+        Schema.NodeIdentity(
+            name: server.name, roles: .all, addresses: server.addresses.map(NodeAddress.init),
+            weight: 100, incarnation: random.next() | 1, versionMin: FormatVersions.program.min,
+            versionMax: FormatVersions.program.max, key: FixedBytes(array: server.key))
+    }
+
+    private func founder(_ node: NodeID, _ identity: Schema.NodeIdentity, of id: ClusterID)
+        -> NodeRecord
+    {
+        var record = NodeRecord(
+            cluster: id, node: node, incarnation: Incarnation(identity.incarnation),
+            store: StoreID(high: 1, low: identity.incarnation), isFounder: true)
+        record.clusterVersion = FormatVersions.program.max
+        return record
+    }
+
+    private func startUnreachable(
+        _ record: NodeRecord, founding groups: [UInt64], on platform: VirtualPlatform
+    ) async throws -> Replicas {
+        try await Replicas.start(
+            record, founding: groups, at: Endpoint(host: "localhost", port: 0), on: platform,
+            limits,
+            whenFailed: { _ in }, whenNoticed: { _ in })
+    }
+
+    /// As `cairn init`.
+    func found(on server: SimulatedServer) async throws {
+        let (id, secret) = (ClusterID(high: 1, low: random.next()), world.random.bytes(count: 32))
+        var identity = identity(of: server)
+        identity.certificate = PlainSigner(clock: world.clock).sign(server.key, for: 1).record
+        var record = founder(1, identity, of: id)
+        let account = try await server.runCommand { [self, identity, record] platform in
+            try await startUnreachable(record, founding: Replicas.firstGroups, on: platform)
+                .found(id.bytes16, as: identity, secret: secret)
+        }
+        adminToken = AccountSecret(account: account, secret: FixedBytes(array: secret))
+        record.hasStarted = true
+        server.record = record
+    }
+
+    /// As `cairn admin token create`, and `cairn server --join`.
+    func join(_ server: SimulatedServer) async throws {
+        let (secret, identity) = (world.random.bytes(count: 32), identity(of: server))
+        let expires = UInt64(world.clock.wallTime().nanosecondsSince1970) + 86_400_000_000_000
+        try await command(
+            .createToken(
+                CreateToken(
+                    hash: FixedBytes(array: Secrets.hash(secret)), roles: .all, useCount: 1,
+                    expires: expires, notes: "")))
+        let join = ClientJoin(
+            secret: FixedBytes(array: secret), request: server.key, name: server.name, roles: .all,
+            addresses: identity.addresses, incarnation: identity.incarnation,
+            versionMin: identity.versionMin, versionMax: identity.versionMax)
+        let answer = try await connect(as: nil) { try await $0.ask(.join(join)) }
+        guard case .joined(let joined) = answer, let id = members.first?.record?.cluster else {
+            throw ClientError.malformed(server.addresses[1])
+        }
+        try await server.runCommand { platform in
+            platform.write(
+                NodeRecord(
+                    joined, id, incarnation: Incarnation(identity.incarnation),
+                    store: StoreID(high: 1, low: identity.incarnation)))
+        }
+    }
+
+    /// As `cairn admin backup restore`, or the promotion of a standby. All other machines are gone.
+    func restore(
+        _ manifest: BackupManifest, from archive: BackupArchive, on server: SimulatedServer
+    ) async throws -> LostFiles {
+        for old in servers { old.retire() }
+        servers.append(server)
+        let (id, secret) = (ClusterID(high: 2, low: random.next()), world.random.bytes(count: 32))
+        let (identity, limits) = (identity(of: server), limits)
+        let restored = try await server.runCommand { [self] platform in
+            let store = try platform.openStore(cacheByteCount: 0)
+            let applier = ClusterRestore.applier(
+                on: store, platform.world.files, platform.lane, limits)
+            var restore = ClusterRestore(nodeName: server.name, addresses: server.addresses)
+            restore.limits = limits
+            let restored = try await restore.restore(
+                archive, manifest, at: manifest.time, as: id, identity, secret: secret,
+                into: applier,
+                store, server.chunkDisk(), clock: platform.clock
+            ) { PlainSigner(clock: platform.clock).sign(server.key, for: $0) }
+            var record = founder(NodeID(restored.node), identity, of: id)
+            let replicas = try await startUnreachable(
+                record, founding: restored.groups, on: platform)
+            try await replicas.waitForLeaders(of: restored.groups)
+            try await replicas.stop()
+            record.hasStarted = true
+            platform.write(record)
+            return restored
+        }
+        adminToken = AccountSecret(
+            account: restored.administrator.account, secret: FixedBytes(array: secret))
+        return restored.lost
+    }
+
+    // MARK: `cairn admin`
+
+    private func connect<Value>(
+        as secret: AccountSecret?, to server: SimulatedServer? = nil,
+        _ body: (ClusterClient) async throws -> Value
+    ) async throws -> Value {
+        let addresses = (server.map { [$0] } ?? members.shuffled(using: &random)).map {
+            $0.addresses[1]
+        }
+        let client = ClusterClient(
+            addresses, secret: secret,
+            via: Dialer(over: world.messages, on: lane, random: world.random))
+        let result: Result<Value, any Error>
+        do { result = .success(try await body(client)) } catch { result = .failure(error) }
+        await client.close()
+        return try result.get()
+    }
+
+    func ask(_ request: ClientRequestBody, of server: SimulatedServer? = nil) async throws
+        -> ClientAnswerBody
+    {
+        try await connect(as: adminToken, to: server) { try await $0.ask(request) }
+    }
+
+    /// Throws the control group's refusal as a `ControlError`.
+    @discardableResult
+    func command(_ body: ControlCommandBody) async throws -> ControlAnswer {
+        let command = encoded(ControlCommand(actor: 0, body: body))
+        let answer = try await ControlAnswer(
+            decoding: connect(as: adminToken) {
+                try await $0.command(StateMachineFactory.control, command)
+            })
+        if let refused = answer.refused { throw refused }
+        return answer
+    }
+}
+
+extension ServerCluster: ControlClient {
+    package func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
+        try await ask(question) { query in
+            try await connect(as: adminToken) {
+                try await $0.read(StateMachineFactory.control, query)
+            }
+        }
+    }
+}

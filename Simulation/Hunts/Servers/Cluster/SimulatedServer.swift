@@ -1,0 +1,200 @@
+internal import Assembly
+internal import Cluster
+internal import Identity
+internal import KeyValue
+internal import Raft
+internal import Replication
+internal import Schema
+internal import Storage
+internal import StorageMachines
+internal import Telemetry
+package import VirtualWorld
+internal import World
+
+/// A machine that runs one node, assembled as `cairn server` does it. The Raft log, the rows and the
+/// chunks are on its disks, so a power cut hits them together.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+package final class SimulatedServer: @unchecked Sendable {
+    /// The machine's process isn't running, or has ended before it answered.
+    struct Down: Error {}
+
+    struct Running {
+        let node: RunningNode
+        let services: NodeServices
+    }
+
+    package let machine: Machine
+    unowned let cluster: ServerCluster
+    let rows: InMemoryDisk
+    private let chunkIndex: InMemoryDisk
+    /// The hash of the node's key.
+    let key: [UInt8]
+    /// Stands for `node.json`. The machine starts its node once it has one.
+    var record: NodeRecord? {
+        didSet {
+            if let record { machine.identity = (record.cluster.peerName(of: record.node), key) }
+        }
+    }
+    private(set) var running: Running?
+    /// Whether the machine is gone for good.
+    private(set) var isRetired = false
+    private var platform: VirtualPlatform?
+    private var downtime: Duration?
+    private var calls: [(number: Int, abort: () -> Void)] = []
+    private var callCount = 0
+    private var random: SeededGenerator
+
+    var name: String { machine.name }
+    private var simulator: Simulator { machine.simulator }
+    /// The addresses for nodes, for `cairn admin`, for chunks and for HTTP.
+    var addresses: [Endpoint] { [7401, 7402, 7403, 7400].map { Endpoint(host: name, port: $0) } }
+
+    init(_ name: String, in cluster: ServerCluster, isEncrypted: Bool) {
+        let simulator = cluster.simulator
+        self.cluster = cluster
+        machine = Machine(name: name, simulator: simulator, isEncrypted: isEncrypted)
+        (rows, chunkIndex) = (InMemoryDisk(in: simulator), InMemoryDisk(in: simulator))
+        random = simulator.draws(for: "fate of \(name)")
+        key = VirtualRandom(simulator.draws(for: "key of \(name)")).bytes(count: 32)
+        machine.whenDown = { [unowned self] in ended() }
+    }
+
+    func chunkDisk() throws -> StorageNode.Disk {
+        try machine.files.makeFolderIfMissing("volumes")
+        try machine.files.syncFolder(".")
+        return StorageNode.Disk(machine.files) { [chunkIndex] in MemoryStore(on: chunkIndex) }
+    }
+
+    // MARK: Processes
+
+    /// Runs a command such as `cairn init` in a process of its own.
+    func runCommand<Value: Sendable>(
+        _ body: @escaping @Sendable (VirtualPlatform) async throws -> Value
+    ) async throws -> Value {
+        guard !machine.isUp, !isRetired else { throw Down() }
+        let process = machine.boot { platform = VirtualPlatform(self, $0) }
+        defer { if machine.process === process { kill(for: .zero) } }
+        return try await perform(body)
+    }
+
+    /// Calls the running node, as a client's request does.
+    func call<Value: Sendable>(
+        _ body: @escaping @Sendable (Running) async throws -> Value
+    ) async throws -> Value {
+        guard running != nil else { throw Down() }
+        return try await perform { [self] _ in
+            guard let running else { throw Down() }
+            return try await body(running)
+        }
+    }
+
+    private func perform<Value: Sendable>(
+        _ body: @escaping @Sendable (VirtualPlatform) async throws -> Value
+    ) async throws -> Value {
+        try await withCheckedThrowingContinuation { continuation in
+            guard let platform else { return continuation.resume(throwing: Down()) }
+            callCount += 1
+            calls.append((callCount, { continuation.resume(throwing: Down()) }))
+            Task.detached(executorPreference: platform.lane) { [self, number = callCount] in
+                let result: Result<Value, any Error>
+                do { result = .success(try await body(platform)) } catch {
+                    result = .failure(error)
+                }
+                guard let index = calls.firstIndex(where: { $0.number == number }) else { return }
+                calls.remove(at: index)
+                continuation.resume(with: result)
+            }
+        }
+    }
+
+    private func boot() {
+        guard let record, !machine.isUp, !isRetired else { return }
+        machine.boot { process in
+            let platform = VirtualPlatform(self, process)
+            self.platform = platform
+            Task.detached(executorPreference: platform.lane) { [self] in
+                do { try await serve(record, on: platform) } catch { exit(platform, "\(error)") }
+            }
+        }
+    }
+
+    private func serve(_ record: NodeRecord, on platform: VirtualPlatform) async throws {
+        var settings = RunningNode.Settings(
+            nodeListen: addresses[0], adminListen: addresses[1], storageListen: addresses[2],
+            host: nil)
+        settings.limits = cluster.limits
+        let registry = MetricsRegistry()
+        var options = Log.Options()
+        // The timeline has the replicas' events already.
+        options.levels["replicas"] = .error
+        let log = Log(
+            options, clock: platform.clock, metrics: registry, to: platform, delivery: .immediate)
+        let node = try await RunningNode(
+            record, settings, on: platform, lane: platform.world.makeLane("admin", false), log: log,
+            monitor: platform, whenReady: {},
+            whenRemoved: { [self] in simulator.schedule(after: .zero) { [self] in retire() } },
+            whenFailed: { [self] in exit(platform, "\($0)") })
+        let services = try NodeServices(node, log: log)
+        try await services.begin(registry: registry)
+        await node.begin(servingHTTPAt: addresses[3])
+        if self.platform === platform { running = Running(node: node, services: services) }
+    }
+
+    /// Only an error of the disk justifies an exit.
+    private func exit(_ platform: VirtualPlatform, _ reason: String) {
+        guard self.platform === platform else { return }
+        simulator.note("\(name) exits: \(reason)")
+        if !cluster.hasDiskErrors { cluster.fail(.rest, "\(name) exits: \(reason)") }
+        simulator.schedule(after: .zero) { [self] in
+            if self.platform === platform { machine.kill() }
+        }
+    }
+
+    private func ended() {
+        (running, platform) = (nil, nil)
+        for device in [rows, chunkIndex] { device.losePower(at: simulator.now, using: &random) }
+        for call in calls { call.abort() }
+        calls = []
+        let time = downtime.take() ?? random.duration(in: .milliseconds(5) ... .seconds(3))
+        simulator.schedule(after: time) { [self] in boot() }
+    }
+
+    // MARK: Faults
+
+    package func crash(for time: Duration) {
+        if machine.isUp { downtime = time }
+        machine.crash()
+    }
+
+    package func kill(for time: Duration) {
+        if machine.isUp { downtime = time }
+        machine.kill()
+    }
+
+    /// Stops the node as a signal does.
+    package func stop(for time: Duration) {
+        guard let (node, services) = running.take().map({ ($0.node, $0.services) }), let platform
+        else { return }
+        Task.detached(executorPreference: platform.lane) { [self] in
+            await services.stopJobs()
+            await node.stop()
+            simulator.schedule(after: .zero) { [self] in
+                if self.platform === platform { kill(for: time) }
+            }
+        }
+    }
+
+    func retire() {
+        isRetired = true
+        machine.crash()
+    }
+
+    /// Suspended tasks hold the machine for ever, so its data is dropped.
+    func end() {
+        machine.whenDown = {}
+        machine.kill()
+        (running, platform) = (nil, nil)
+        for device in [rows, chunkIndex] { device.wipe() }
+    }
+}

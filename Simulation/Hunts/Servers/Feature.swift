@@ -1,0 +1,32 @@
+/// What the users and the operator of a run make use of. Each seed draws every feature by itself.
+package enum Feature: String, CaseIterable, Sendable {
+    /// Folders are shared with users and a group, and have links.
+    case sharing
+    case teams
+    /// Accounts are disabled and deleted, and get other quotas. Users log out.
+    case accounts
+    case holds
+    case rewinds
+    /// Nodes join, and are drained and removed.
+    case membership
+    /// Shards are added, and drives move between them.
+    case shards
+    /// Chunks become fragments.
+    case fragments
+    case coldStore = "cold-store"
+    /// Backups are scheduled, and one is restored at the end.
+    case backups
+    /// A standby follows the backups, and is promoted at the end.
+    case standby
+    /// At the end all accounts are deleted, and all space must become free.
+    case cleanup
+    /// Each node is asked for a read and a write twice a second.
+    case probes
+}
+
+/// What every run checks from outside, as users and operators would see it.
+package enum Promise: String, CaseIterable, Sendable {
+    case data = "Acknowledged and held data is readable, also after a restore"
+    case access = "Nobody reads or writes without a right"
+    case rest = "Once the faults end, requests are answered and all work ends"
+}

@@ -1,0 +1,209 @@
+internal import Assembly
+internal import Control
+internal import Files
+internal import Identity
+internal import Schema
+internal import VirtualWorld
+internal import World
+
+// What the administrator does to accounts, teams, holds and policies.
+extension Office {
+    func administer() async {
+        while !isStopping {
+            await cluster.sleep(cluster.random.duration(in: .zero...pause * 4))
+            guard let drive = pick(drives.filter { !$0.keeper.isDeleted }) else { continue }
+            switch pick(0..<10) ?? 0 {
+            case 0 where features.contains(.sharing):
+                await changeGroup(drive.keeper)
+                await tryFolders(of: pick(drives) ?? drive)
+            case 1 where features.contains(.sharing): await changeLinkPolicy()
+            case 2 where features.contains(.accounts):
+                await chance(0.5) ? logOut(drive.keeper) : revokeToken(of: drive.keeper)
+            case 3 where features.contains(.accounts): await changeQuota(of: drive)
+            case 4 where drive.isTeam: await closeOrOpen(drive)
+            case 4 where features.contains(.accounts): await disableOrEnable(drive)
+            case 5...6 where features.contains(.holds):
+                await holdOrRelease(drive, in: chance(0.5) ? "first" : "second")
+            case 8 where features.contains(.rewinds) || features.contains(.holds):
+                await purge(drive)
+            // The first user manages the team.
+            case 7 where features.contains(.accounts) && drive.keeper !== people[0] && chance(0.3):
+                await deleteAccount(of: drive)
+            default:
+                guard let closed = drives.first(where: { !$0.isUsable && !$0.keeper.isDeleted })
+                else { continue }
+                closed.isOpen == .yes
+                    ? await disableOrEnable(keepersDrive(of: closed)) : await closeOrOpen(closed)
+            }
+        }
+    }
+
+    /// Flips a fact, which is uncertain meanwhile. The administrator's requests must succeed.
+    private func flip(
+        _ fact: Fact, _ texts: (on: String, off: String), _ set: (Fact) -> Void,
+        _ body: @escaping @Sendable (Authenticator, _ isOn: Bool, Caller) async throws -> Void
+    ) async {
+        let isOn = fact != .yes
+        let text = isOn ? texts.on : texts.off
+        note("the administrator \(text)")
+        if isOn { grantCount += 1 }
+        set(.maybe)
+        do {
+            try await send(as: admin, writes: true) { try await body($0.authenticator, isOn, $1) }
+            set(isOn ? .yes : .no)
+            cluster.count(String(text.prefix { $0 != " " }))
+        } catch {
+            note("the administrator is refused: \(error.error)")
+        }
+    }
+
+    private func changeGroup(_ person: Person) async {
+        guard let group else { return }
+        await flip(
+            person.isInGroup,
+            ("adds \(person.name) to the group", "removes \(person.name) from the group")
+        ) {
+            person.isInGroup = $0
+        } _: {
+            try await $1
+                ? $0.addMember(person.id, to: group, for: $2)
+                : $0.removeMember(person.id, from: group, for: $2)
+        }
+    }
+
+    private func changeLinkPolicy() async {
+        let isOn = allowsLinks != .yes
+        note("the administrator \(isOn ? "allows" : "forbids") links")
+        grantCount += 1
+        allowsLinks = .maybe
+        let isDone: Void? = try? await send(as: admin, writes: true) {
+            _ = try await $0.files.changeClusterPolicy([.allowsLinks(isOn)], for: $1)
+        }
+        if isDone != nil { allowsLinks = isOn ? .yes : .no }
+    }
+
+    private func logOut(_ person: Person) async {
+        guard person.isActive == .yes, let token = person.token, (try? await logIn(person)) != nil,
+            (try? await send(with: token, writes: true) {
+                _ = try await $0.authenticator.logOut(for: $1)
+            }) != nil
+        else { return }
+        person.revokedTokens.append(token)
+        cluster.count("logouts")
+    }
+
+    private func revokeToken(of person: Person) async {
+        let created = try? await send(as: person, writes: true) {
+            try await $0.authenticator.createToken("script", isReadOnly: false, for: $1)
+        }
+        guard let (id, token) = created else { return }
+        // The gateways get the token into their caches.
+        for _ in 0..<3 { _ = try? await send(with: token) { try await $0.files.usage(for: $1) } }
+        let isRevoked: Void? = try? await send(as: person, writes: true) {
+            try await $0.authenticator.revokeToken(id, for: $1)
+        }
+        if isRevoked != nil { person.revokedTokens.append(token) }
+    }
+
+    private func changeQuota(of drive: KnownDrive) async {
+        let quota = (1 << 30) + cluster.random.next() % 1_000
+        drive.quota = nil
+        let isDone: Void? = try? await send(as: admin, writes: true) {
+            var change = AccountChange()
+            change.quota = quota
+            if drive.isTeam {
+                _ = try await $0.authenticator.updateTeam(drive.name, quota: quota, for: $1)
+            } else {
+                _ = try await $0.authenticator.updateAccount(drive.id.owner, change, for: $1)
+            }
+        }
+        if isDone != nil { drive.quota = quota }
+    }
+
+    private func closeOrOpen(_ drive: KnownDrive) async {
+        let wasMaybe = drive.isOpen == .maybe
+        await occupy(drive) {
+            await flip(drive.isOpen, ("undeletes the team", "closes the team")) {
+                (drive.isOpen, drive.accountChanged) = ($0, now)
+            } _: {
+                _ = try await $0.updateTeam(drive.name, isDeleted: !$1, for: $2)
+            }
+            guard drive.isOpen == .maybe, !doTeamsExpire || drive.isHeld && !wasMaybe else {
+                return
+            }
+            cluster.fail(.data, "the team can't be deleted or restored")
+        }
+    }
+
+    private func disableOrEnable(_ drive: KnownDrive) async {
+        let person = drive.keeper
+        await occupy(drive) {
+            await flip(person.isActive, ("enables \(person.name)", "disables \(person.name)")) {
+                (person.isActive, drive.accountChanged) = ($0, now)
+            } _: {
+                var change = AccountChange()
+                change.isActive = $1
+                _ = try await $0.updateAccount(person.id, change, for: $2)
+            }
+        }
+    }
+
+    func holdOrRelease(_ drive: KnownDrive, in matter: String) async {
+        let name = (drive.isTeam ? TeamMark.prefix : "") + drive.name
+        await occupy(drive) {
+            let wasHeld = drive.isHeld
+            await flip(drive.holds[matter] ?? .no, ("holds \(name)", "releases \(name)")) {
+                (drive.holds[matter], drive.accountChanged) = ($0, now)
+                if !drive.isHeld { drive.held = [] }
+            } _: {
+                try await $1
+                    ? $0.addHold(matter, on: name, for: $2)
+                    : $0.releaseHold(matter, on: drive.id.owner, for: $2)
+            }
+            for file in drive.files where drive.isHeld && !wasHeld && file.state == .live {
+                guard let content = file.content else { continue }
+                drive.held.append(.init(file: file.id, number: file.version, content: content))
+            }
+        }
+    }
+
+    /// Drops the deleted data, which no earlier mark can do without. A hold prevents that.
+    private func purge(_ drive: KnownDrive) async {
+        await occupy(drive) {
+            note("the administrator purges \(drive.name)")
+            drive.mark = nil
+            let isDone: Void? = try? await send(as: admin, writes: true) {
+                try await $0.authenticator.purgeDeletedData(of: drive.id.owner, for: $1)
+            }
+            if isDone != nil { cluster.count("purges") }
+            // The purge's time is the control group's, which may be a moment ahead of the shard's.
+            await cluster.sleep(.milliseconds(300))
+        }
+    }
+
+    /// The control group refuses this while the account is on hold.
+    func deleteAccount(of drive: KnownDrive) async {
+        let person = drive.keeper
+        await occupy(drive) {
+            note("the administrator deletes \(person.name)")
+            let wasActive = person.isActive
+            (person.isActive, drive.accountChanged) = (.maybe, now)
+            while !person.isDeleted {
+                do {
+                    try await cluster.command(
+                        .setAccountStatus(
+                            SetAccountStatus(account: person.id.rawValue, status: .deleted)))
+                    (person.isActive, person.isDeleted) = (.no, true)
+                    cluster.count("account deletions")
+                } catch let refusal as ControlError {
+                    note("the administrator is refused: \(refusal)")
+                    guard !drive.isHeld else { return person.isActive = wasActive }
+                    person.isDeleted = true
+                } catch {
+                    await cluster.sleep(.milliseconds(500))
+                }
+            }
+            drive.accountChanged = now
+        }
+    }
+}

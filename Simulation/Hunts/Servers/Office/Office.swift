@@ -1,0 +1,269 @@
+internal import Accounts
+internal import Assembly
+internal import Cluster
+internal import Files
+internal import Identity
+internal import Schema
+internal import StorageMachines
+internal import VirtualWorld
+internal import World
+
+/// The users and the operator of a run. They call the use cases that all protocols share.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+final class Office: @unchecked Sendable {
+    typealias Request<Value> = @Sendable (NodeServices, Caller) async throws -> Value
+
+    /// The server has said no. If an earlier attempt got no answer, that one may have taken effect.
+    struct Refusal: Error {
+        let error: ServiceError
+        let mayHaveHappened: Bool
+    }
+
+    let cluster: ServerCluster
+    let features: Set<Feature>
+    let admin = Person(Replicas.administrator, AccountID(rawValue: 1))
+    var people: [Person] = []
+    var drives: [KnownDrive] = []
+    var group: GroupID?
+    var allowsLinks = Fact.yes
+    /// Counts the requests that may have given somebody a right.
+    var grantCount = 0
+    var fileCount = 0
+    var isStopping = false
+    /// Whether the background work has had the time to catch up with all changes.
+    var isAtRest = false
+    /// The longest pause between two actions of a user.
+    let pause: Duration
+    /// When the faults ended.
+    var healed: Instant?
+    let trashTime: Duration
+    let rewindTime: Duration
+    /// Whether a deleted team can be restored for only a few seconds.
+    let doTeamsExpire: Bool
+    private(set) var answerCount = 0
+
+    /// How long a request may take in a cluster without faults.
+    static let patience = Duration.seconds(40)
+
+    init(_ cluster: ServerCluster, _ features: Set<Feature>) {
+        self.cluster = cluster
+        self.features = features
+        let isShort = features.contains(.cleanup) || cluster.random.chance(0.5)
+        pause = .milliseconds(cluster.random.pick(150, 400, 1_000))
+        doTeamsExpire = cluster.random.chance(0.3)
+        trashTime = .seconds(cluster.random.chance(0.5) ? 10 : 3_600)
+        rewindTime = .seconds(!isShort ? 3_600 : features.contains(.rewinds) ? 20 : 2)
+    }
+
+    var now: Instant { cluster.simulator.now }
+    func pick<Element>(_ elements: some Collection<Element>) -> Element? {
+        elements.randomElement(using: &cluster.random)
+    }
+    func chance(_ probability: Double) -> Bool { cluster.random.chance(probability) }
+    func note(_ text: String) { cluster.simulator.note(text) }
+
+    // MARK: Requests
+
+    /// Sends a request to random nodes until one of them gives an answer.
+    func send<Value: Sendable>(
+        _ body: @escaping @Sendable (SimulatedServer.Running) async throws -> Value
+    ) async throws(Refusal) -> Value {
+        var mayHaveHappened = false
+        let began = now
+        while true {
+            var reason = "no node is ready"
+            // A load balancer would pass over a node that has been drained.
+            let server = pick(
+                cluster.members.filter { $0.running?.node.readiness.obstacle != Readiness.drained })
+            do {
+                guard let server else { throw SimulatedServer.Down() }
+                let value = try await server.call(body)
+                answerCount += 1
+                return value
+            } catch {
+                if let error = ServiceError(error), !error.mayPass {
+                    answerCount += 1
+                    throw Refusal(error: error, mayHaveHappened: mayHaveHappened)
+                }
+                (mayHaveHappened, reason) = (true, "\(server?.name ?? "") says \(error)")
+            }
+            if let healed, now - max(healed, began) > Self.patience {
+                cluster.fail(.rest, "a request keeps failing without faults: \(reason)")
+            }
+            await cluster.sleep(
+                cluster.random.duration(in: .milliseconds(50) ... .milliseconds(600)))
+        }
+    }
+
+    /// Sends a request with a token. All attempts at a change carry the same idempotency key.
+    func send<Value: Sendable>(
+        with token: String, writes: Bool = false, _ body: @escaping Request<Value>
+    ) async throws(Refusal) -> Value {
+        let key = "\(cluster.random.next())"
+        return try await send { running in
+            let authenticator = running.services.authenticator
+            var caller = try await running.admit(token, writes: writes)
+            if writes {
+                caller.request = authenticator.idempotencyKey(key, content: [], for: caller)
+            }
+            return try await body(running.services, caller)
+        }
+    }
+
+    /// Sends a request as a person, who logs in again if the session has ended.
+    func send<Value: Sendable>(
+        as person: Person, writes: Bool = false, _ body: @escaping Request<Value>
+    ) async throws(Refusal) -> Value {
+        var mayHaveHappened = false
+        do throws(Refusal) {
+            if let token = person.token {
+                do throws(Refusal) {
+                    return try await send(with: token, writes: writes, body)
+                } catch {
+                    guard error.error.kind == .unauthenticated, person.isActive != .no else {
+                        throw error
+                    }
+                    mayHaveHappened = error.mayHaveHappened
+                }
+            }
+            return try await send(with: logIn(person), writes: writes, body)
+        } catch {
+            throw Refusal(
+                error: error.error, mayHaveHappened: mayHaveHappened || error.mayHaveHappened)
+        }
+    }
+
+    @discardableResult
+    func logIn(_ person: Person, invitation: String? = nil) async throws(Refusal) -> String {
+        var login = LoginRequest(name: person.name, password: invitation ?? person.password)
+        login.newPassword = invitation.map { _ in person.password }
+        let token = try await send { [login] running in
+            let authenticator = running.services.authenticator
+            let guest = try await authenticator.admitGuest(from: "10.0.0.\(person.id)")
+            return try await authenticator.logIn(login, for: guest).token
+        }
+        person.token = token
+        return token
+    }
+
+    /// Changes a drive, which is busy meanwhile. A refusal is a flaw if the keeper had every right.
+    /// Returns nil after a refusal. `forget` is called first, unless nothing can have happened.
+    func change<Value: Sendable>(
+        _ drive: KnownDrive, _ text: String, as person: Person? = nil,
+        _ body: @escaping Request<Value>,
+        orElse forget: () -> Void = {}
+    ) async -> Value? {
+        let person = person ?? drive.keeper
+        let keeperChanges = drives.first { $0.keeper === person }?.accountChanged
+        let mustSucceed = person === drive.keeper && drive.isUsable
+        drive.changeCount += 1
+        note("\(person.name) \(text) in the drive \(drive.name)")
+        do {
+            let value = try await send(as: person, writes: true, body)
+            cluster.count(String(text.prefix { $0 != " " }))
+            return value
+        } catch {
+            note("\(person.name) is refused: \(error.error)")
+            if error.mayHaveHappened { forget() }
+            if mustSucceed, drive.isUsable, !error.mayHaveHappened,
+                keeperChanges == drives.first(where: { $0.keeper === person })?.accountChanged
+            {
+                cluster.fail(
+                    .data, "\(person.name) \(text) in \(drive.name), and gets: \(error.error)")
+            }
+            return nil
+        }
+    }
+
+    /// Runs `body` while no other change of the drive does.
+    func occupy(_ drive: KnownDrive, _ body: () async -> Void) async {
+        while drive.isBusy { await cluster.sleep(.milliseconds(20)) }
+        drive.isBusy = true
+        drive.changeCount += 1
+        await body()
+        drive.isBusy = false
+    }
+
+    // MARK: Setting up
+
+    func createAccounts() async throws {
+        let password = try PasswordHash.make(admin.password, cost: .negligible) {
+            cluster.world.random.bytes(count: $0)
+        }
+        try await cluster.command(
+            .setPassword(SetPassword(account: admin.id.rawValue, password: password)))
+        for name in ["ann", "bob", "cat"] {
+            let invitation = try await send(as: admin, writes: true) {
+                try await $0.authenticator.createAccount(NewAccount(name: name), for: $1)
+            }
+            let person = Person(name, invitation.account)
+            try await logIn(person, invitation: invitation.password)
+            people.append(person)
+            drives.append(KnownDrive(name, person.id.drive, keeper: person))
+        }
+        if features.contains(.teams) {
+            let team = try await send(as: admin, writes: true) {
+                try await $0.authenticator.createTeam("sales", manager: "ann", for: $1)
+            }
+            drives.append(KnownDrive(team.name, team.drive, keeper: people[0]))
+        }
+        for drive in drives {
+            for name in ["a", "b", "c", "d"] {
+                let parent =
+                    ["c": drive.folders.first, "d": drive.folders.last][name, default: nil]
+                    ?? drive.root
+                let folder = try await send(as: drive.keeper, writes: true) {
+                    try await $0.files.createFolder(name, in: parent.id, for: $1)
+                }
+                drive.folders.append(KnownFolder(folder.id, in: parent))
+            }
+        }
+        group = try await send(as: admin, writes: true) {
+            try await $0.authenticator.createGroup("staff", for: $1)
+        }
+        if features.contains(.holds) {
+            var change = AccountChange()
+            change.isAuditor = true
+            _ = try await send(as: admin, writes: true) { [change] in
+                try await $0.authenticator.updateAccount($1.account, change, for: $1)
+            }
+        }
+    }
+}
+
+extension ServiceError {
+    /// Whether a later attempt may succeed.
+    var mayPass: Bool { [.unavailable, .tooManyRequests, .storageFull, .failed].contains(kind) }
+}
+
+extension SimulatedServer.Running {
+    func admit(_ token: String, writes: Bool) async throws -> Caller {
+        var credentials = Credentials(from: "10.0.0.1")
+        credentials.token = token
+        return try await services.authenticator.admit(
+            credentials, needing: AuthRequirement([.session, .apiToken], writes: writes))
+    }
+}
+
+extension Files {
+    /// Downloads a version of a file, or its current one.
+    func bytes(of id: ItemID, version: UInt64? = nil, for caller: Caller) async throws
+        -> (version: UInt64, bytes: [UInt8])
+    {
+        let content = try await content(of: id, version: version, for: caller)
+        var bytes: [UInt8] = []
+        try await download(content, for: caller).read { buffer, range in
+            unsafe bytes += buffer.storage[range]
+        }
+        return (content.version, bytes)
+    }
+
+    func save(_ content: Content, as target: UploadRequest.Target, for caller: Caller) async throws
+        -> SavedFile
+    {
+        var request = UploadRequest(target)
+        request.byteCount = content.byteCount
+        return try await upload(request, from: InMemoryByteSource(content.bytes), for: caller)
+    }
+}

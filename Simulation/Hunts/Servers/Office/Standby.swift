@@ -1,0 +1,115 @@
+internal import Assembly
+internal import Backup
+internal import Schema
+internal import Supervisor
+internal import VirtualWorld
+internal import World
+
+/// A machine that follows the archive as `cairn standby follow` does, and loses power at times.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+final class Standby: @unchecked Sendable {
+    let server: SimulatedServer
+    var copy: BackupArchive { BackupArchive(FolderBackupStore(server.machine.files)) }
+    private let cluster: ServerCluster
+    private var status = StandbyStatus()
+
+    init(_ cluster: ServerCluster) {
+        self.cluster = cluster
+        server = cluster.makeServer("standby")
+    }
+
+    /// Follows the archive while people work. Its reads fail at times, and the power too.
+    func follow(in office: Office) async {
+        while !office.isStopping {
+            if office.chance(0.5) {
+                server.machine.disk.interrupt(afterSyncs: office.pick(0...60) ?? 0) { [server] in
+                    server.crash(for: .zero)
+                }
+            }
+            try? await runFollower { [cluster] follower, lane in
+                while !office.isStopping {
+                    let rate = office.chance(0.3) ? 0.05 : 0
+                    cluster.archive.disk.injectedError = { _ in
+                        office.chance(rate) ? .inputOutput : nil
+                    }
+                    _ = try? follower.follow { cluster.archive.contents }
+                    cluster.archive.disk.injectedError = nil
+                    await lane.wait(.seconds(1))
+                }
+            }
+            server.machine.disk.interrupt(nil)
+            await cluster.sleep(.seconds(1))
+        }
+    }
+
+    func catchUp() async throws {
+        try await runFollower { [cluster] follower, _ in
+            _ = try follower.follow { cluster.archive.contents }
+        }
+    }
+
+    private func runFollower(
+        _ body: @escaping @concurrent @Sendable (StandbyFollower, any Lane) async throws -> Void
+    ) async throws {
+        try await server.runCommand { [self] platform in
+            let follower = try StandbyFollower(
+                status, copy: copy, disk: server.chunkDisk(), clock: platform.clock,
+                limits: cluster.limits
+            ) { self.status = $0 }
+            try await body(follower, platform.lane)
+        }
+    }
+}
+
+extension Office {
+    /// Each backup must be whole whenever no node works on the archive, also after a crash.
+    func watchBackups() async {
+        while !isStopping {
+            await cluster.sleep(cluster.random.duration(in: .zero ... .seconds(4)))
+            guard !cluster.archive.isLocked else { continue }
+            do { try pick(cluster.archive.contents.names()).map(verifyBackup) } catch {
+                cluster.fail(.data, "the archive can't be read: \(error)")
+            }
+        }
+    }
+
+    private func verifyBackup(_ name: String) throws {
+        guard let finding = try cluster.archive.contents.verify(name).findings.first else { return }
+        cluster.fail(.data, "backup \(name) is damaged: \(finding)")
+    }
+
+    /// Restores a backup, or promotes the standby, and checks the files in the new cluster.
+    func checkBackup(_ standby: Standby?) async throws {
+        let archive = cluster.archive.contents
+        let quiet = UInt64(cluster.world.clock.wallTime().nanosecondsSince1970)
+        await wait {
+            // A clock that was ahead leaves dates in the future, so two backups have to pass.
+            try archive.newest().manifest.made > quiet + 8_000_000_000 ? nil : "no backup is made"
+        }
+        await wait { cluster.archive.isLocked ? "the archive stays locked" : nil }
+        try archive.names().forEach(verifyBackup)
+        var manifest = try archive.newest().manifest
+        var cut: Instant?
+        if !cluster.hasWrongClocks, chance(0.5) {
+            let own = try standby.flatMap { try BackupMirror($0.copy).committed() }
+            manifest = try own ?? pick(archive.list().backups)?.manifest ?? manifest
+            let age = cluster.world.clock.wallTime().nanosecondsSince1970 - Int64(manifest.time)
+            cut = now + .nanoseconds(-age) + .seconds(-1)
+        }
+        if let standby, try cut == nil || BackupMirror(standby.copy).committed() == nil {
+            await wait {
+                try await standby.catchUp()
+                return nil
+            }
+            manifest = try BackupMirror(standby.copy).committed() ?? manifest
+        }
+        note("the operator \(standby == nil ? "restores a backup" : "promotes the standby")")
+        let lost = try await cluster.restore(
+            manifest, from: standby?.copy ?? archive,
+            on: standby?.server ?? cluster.makeServer("restored"))
+        if let version = lost.versions.first { cluster.fail(.data, "the backup lacks \(version)") }
+        await checkEverything(before: cut)
+        cluster.count(standby == nil ? "backups restored" : "promotions")
+    }
+}

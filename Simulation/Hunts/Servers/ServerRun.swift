@@ -1,0 +1,89 @@
+package import VirtualWorld
+internal import World
+
+/// One run of whole servers: it founds a cluster, lets people work while faults strike, and checks
+/// the promises.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+package final class ServerRun: @unchecked Sendable {
+    package let cluster: ServerCluster
+    private let office: Office
+    private let availability: Availability
+    private var isFinished = false
+
+    package init(_ simulator: Simulator, nodeCount: Int, features: Set<Feature>, isEncrypted: Bool)
+    {
+        cluster = ServerCluster(simulator, nodeCount: nodeCount, isEncrypted: isEncrypted)
+        office = Office(cluster, features)
+        availability = Availability(office)
+    }
+
+    package var answerCount: Int { office.answerCount }
+    /// When users could read and write, if the run has the feature `probes`.
+    package var availabilityLines: [String] { availability.lines }
+
+    /// `beginFaults` is called when the cluster is set up. The faults must end `healAfter` that, and
+    /// people work until `stopAfter`.
+    package func run(
+        healAfter: Duration, stopAfter: Duration, beginFaults: @escaping @Sendable () -> Void
+    ) {
+        Task.detached(executorPreference: cluster.lane) { [self] in
+            do {
+                try await setUp()
+                beginFaults()
+                try await workAndCheck(healAfter: healAfter, stopAfter: stopAfter)
+            } catch {
+                cluster.fail(.rest, "a command fails without faults: \(error)")
+            }
+            isFinished = true
+        }
+        let deadline = cluster.simulator.now + stopAfter + .seconds(400)
+        while !isFinished, cluster.flaw == nil, cluster.simulator.escapeCount == 0 {
+            cluster.simulator.run(for: .milliseconds(100))
+            if cluster.simulator.now > deadline { cluster.fail(.rest, "a request never ends") }
+        }
+        for server in cluster.servers { server.end() }
+    }
+
+    private func setUp() async throws {
+        try await cluster.found(on: cluster.servers[0])
+        await office.wait { try await office.unfinishedWork() }
+        for server in cluster.servers.dropFirst() { try await cluster.join(server) }
+        await office.wait { try await office.unfinishedWork() }
+        try await office.configure()
+        try await office.createAccounts()
+        try await office.setRewindTime()
+        office.note("the cluster is set up, and people begin to work")
+    }
+
+    private func workAndCheck(healAfter: Duration, stopAfter: Duration) async throws {
+        let (office, cluster, features) = (office, cluster, office.features)
+        let standby = features.contains(.standby) ? Standby(cluster) : nil
+        await withDiscardingTaskGroup { tasks in
+            for _ in 0..<3 { tasks.addTask { await office.work() } }
+            for _ in 0..<2 { tasks.addTask { await office.snoop() } }
+            tasks.addTask { await office.administer() }
+            tasks.addTask { await office.operate() }
+            if features.contains(.probes) { tasks.addTask { await self.availability.watch() } }
+            if office.hasBackups { tasks.addTask { await office.watchBackups() } }
+            tasks.addTask { await standby?.follow(in: office) }
+            await cluster.sleep(healAfter)
+            office.healed = office.now
+            await cluster.sleep(stopAfter - healAfter)
+            office.isStopping = true
+        }
+        office.note("people stop working")
+        await office.wait { try await office.unfinishedWork() }
+        await office.wait { try await office.unsettledAccount() }
+        // Garbage collection gets the time to delete what it shouldn't.
+        await cluster.sleep(.seconds(15))
+        office.isAtRest = true
+        await office.checkEverything()
+        await office.wait { try await office.missingReplica() }
+        if features.contains(.cleanup), !office.hasBackups || office.chance(0.5) {
+            await office.cleanUp()
+        } else if office.hasBackups {
+            try await office.checkBackup(standby)
+        }
+    }
+}
