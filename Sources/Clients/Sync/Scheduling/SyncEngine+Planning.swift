@@ -18,6 +18,8 @@ struct WorkState {
     var lostFolders: Set<SyncID> = []
     /// The items that the engine wanted to rename by itself, but may not.
     var immovable: Set<SyncID> = []
+    /// The files that a user has replaced by others while the device was joining.
+    var replacedFiles: Set<SyncID> = []
     /// What a rejoin has learned about the trash.
     var deletedFiles: [DeletedFile]?
     /// The items that have a transfer running or queued.
