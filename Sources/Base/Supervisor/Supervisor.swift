@@ -88,7 +88,7 @@ package final class Supervisor: Sendable {
         }
     }
 
-    /// Drops the record of a loop that has ended for good.
+    /// Drops the record of a loop that won't run again.
     package func forget(_ name: String) { recordsByName.withLock { $0[name] = nil } }
 
     private func record(_ error: any Error, of name: String) {

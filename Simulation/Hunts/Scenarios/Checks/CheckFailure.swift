@@ -19,7 +19,7 @@ package struct CheckFailure: Equatable, Sendable, CustomStringConvertible {
         case linearizability
         /// An acknowledged write is missing at the end.
         case durability
-        /// Somebody has read or written without a right.
+        /// A user has read or written without permission.
         case access
         /// A caller still waits, or waited too long, although the cluster is healthy.
         case progress

@@ -37,7 +37,7 @@ package final class SimulatedServer: @unchecked Sendable {
         }
     }
     private(set) var running: Running?
-    /// Whether the machine is gone for good.
+    /// Whether the machine is permanently gone.
     private(set) var isRetired = false
     private var platform: VirtualPlatform?
     private var downtime: Duration?

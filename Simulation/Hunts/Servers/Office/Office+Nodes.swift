@@ -103,7 +103,7 @@ extension Office {
     /// A machine burns, and another one replaces it.
     private func lose(_ server: SimulatedServer) async {
         guard let node = server.record?.node.rawValue else { return }
-        note("\(server.name) is lost for good")
+        note("\(server.name) fails permanently")
         server.retire()
         try? await addNode()
         while (try? await cluster.nodes().first { $0.node == node }?.row.isDead) != true {

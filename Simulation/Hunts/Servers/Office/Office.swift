@@ -27,7 +27,7 @@ final class Office: @unchecked Sendable {
     var drives: [KnownDrive] = []
     var group: GroupID?
     var allowsLinks = Fact.yes
-    /// Counts the requests that may have given somebody a right.
+    /// Counts the requests that may have granted a right.
     var grantCount = 0
     var fileCount = 0
     var isStopping = false
