@@ -9,6 +9,8 @@ struct Ledger {
 
     private(set) var owed: Set<Line> = []
     private(set) var mergeCount = 0
+    /// The contents that users have swapped with others.
+    private(set) var swapped: Set<[UInt8]> = []
     private var lines: Set<Line> = []
     private var repeatedLines: Set<Line> = []
     /// The last lines of the texts from which a user has removed the end. A merge may end there too.
@@ -34,7 +36,18 @@ struct Ledger {
         }
         for line in Self.lines(of: old) where !written.contains(line) { owed.remove(line) }
         if let new { contents.insert(new) }
-        if let end = Self.lines(of: new ?? []).last, Self.lines(of: old).dropLast().contains(end) {
+        noteEnd(of: new ?? [], replacing: old)
+    }
+
+    /// To the engine, a swap of two files is an edit of each.
+    mutating func recordSwap(_ first: [UInt8], _ second: [UInt8]) {
+        swapped.formUnion([first, second])
+        noteEnd(of: first, replacing: second)
+        noteEnd(of: second, replacing: first)
+    }
+
+    private mutating func noteEnd(of new: [UInt8], replacing old: [UInt8]) {
+        if let end = Self.lines(of: new).last, Self.lines(of: old).dropLast().contains(end) {
             shortenedEnds.insert(end)
         }
     }

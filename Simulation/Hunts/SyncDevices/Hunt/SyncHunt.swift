@@ -362,6 +362,8 @@ package final class SyncHunt: @unchecked Sendable {
                 !plan.has(.shares) || !path[close...].contains("/"),
                 // What a user has moved to that name is no copy that an engine made.
                 !world.moveTargets.contains(path),
+                // A swap may bring a content, which a conflict has doubled, to either name.
+                !world.ledger.swapped.contains(copy.bytes),
                 !mayHoldMovedContent(original, isCopy: path[open...close].count < 5),
                 !confirmedPaths.contains(where: (path + "/").hasPrefix)
             else { continue }

@@ -148,6 +148,7 @@ package struct User {
         else { return }
         act("swaps \(first) and \(second)") {
             device.world.moveTargets.formUnion([first, second])
+            device.world.ledger.recordSwap(one.bytes, other.bytes)
             disk.apply(
                 [
                     .unlink(one), .unlink(other), .link(one, in: other.parent!, as: other.name),

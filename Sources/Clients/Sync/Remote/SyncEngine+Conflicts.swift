@@ -44,8 +44,7 @@ extension SyncEngine {
     /// Whether a user has edited a file, or may have moved it here from a place that now loses it.
     private func mayBeUsersChange(_ id: SyncID) -> Bool {
         let content = trees[id].local?.item.content
-        return work.replacedFiles.contains(id)
-            || saved.rewind?.editedPaths.contains(displayPath(of: id)) == true
+        return identity(of: id).map(saved.changedFiles.contains) == true
             || trees.differing.lazy.map { self.trees[$0] }.contains { other in
                 other.remote?.item.content == content && other.local?.item.content != content
                     && (other.local != nil || other.synced != nil)

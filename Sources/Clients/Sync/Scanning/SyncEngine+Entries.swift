@@ -325,8 +325,10 @@ extension SyncEngine {
             LocalItem(
                 item: item, identity: status.identity,
                 changeTime: isVouched ? status.changeTime : .zero, rawName: entry.rawName))
-        if saved.lastSynced == nil, let previous, previous.identity != status.identity {
-            work.replacedFiles.insert(id)
+        if saved.lastSynced == nil, let previous, previous.identity != status.identity,
+            trees[id].synced?.content ?? .unknown == .unknown
+        {
+            saved.changedFiles.append(status.identity)
         }
         if !isVouched { requestHash(of: id, status.identity, lastEvent: entry.lastEvent) }
         if entry.lastEvent != nil, previous?.item != item { work.failures[id]?.retryAt = now }

@@ -43,6 +43,17 @@ extension SyncEngine {
         scanner.needsFullScan = true
     }
 
+    /// Turns the server's move of the file with the rules into a deletion and a new file. The rules
+    /// may ignore its new place, and would then hold here for ever.
+    func splitMoveOfIgnoreFile() {
+        let place = ignoreFilePlace
+        guard let id = trees.child(named: place.name, in: place.parent, on: .local),
+            trees[id].synced?.place == place, let remote = trees[id].remote,
+            remote.item.place != place
+        else { return }
+        trees.rekey(id, to: trees.newProvisionalID())
+    }
+
     var ignoreProblems: [SyncProblem] {
         guard scanner.ignoreText.count > Self.ignoreByteCountMax else { return [] }
         return [

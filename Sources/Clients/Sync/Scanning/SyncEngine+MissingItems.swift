@@ -129,11 +129,12 @@ extension SyncEngine {
     /// The move looks like a deletion, and the download would then replace the last copy.
     func keepFilesMovedOverOutdatedOnes() {
         let moved = scanner.missing.entries.filter { id, entry in
-            guard let last = entry.last, trees.expectedAction(for: id) == .deleteRemote else {
-                return false
-            }
+            guard let last = entry.last, last.item.kind != .folder,
+                trees.expectedAction(for: id) == .deleteRemote
+            else { return false }
             return trees.ids(with: last.identity).map { trees[$0] }.contains { target in
-                target.synced?.content == last.item.content
+                target.local.map { isSameFile(last, $0) } == true
+                    && target.synced?.content == last.item.content
                     && target.remote?.item.content != last.item.content
             }
         }

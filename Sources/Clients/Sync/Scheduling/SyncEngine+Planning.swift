@@ -18,8 +18,6 @@ struct WorkState {
     var lostFolders: Set<SyncID> = []
     /// The items that the engine wanted to rename by itself, but may not.
     var immovable: Set<SyncID> = []
-    /// The files that a user has replaced by others while the device was joining.
-    var replacedFiles: Set<SyncID> = []
     /// What a rejoin has learned about the trash.
     var deletedFiles: [DeletedFile]?
     /// The items that have a transfer running or queued.
@@ -70,6 +68,7 @@ extension SyncEngine {
         try makeWayForRemoteItems()
         matchByContent()
         keepFilesMovedOverOutdatedOnes()
+        splitMoveOfIgnoreFile()
         if !isReadOnly { undoForbiddenDeletions() }
         var plan = makePlan()
         if !isReadOnly, screen(&plan.operations) {
@@ -141,8 +140,9 @@ extension SyncEngine {
         let changed = trees.takeUnsaved()
         if !changed.isEmpty { storage.advancesPass = true }
         storage.unsavedIDs += changed
-        // A blocked upload may release a deletion that waits for it.
-        if !scanner.missing.entries.isEmpty,
+        // A blocked upload may release a deletion that waits for it. Only a plan without operations
+        // has the whole list.
+        if plan.operations.isEmpty, !scanner.missing.entries.isEmpty,
             !Set(plan.blocked.map(\.id)).isSubset(of: work.blocked.map(\.id))
         {
             expectWork(at: now)

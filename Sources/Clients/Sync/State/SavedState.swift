@@ -5,7 +5,7 @@ internal import World
 /// Everything that outlasts a run, apart from the trees, the intents and the chunk lists.
 struct SavedState: Equatable {
     /// A state of another format counts as damaged, which leads to a rejoin.
-    static let format: UInt64 = 2
+    static let format: UInt64 = 3
     static let key = Array("engine".utf8)
 
     struct Exclusion: Equatable {
@@ -20,8 +20,6 @@ struct SavedState: Equatable {
         var lastSaved: WallTime
         /// The local files that weren't based on the newest remote version.
         var outdatedPaths: [String]
-        /// The local files with unsynced changes, which mustn't be taken for old versions.
-        var editedPaths: [String]
         /// The remote contents that were still to be downloaded, whatever their paths are now.
         var unseenContents: [Digest]
         /// The items at `outdatedPaths`, which may move. Nil until the server has been listed.
@@ -74,6 +72,9 @@ struct SavedState: Equatable {
     var isJoining = false
     /// Whether the folder had been synced before it joined.
     var wasSynced = false
+    /// The files without a merge base that a user has changed. A rejoin mustn't take them for old
+    /// versions.
+    var changedFiles: [FileIdentity] = []
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone]
 }
@@ -97,6 +98,7 @@ extension SavedState: StateValue {
         isRootWritable = try reader.takeNumber() != 0
         isJoining = try reader.takeNumber() != 0
         wasSynced = try reader.takeNumber() != 0
+        changedFiles = try reader.take()
     }
 
     func write(to writer: inout StateWriter) {
@@ -123,6 +125,7 @@ extension SavedState: StateValue {
         writer.put(number: isRootWritable ? 1 : 0)
         writer.put(number: isJoining ? 1 : 0)
         writer.put(number: wasSynced ? 1 : 0)
+        writer.put(changedFiles)
     }
 }
 
@@ -140,14 +143,13 @@ extension SavedState.Exclusion: StateValue {
 extension SavedState.Rewind: StateValue {
     init(from reader: inout StateReader) throws {
         try self.init(
-            lastSaved: reader.take(), outdatedPaths: reader.take(), editedPaths: reader.take(),
+            lastSaved: reader.take(), outdatedPaths: reader.take(),
             unseenContents: reader.take(), outdatedIDs: reader.take())
     }
 
     func write(to writer: inout StateWriter) {
         writer.put(lastSaved)
         writer.put(outdatedPaths)
-        writer.put(editedPaths)
         writer.put(unseenContents)
         writer.put(outdatedIDs)
     }

@@ -81,6 +81,7 @@ extension SyncEngine {
             rewind: old.marker.pairing == 0 ? old.rewind : nil,
             unlockedFolders: old.unlockedFolders, attributes: old.attributes, holds: old.holds)
         saved.isJoining = saved.rewind == nil
+        if saved.rewind != nil { saved.changedFiles = old.changedFiles }
         saved.wasSynced = old.wasSynced || old.marker.pairing != 0 || (try? readMarker()) != nil
         guard !isReadOnly else {
             saved.marker.pairing = 1
@@ -137,17 +138,18 @@ extension SyncEngine {
         let outdated = (trees.differing + trees.outOfScope).filter {
             trees[$0].synced?.content != trees[$0].remote?.item.content
         }
-        let edited = trees.allIDs.filter { id in
-            guard let local = trees[id].local, local.item.kind != .folder else { return false }
-            return local.item.content != trees[id].synced?.content
-                || scanner.unhashed[local.identity] != nil
+        saved.changedFiles += trees.allIDs.compactMap { id in
+            guard let local = trees[id].local, local.item.kind != .folder,
+                local.item.content != trees[id].synced?.content
+                    || scanner.unhashed[local.identity] != nil
+            else { return nil }
+            return local.identity
         }
         saved.rewind = SavedState.Rewind(
             lastSaved: saved.lastSaved,
             outdatedPaths: outdated.flatMap { id in
                 Side.allCases.compactMap { pathText(of: id, on: $0) }
             },
-            editedPaths: edited.compactMap { pathText(of: $0, on: .local) },
             unseenContents: outdated.compactMap { trees[$0].remote?.item.content.digest })
         saved.marker.pairing = 0
         try rejoin()
