@@ -29,9 +29,27 @@ extension SyncWorld {
 
     /// Stops owing the lines that neither a device nor the server has any more.
     package func writeOffDestroyedLines() {
+        // A download that isn't in its place yet is no copy that a user has.
         let places =
-            devices.map { $0.disk.snapshot(includingEngineFolder: true) } + [serverSnapshot ?? [:]]
+            devices.map {
+                $0.disk.snapshot(includingEngineFolder: true).filter {
+                    !$0.key.hasPrefix(".cairn/part-")
+                }
+            } + [serverSnapshot ?? [:]]
         ledger.writeOff(allBut: Set(places.flatMap(Ledger.lines)))
+    }
+
+    /// Stops owing the files that a user has moved to where they had been before, on a device that
+    /// loses its merge base. Nothing tells them from outdated copies, and they remain as versions.
+    func writeOffOldVersions(on device: Device) {
+        for (path, entry) in device.snapshot where moveTargets.contains(path) {
+            let inTeam = String(path.trimmingPrefix(Self.teamPath + "/"))
+            if (inTeam == path ? model : team)?.oldVersions(at: inTeam).contains(entry.bytes)
+                == true
+            {
+                ledger.record(nil, replacing: entry.bytes)
+            }
+        }
     }
 
     /// Whether the engine may delete a file with its folder, because the name is always ignored.

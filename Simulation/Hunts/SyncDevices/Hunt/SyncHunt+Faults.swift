@@ -60,6 +60,7 @@ extension SyncHunt {
         case .lostState:
             device.kill()
             device.note("loses its state")
+            world.writeOffOldVersions(on: device)
             if random.chance(0.5) {
                 device.database.erase()
             } else {

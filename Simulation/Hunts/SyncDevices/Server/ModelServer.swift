@@ -117,6 +117,11 @@ package final class ModelServer {
 
     // MARK: Reading
 
+    func oldVersions(at path: String) -> [[UInt8]] {
+        let id = ids(below: Self.root).first { self.path(of: $0) == path }
+        return id.flatMap { state.items[$0] }?.versions.dropLast().map(\.bytes) ?? []
+    }
+
     func wasSaved(_ path: String, after other: String) -> Bool {
         func saved(_ path: String) -> WallTime? {
             let id = ids(below: Self.root).first { self.path(of: $0) == path }

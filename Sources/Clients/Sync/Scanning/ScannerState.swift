@@ -36,6 +36,8 @@ struct ScannerState {
     /// The entries that can't sync, by folder and name. The empty name is the folder itself.
     var problems: [FileIdentity: [[UInt8]: ItemFailure]] = [:]
     var missing = MissingItems()
+    /// The files whose names others have taken since the engine last settled.
+    var replaced: [FileIdentity: LocalItem] = [:]
     /// The files whose content in the local tree may be out of date. They get no operations.
     var unhashed = UnhashedFiles()
     /// The files whose bytes, when a job read them, no longer matched their hashes.

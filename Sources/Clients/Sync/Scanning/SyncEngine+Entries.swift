@@ -320,16 +320,15 @@ extension SyncEngine {
             if entry.kind == .symlink { item.modified = old.modified }
         }
         let isVouched = previous.map { status.vouches(for: $0, on: saved.attributes) } ?? false
-        setScanned(
-            id,
-            LocalItem(
-                item: item, identity: status.identity,
-                changeTime: isVouched ? status.changeTime : .zero, rawName: entry.rawName))
-        if saved.lastSynced == nil, let previous, previous.identity != status.identity,
-            trees[id].synced?.content ?? .unknown == .unknown
-        {
-            saved.changedFiles.append(status.identity)
+        let local = LocalItem(
+            item: item, identity: status.identity,
+            changeTime: isVouched ? status.changeTime : .zero, rawName: entry.rawName)
+        if let previous, previous.identity != status.identity {
+            var new = local
+            new.item.modified = status.modified
+            noteReplacement(of: previous, by: new, at: id)
         }
+        setScanned(id, local)
         if !isVouched { requestHash(of: id, status.identity, lastEvent: entry.lastEvent) }
         if entry.lastEvent != nil, previous?.item != item { work.failures[id]?.retryAt = now }
     }

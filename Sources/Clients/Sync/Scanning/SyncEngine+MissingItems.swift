@@ -125,20 +125,34 @@ extension SyncEngine {
         setScanned(old, local)
     }
 
-    /// Brings back a file that was moved over an equal one, for which the server has a newer version.
-    /// The move looks like a deletion, and the download would then replace the last copy.
+    /// Notes a file that a user has moved here over an equal one. Its content doesn't show that.
+    func noteReplacement(of previous: LocalItem, by new: LocalItem, at id: SyncID) {
+        scanner.replaced[previous.identity] = previous
+        let base = trees[id].synced?.content ?? .unknown
+        let sources =
+            trees.ids(with: new.identity).map { trees[$0].local } + [
+                scanner.replaced[new.identity],
+                scanner.missing.byIdentity[new.identity].flatMap {
+                    scanner.missing.entries[$0]?.last
+                },
+            ]
+        let isChanged =
+            base == .unknown
+            ? saved.lastSynced == nil
+            : sources.contains { $0.map { $0.item.content == base && isSameFile($0, new) } == true }
+        if isChanged { saved.changedFiles.append(new.identity) }
+    }
+
+    /// Makes a conflict of such a move and a newer version on the server. The move's source goes
+    /// away, so the download would replace the last copy.
     func keepFilesMovedOverOutdatedOnes() {
-        let moved = scanner.missing.entries.filter { id, entry in
-            guard let last = entry.last, last.item.kind != .folder,
-                trees.expectedAction(for: id) == .deleteRemote
-            else { return false }
-            return trees.ids(with: last.identity).map { trees[$0] }.contains { target in
-                target.local.map { isSameFile(last, $0) } == true
-                    && target.synced?.content == last.item.content
-                    && target.remote?.item.content != last.item.content
-            }
+        for id in saved.changedFiles.flatMap(trees.ids(with:)) {
+            let record = trees[id]
+            guard let content = record.local?.item.content, content == record.synced?.content,
+                content != record.remote?.item.content
+            else { continue }
+            trees.forgetBase(of: id)
         }
-        for id in moved.keys.sorted() { cancelDeletion(of: id) }
     }
 
     /// Turns new files into moves of the missing files that had their contents.

@@ -160,6 +160,7 @@ extension SyncEngine {
         removePartialFiles()
         rescueOutdatedPlaceholders()
         repositories.arriving = []
+        scanner.replaced = [:]
         scanner.streaks = scanner.streaks.filter { $0.value.uploaded + Self.streakGapMax > now }
         if work.isCleanupDue {
             work.isCleanupDue = false

@@ -128,12 +128,14 @@ extension SyncEngine {
                 return .skipped
             }
             if rules.skips(path, isFolder: record[side]?.kind == .folder) { return .skipped }
-            if !holds.isEmpty, let place = record[side]?.place {
-                // Holds have local paths, and the server may have the item's folder elsewhere.
-                let above = trees.path(of: place.parent, on: .local)
-                let localPath = above.map { ($0 + [place.name]).joined(separator: "/") } ?? path
-                let parent = trees[place.parent].local?.identity
-                if holds.contains(localPath, named: place.name, in: parent) { return .skipped }
+            // Holds have local paths, and the server may have the item's folder elsewhere.
+            if !holds.isEmpty, let place = record[side]?.place,
+                let above = trees.path(of: place.parent, on: .local),
+                holds.contains(
+                    (above + [place.name]).joined(separator: "/"), named: place.name,
+                    in: trees[place.parent].local?.identity)
+            {
+                return .skipped
             }
             return exclusions.contains { $0.id == id || $0.path == path } ? .excluded : .included
         }

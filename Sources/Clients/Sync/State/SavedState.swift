@@ -72,8 +72,7 @@ struct SavedState: Equatable {
     var isJoining = false
     /// Whether the folder had been synced before it joined.
     var wasSynced = false
-    /// The files without a merge base that a user has changed. A rejoin mustn't take them for old
-    /// versions.
+    /// The files that a user has changed, although their contents may be those of old versions.
     var changedFiles: [FileIdentity] = []
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone]

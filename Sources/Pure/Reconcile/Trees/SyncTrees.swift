@@ -129,6 +129,9 @@ package struct SyncTrees: Sendable {
         }
     }
 
+    /// Makes the local content count as changed.
+    package mutating func forgetBase(of id: SyncID) { modify(id) { $0.synced?.content = .unknown } }
+
     /// Forgets that this device has a subtree, which deletes nothing on either side.
     package mutating func forgetLocal(_ top: SyncID) {
         for id in [top] + descendants(of: top, on: .local) {

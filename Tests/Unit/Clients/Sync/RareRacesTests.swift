@@ -193,6 +193,32 @@ import World
         story.a.user.write("f", "theirs")
         story.sync(story.a)
         story.b.user.move("copy", to: "f")
-        story.converge(to: ["f": "theirs", "copy": "mine"])
+        story.converge()
+        story.expect(story.b.snapshot.tree.values.sorted(), ["mine", "theirs"])
+    }
+
+    @Test func rulesThatAreRenamedToANameWhichTheyIgnoreEndEverywhere() {
+        let story = Story([".cairnignore": "*.old\n"])
+        story.b.user.write("notes.old", "mine")
+        story.a.user.move(".cairnignore", to: "rules.old")
+        story.sync(story.a, story.b)
+        story.run(story.b, after: .confirm)
+        story.converge(to: ["rules.old": "*.old\n", "notes.old": "mine"])
+    }
+
+    @Test func aFileThatIsMovedDuringAnInterruptedRejoinIsNotTakenForAnOldVersion() {
+        let story = Story(["f": "first", "g": "first"])
+        story.a.user.write("f", "second")
+        story.sync(story.a)
+        story.b.user.write("f", "third")
+        story.b.database.erase()
+        story.b.network.isOffline = true
+        story.run(story.b)
+        story.b.user.move("g", to: "f")
+        story.run(story.b)
+        story.b.network.isOffline = false
+        story.converge()
+        story.expect(
+            story.server.snapshot.tree["f"] != "second" || story.b.snapshot.count > 2, true)
     }
 }
