@@ -397,7 +397,8 @@ let package = Package(
         program(
             "cairn-sim", at: "Simulation/cairn-sim",
             uses: [
-                "Cases", "CommandLine", "DriveShards", "JobWorkers", "JSON", "RaftCluster",
+                "Cases", "CommandLine", "DriveShards", "HuntRunner", "JobWorkers", "JSON",
+                "RaftCluster",
                 "Scenarios",
                 "Scripts",
                 "StorageMachines", "SyncDevices", "Timeline",
@@ -422,20 +423,21 @@ let package = Package(
             uses: ["Crypto", "Drive", "KeyValue", "RandomDraws", "Schema"]),
         support(
             "DriveShards", at: "Simulation/Hunts/DriveShards",
-            uses: ["Drive", "DriveModel", "KeyValue", "RandomDraws", "Schema"]),
+            uses: ["Drive", "DriveModel", "HuntRunner", "KeyValue", "RandomDraws", "Schema"]),
         support(
             "JobWorkers", at: "Simulation/Hunts/JobWorkers",
             uses: [
-                "Cluster", "Control", "ControlModel", "Drive", "Files", "Identity", "Jobs",
-                "Journal",
+                "Cluster", "Control", "ControlModel", "Drive", "Files", "HuntRunner", "Identity",
+                "Jobs", "Journal",
                 "KeyValue", "Raft", "Replication", "Requests", "Schema", "Storage", "TextMerge",
                 "VirtualWorld", "World",
             ]),
         support("Histories", at: "Simulation/Models/Histories", optimize: .speed),
+        support("HuntRunner", at: "Simulation/Hunts/HuntRunner", optimize: .none),
         support("RandomDraws", at: "Simulation/World/RandomDraws", optimize: .speed),
         support(
             "RaftCluster", at: "Simulation/Hunts/RaftCluster", optimize: .speed,
-            uses: ["Raft", "VirtualWorld"]),
+            uses: ["HuntRunner", "Raft", "VirtualWorld"]),
         support(
             "Scenarios", at: "Simulation/Hunts/Scenarios",
             uses: [
@@ -448,21 +450,25 @@ let package = Package(
         support(
             "Servers", at: "Simulation/Hunts/Servers",
             uses: [
-                "Accounts", "Assembly", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive",
-                "Files", "Identity", "Journal", "KeyValue", "NativeClient", "Raft", "Replication",
-                "Schema", "Storage", "StorageMachines", "Supervisor", "Telemetry", "VirtualWorld",
-                "World",
+                "Accounts", "Assembly", "Backup", "Chunking", "Chunks", "Cluster", "Control",
+                "Crypto", "Drive", "Encryption", "Files", "Identity", "Journal", "KeyValue",
+                "NativeClient", "Raft", "Reconcile", "Replication", "Schema", "Storage",
+                "StorageMachines", "Supervisor", "Sync", "SyncDevices", "Telemetry", "TextMerge",
+                "VirtualWorld", "World",
             ]),
         support("Scripts", at: "Simulation/Hunts/Scripts", optimize: .none),
         support(
             "StorageMachines", at: "Simulation/Hunts/StorageMachines",
             uses: [
-                "Chunks", "Coding", "Crypto", "KeyValue", "Placement", "Schema", "Storage",
+                "Chunks", "Coding", "Crypto", "HuntRunner", "KeyValue", "Placement", "Schema",
+                "Storage",
                 "VirtualWorld", "World",
             ]),
         support(
             "SyncDevices", at: "Simulation/Hunts/SyncDevices",
-            uses: ["Chunking", "Crypto", "Reconcile", "Sync", "VirtualWorld", "World"]),
+            uses: [
+                "Chunking", "Crypto", "HuntRunner", "Reconcile", "Sync", "VirtualWorld", "World",
+            ]),
         support("Timeline", at: "Simulation/Hunts/Timeline", optimize: .none),
         support(
             "VirtualWorld", at: "Simulation/World/VirtualWorld", optimize: .speed,
@@ -548,8 +554,8 @@ let package = Package(
         tests(
             of: "Drive", in: "Unit/Pure",
             uses: [
-                "CommandSequences", "Crypto", "DriveModel", "DriveShards", "KeyValue", "RocksDB",
-                "Schema",
+                "CommandSequences", "Crypto", "DriveModel", "DriveShards", "HuntRunner", "KeyValue",
+                "RocksDB", "Schema",
             ]),
         tests(of: "Embeddings", in: "Unit/Workers"),
         tests(
@@ -621,14 +627,14 @@ let package = Package(
         tests(
             of: "Storage", in: "Unit/Services",
             uses: [
-                "Chunks", "Crypto", "KeyValue", "Placement", "Platform", "Schema",
+                "Chunks", "Crypto", "HuntRunner", "KeyValue", "Placement", "Platform", "Schema",
                 "StorageMachines", "VirtualWorld", "World",
             ]),
         tests(
             of: "SyncDisk", in: "Unit/Clients", uses: ["CLinuxFiles", "Reconcile", "Sync", "World"]),
         tests(
             of: "Sync", in: "Unit/Clients",
-            uses: ["Chunking", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
+            uses: ["Chunking", "HuntRunner", "Reconcile", "SyncDevices", "VirtualWorld", "World"]),
         tests(of: "Supervisor", in: "Unit/Base", uses: ["World"]),
         tests(of: "Telemetry", in: "Unit/System", uses: ["World"]),
         tests(of: "TextIndex", in: "Unit/Disk", uses: ["VirtualWorld", "World"]),

@@ -64,6 +64,9 @@ enum SimulatorFlags {
     static let seeds = Key(
         "seeds", .seeds, default: 1...10, help: "One seed, or a range from the first to the last.",
         reach: .flag)
+    static let length = Key(
+        "length", .integer(1...100), default: 100,
+        help: "End the workload after this percentage of it.", reach: .flag)
     static let faults = Key(
         optional: "faults", Kind<ServerPlans.Faults>.choice("KIND"),
         help: "Inject only these faults into whole servers.", reach: .flag)
@@ -181,10 +184,13 @@ let program = Program<SimulatorSubcommand>(
         Command(
             "raft",
             summary: "Run clusters of Raft cores under faults, one for each seed.",
-            discussion: "Prints the events before each broken rule, and how often the states that "
+            discussion: "Prints each broken rule, and how often the states that "
                 + "matter were reached. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
             examples: [Example("cairn-sim raft --seeds 1..10000", "Search for a few minutes.")],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.members])],
+            sections: [
+                HelpSection(
+                    "Runs", [SimulatorFlags.seeds, SimulatorFlags.length, SimulatorFlags.members])
+            ],
             action: .raft),
         Command(
             "chunks",
@@ -195,7 +201,7 @@ let program = Program<SimulatorSubcommand>(
                 Example("cairn-sim chunks --seeds 1..1000", "Search for a few minutes."),
                 Example("cairn-sim chunks --seeds 17..17", "What happens in seed 17."),
             ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
             action: .chunks),
         Command(
             "tiers",
@@ -206,7 +212,7 @@ let program = Program<SimulatorSubcommand>(
                 Example("cairn-sim tiers --seeds 1..300", "Search for a few minutes."),
                 Example("cairn-sim tiers --seeds 17..17", "What happens in seed 17."),
             ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
             action: .tiers),
         Command(
             "jobs",
@@ -216,14 +222,14 @@ let program = Program<SimulatorSubcommand>(
                 Example("cairn-sim jobs --seeds 1..200", "Search for a few minutes."),
                 Example("cairn-sim jobs --seeds 17..17", "What happens in seed 17."),
             ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
             action: .jobs),
         Command(
             "editing",
             summary: "Let editors type into one file while nodes fail.",
             discussion: "Checks that they converge, and that no acknowledged edit is lost.",
             examples: [Example("cairn-sim editing --seeds 1..200", "Search for a few minutes.")],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
             action: .editing),
         Command(
             "shards",
@@ -238,7 +244,8 @@ let program = Program<SimulatorSubcommand>(
                 HelpSection(
                     "Runs",
                     [
-                        SimulatorFlags.seeds, SimulatorFlags.usesLocks, SimulatorFlags.usesHolds,
+                        SimulatorFlags.seeds, SimulatorFlags.length, SimulatorFlags.usesLocks,
+                        SimulatorFlags.usesHolds,
                         SimulatorFlags.usesParts,
                     ])
             ],
@@ -252,25 +259,28 @@ let program = Program<SimulatorSubcommand>(
                 Example("cairn-sim stores --seeds 1..10000", "Search for a few minutes."),
                 Example("cairn-sim stores --seeds 17..17", "What leads to the failure of seed 17."),
             ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
             action: .stores),
         Command(
             "rewinds",
             summary: "Rearrange a drive, and rewind its folders.",
             discussion: "Checks that a rewound folder equals the past of a model.",
             examples: [Example("cairn-sim rewinds --seeds 17..17", "What happens in seed 17.")],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
             action: .rewinds),
         Command(
             "devices",
             summary: "Run three devices that sync a folder through a model of the server.",
-            discussion: "Each seed draws users' actions and faults. Prints the shortest history "
-                + "that fails. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
+            discussion: "Each seed draws users' actions and faults. A single seed prints "
+                + "its history. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
             examples: [
                 Example("cairn-sim devices --seeds 1..10000", "Search for a few minutes."),
                 Example("cairn-sim devices --seeds 17..17 --calls", "What happens in seed 17."),
             ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.logsCalls])],
+            sections: [
+                HelpSection(
+                    "Runs", [SimulatorFlags.seeds, SimulatorFlags.length, SimulatorFlags.logsCalls])
+            ],
             action: .devices),
         Command(
             "explore",

@@ -1,3 +1,4 @@
+internal import HuntRunner
 internal import Cases
 internal import CommandLine
 internal import DriveShards
@@ -21,28 +22,19 @@ do throws(TextFileError) {
             try CasesCommand.run(settings[SimulatorFlags.paths], print: put).failedCount == 0
         case .histories:
             try HistoriesCommand.run(settings[SimulatorFlags.paths], print: put).failedCount == 0
-        case .raft:
-            RaftCommand.run(
-                seeds: settings[SimulatorFlags.seeds],
-                memberCount: settings[SimulatorFlags.members],
-                print: put)
-        case .rewinds: RewindSimulation.run(seeds: settings[SimulatorFlags.seeds], print: put)
-        case .stores: StoresCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
-        case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
-        case .tiers: TiersCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
-        case .editing:
-            JobsCommand.run(seeds: settings[SimulatorFlags.seeds], hasEditors: true, print: put)
-        case .jobs: JobsCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
+        case .raft: run(.raft(memberCount: settings[SimulatorFlags.members]))
+        case .rewinds: run(.rewinds)
+        case .stores: run(.stores)
+        case .chunks: run(.chunks)
+        case .tiers: run(.tiers)
+        case .jobs, .editing: run(.jobs(hasEditors: job == .editing))
         case .shards:
-            ShardsCommand.run(
-                seeds: settings[SimulatorFlags.seeds],
-                usesLocks: settings[SimulatorFlags.usesLocks],
-                usesParts: settings[SimulatorFlags.usesParts],
-                usesHolds: settings[SimulatorFlags.usesHolds], print: put)
-        case .devices:
-            SyncHuntCommand.run(
-                seeds: settings[SimulatorFlags.seeds],
-                logsCalls: settings[SimulatorFlags.logsCalls], print: put)
+            run(
+                .shards(
+                    usesLocks: settings[SimulatorFlags.usesLocks],
+                    usesParts: settings[SimulatorFlags.usesParts],
+                    usesHolds: settings[SimulatorFlags.usesHolds]))
+        case .devices: run(.devices(logsCalls: settings[SimulatorFlags.logsCalls]))
         case .explore:
             ExploreCommand.run(
                 SimulatorFlags.scope(settings), stateCountMax: settings[SimulatorFlags.states],
@@ -99,6 +91,11 @@ func catalog(for servers: ServerPlans = ServerPlans()) throws(ScenarioCatalogErr
         }
         return try ScenarioCatalog(servers: servers)
     }
+}
+
+func run(_ hunt: Hunt) -> Bool {
+    hunt.run(
+        seeds: settings[SimulatorFlags.seeds], length: settings[SimulatorFlags.length], print: put)
 }
 
 func run() -> Bool {

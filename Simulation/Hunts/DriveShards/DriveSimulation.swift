@@ -20,7 +20,7 @@ package final class DriveSimulation {
         HashSlots.firstDrive(of: 5), HashSlots.firstDrive(of: 6) - 1, HashSlots.firstDrive(of: 6),
     ]
     static let second: UInt64 = 1_000_000_000
-    private static let stepCount = 600
+    static let stepCount = 600
 
     let limits: Limits
     let shards: [SimulatedShard]
@@ -118,11 +118,11 @@ package final class DriveSimulation {
     static func owner(of drive: UInt64) -> UInt64 { 20 + UInt64(drives.firstIndex(of: drive) ?? 0) }
 
     /// Returns the first flaw, or nil if the run is clean.
-    package func run() -> String? {
+    package func run(stepCount: Int? = nil) -> String? {
         do {
             _ = try apply(.openSlots(OpenSlots(first: 5, slotCount: 2)), on: shards[0])
             let deletionStep = draws.below(2 * Self.stepCount)
-            for number in 0..<Self.stepCount {
+            for number in 0..<(stepCount ?? Self.stepCount) {
                 time += draws.pick([1, 1_000_000, 30_000_000, 100_000_000])
                 if number == deletionStep, number > 100 { try deleteDrive(drawDrive()) }
                 try take(draws.pick(steps))

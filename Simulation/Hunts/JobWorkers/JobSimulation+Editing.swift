@@ -8,7 +8,7 @@ internal import VirtualWorld
 // Editors type into one file, and others save it, while nodes fail and its slot moves.
 extension JobSimulation {
     /// Returns a flaw unless the editors converge, and a version has every acknowledged edit once.
-    func runEditors() -> String? {
+    func runEditors(stepCount: Int) -> String? {
         defer { simulator.end() }
         cluster.hasFaults = false
         simulator.run(for: .seconds(5))
@@ -21,7 +21,7 @@ extension JobSimulation {
         guard cluster.flaw == nil else { return cluster.flaw }
         let editors = (1...4).map { SimulatedEditor($0, of: editedFile, owner, cluster, ledger) }
         for (place, editor) in editors.enumerated() { editor.connect(to: place % 3) }
-        for step in 0..<300 where cluster.flaw == nil {
+        for step in 0..<stepCount where cluster.flaw == nil {
             for editor in editors { act(as: editor) }
             if random.chance(0.02) { injectFault() }
             if step % 10 == 0 { announceControlChange() }

@@ -47,15 +47,15 @@ package final class JobSimulation: @unchecked Sendable {
     package var digest: UInt64 { simulator.trace.digest }
 
     /// Returns the first flaw, or nil if the run is clean.
-    package func run() -> String? {
-        if cluster.hasEditors { return runEditors() }
+    package func run(stepCount: Int = 150) -> String? {
+        if cluster.hasEditors { return runEditors(stepCount: 2 * stepCount) }
         defer { simulator.end() }
         simulator.run(for: .seconds(5))
         perform("the setup") { try await self.setUp($0) }
         let backupStep = Int.random(in: 20..<130, using: &random)
         let restoreStep = backupStep + Int.random(in: 30..<60, using: &random)
         var restore = {}
-        for step in 0..<150 where cluster.flaw == nil {
+        for step in 0..<stepCount where cluster.flaw == nil {
             if step == backupStep { restore = backUp() }
             if step == restoreStep { restore() }
             act()

@@ -38,10 +38,9 @@ package struct RandomizedRaftRun: Sendable {
         package let rule: String
         /// The latest events, ending with the failure.
         package let timeline: [String]
-        package var lineCountMax = 80
 
         package var description: String {
-            timeline.suffix(lineCountMax).joined(separator: "\n")
+            timeline.suffix(80).joined(separator: "\n")
                 + "\nseed \(seed) members \(memberCount): \(rule)"
                 + "\nreproduce: cairn-sim raft --seeds \(seed)..\(seed) --members \(memberCount)"
         }

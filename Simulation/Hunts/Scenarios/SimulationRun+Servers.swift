@@ -36,7 +36,7 @@ extension SimulationRun {
         for fault in plan.faults { report.faults[fault.kind.rawValue, default: 0] += 1 }
         report.faults.merge(
             cluster.network.faults.filter { !$0.key.hasSuffix("cut") }, uniquingKeysWith: +)
-        report.actions = cluster.counts
+        (report.actions, report.commandKinds) = (cluster.counts, cluster.commandKinds)
         (report.lines, report.availability) = (simulator.trace.lines, run.availabilityLines)
         simulator.end()
         return report

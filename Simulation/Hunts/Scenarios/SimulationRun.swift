@@ -21,6 +21,8 @@ package struct SimulationRun {
         package internal(set) var faults: [String: Int] = [:]
         /// What the users and the operator of whole servers have done, and how often.
         package internal(set) var actions: [String: Int] = [:]
+        /// The kinds of commands that the state machines of whole servers have accepted.
+        package internal(set) var commandKinds: Set<String> = []
         /// A chart of when users could read and write, if the plan has the feature `probes`.
         package internal(set) var availability: [String] = []
         package internal(set) var coverage = CoverageCounters()

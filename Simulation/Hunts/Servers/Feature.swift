@@ -18,6 +18,14 @@ package enum Feature: String, CaseIterable, Sendable {
     case backups
     /// A standby follows the backups, and is promoted at the end.
     case standby
+    /// Three devices sync a folder.
+    case sync
+    /// One user's drive is in a second region.
+    case regions
+    /// The disks are encrypted, and nodes get new data keys.
+    case keys
+    /// The operator and a guest worker do the things that are done rarely.
+    case chores
     /// At the end all accounts are deleted, and all space must become free.
     case cleanup
     /// Each node is asked for a read and a write twice a second.

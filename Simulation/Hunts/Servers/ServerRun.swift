@@ -1,3 +1,4 @@
+internal import SyncDevices
 package import VirtualWorld
 internal import World
 
@@ -9,11 +10,13 @@ package final class ServerRun: @unchecked Sendable {
     package let cluster: ServerCluster
     private let office: Office
     private let availability: Availability
+    private var syncHunt: SyncHunt?
     private var isFinished = false
 
     package init(_ simulator: Simulator, nodeCount: Int, features: Set<Feature>, isEncrypted: Bool)
     {
-        cluster = ServerCluster(simulator, nodeCount: nodeCount, isEncrypted: isEncrypted)
+        cluster = ServerCluster(
+            simulator, nodeCount: nodeCount, isEncrypted: isEncrypted || features.contains(.keys))
         office = Office(cluster, features)
         availability = Availability(office)
     }
@@ -42,6 +45,7 @@ package final class ServerRun: @unchecked Sendable {
             cluster.simulator.run(for: .milliseconds(100))
             if cluster.simulator.now > deadline { cluster.fail(.rest, "a request never ends") }
         }
+        syncHunt.take()?.world.end()
         for server in cluster.servers { server.end() }
     }
 
@@ -51,7 +55,9 @@ package final class ServerRun: @unchecked Sendable {
         for server in cluster.servers.dropFirst() { try await cluster.join(server) }
         await office.wait { try await office.unfinishedWork() }
         try await office.configure()
+        if office.features.contains(.regions) { try await office.addRegion() }
         try await office.createAccounts()
+        if office.features.contains(.sync) { syncHunt = try await office.makeSyncHunt() }
         try await office.setRewindTime()
         office.note("the cluster is set up, and people begin to work")
     }
@@ -59,11 +65,13 @@ package final class ServerRun: @unchecked Sendable {
     private func workAndCheck(healAfter: Duration, stopAfter: Duration) async throws {
         let (office, cluster, features) = (office, cluster, office.features)
         let standby = features.contains(.standby) ? Standby(cluster) : nil
+        syncHunt?.start()
         await withDiscardingTaskGroup { tasks in
             for _ in 0..<3 { tasks.addTask { await office.work() } }
             for _ in 0..<2 { tasks.addTask { await office.snoop() } }
             tasks.addTask { await office.administer() }
             tasks.addTask { await office.operate() }
+            if features.contains(.chores) { tasks.addTask { await office.doChores() } }
             if features.contains(.probes) { tasks.addTask { await self.availability.watch() } }
             if office.hasBackups { tasks.addTask { await office.watchBackups() } }
             tasks.addTask { await standby?.follow(in: office) }
@@ -79,9 +87,11 @@ package final class ServerRun: @unchecked Sendable {
         await cluster.sleep(.seconds(15))
         office.isAtRest = true
         await office.checkEverything()
+        if let syncHunt { await office.checkSync(syncHunt) }
+        await office.wait { try await office.unsavedEdit() }
         await office.wait { try await office.missingReplica() }
         if features.contains(.cleanup), !office.hasBackups || office.chance(0.5) {
-            await office.cleanUp()
+            try await office.cleanUp()
         } else if office.hasBackups {
             try await office.checkBackup(standby)
         }

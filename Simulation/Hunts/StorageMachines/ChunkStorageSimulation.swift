@@ -124,13 +124,13 @@ package final class ChunkStorageSimulation: @unchecked Sendable {
     /// The part of the run's trace that the simulator has kept.
     package var lines: [String] { simulator.trace.lines }
 
-    package func run() {
+    package func run(seconds: Int = 40) {
         var tables = simulator.draws(for: "placement tables")
         if let flaw = PlacementChecker.flaw(using: &tables) { ledger.fail(flaw) }
         simulator.run(for: .milliseconds(100))
         saveKeptFiles()
         actLater()
-        for _ in 0..<40 where flaw == nil { runOneSecond() }
+        for _ in 0..<seconds where flaw == nil { runOneSecond() }
         isOver = true
         machines.network.settings = NetworkSettings()
         faults.heal()

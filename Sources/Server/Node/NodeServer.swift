@@ -53,7 +53,7 @@ package final class NodeServer: Sendable {
         spans = settings.traces.map { traces in
             SpanExporter(
                 traces, node: record.node.rawValue, clock: SystemClock.shared, registry: registry,
-                logger: log.logger(for: "traces"), on: loop)
+                on: loop)
         }
         let slow = SlowCommandLog(
             log.logger(for: "commands"), threshold: settings.slowAfter, registry)
@@ -66,7 +66,7 @@ package final class NodeServer: Sendable {
             record, node, on: platform, lane: loop, log: log, monitor: monitor,
             whenReady: whenReady,
             whenRemoved: { whenFailed(NodeFailure(.device, removal)) }, whenFailed: whenFailed)
-        spans?.begin()
+        spans?.begin(under: running.supervisor)
         renewer = try CertificateRenewer(
             folder, running, folder.readCertificates(),
             reload: { try platform.reloadCertificates() })

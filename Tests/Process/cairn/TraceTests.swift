@@ -57,7 +57,7 @@ import Testing
                 ["--otlp-endpoint", "127.0.0.1:\(try freePort())", "--trace-every", "1"],
                 folder: folder)
             #expect(try server.cairn("kv", "put", "a", "1").code == 0)
-            #expect(server.line(with: #""message":"spans not sent""#) != nil)
+            #expect(server.line(with: #""task":"exporting traces""#) != nil)
             #expect(try server.cairn("kv", "get", "a").output == "1\n")
             #expect(server.stop() == 0)
         }

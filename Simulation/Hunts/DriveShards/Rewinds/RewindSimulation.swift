@@ -5,7 +5,7 @@ internal import Schema
 
 /// `cairn-sim rewinds`: two users rearrange a drive, and its owner rewinds folders to moments that
 /// the model remembers. Few names are used, so that items often take each other's places.
-package final class RewindSimulation {
+final class RewindSimulation {
     static let drive: UInt64 = 1
     static let owner: UInt64 = 7
     static let editor: UInt64 = 8
@@ -21,27 +21,7 @@ package final class RewindSimulation {
     var counts: [String: Int] = [:]
     var timeline: [String] = []
 
-    /// Returns whether all seeds passed. For a single seed, also prints its steps.
-    package static func run(seeds: ClosedRange<UInt64>, print: (String) -> Void) -> Bool {
-        var counts: [String: Int] = [:]
-        var failedCount = 0
-        for seed in seeds {
-            let simulation = RewindSimulation(seed: seed)
-            let result = Result { try simulation.run() }
-            counts.merge(simulation.counts, uniquingKeysWith: +)
-            if seeds.count == 1 { simulation.timeline.forEach(print) }
-            guard case .failure(let flaw) = result else { continue }
-            failedCount += 1
-            print("seed \(seed): \(flaw)")
-        }
-        for (event, count) in counts.sorted(by: { $0.key < $1.key }) {
-            print("  \(event): \(count)")
-        }
-        print("\(seeds.count) seeds, \(failedCount) failed")
-        return failedCount == 0
-    }
-
-    private init(seed: UInt64) {
+    init(seed: UInt64) {
         var draws = SeededRandom(seed: seed)
         var limits = Limits()
         limits.drawSweepBudgets(&draws)
@@ -57,7 +37,7 @@ package final class RewindSimulation {
             1, Drive(limits: limits), AncestorCacheBudget(byteCountMax: 1 << 20), seed: seed)
     }
 
-    private func run() throws {
+    func run(rewindCount: Int) throws {
         _ = try apply(.openSlots(OpenSlots(first: 0, slotCount: 1)))
         var create = CreateDrive(drive: Self.drive, owner: Self.owner, byteCountMax: 1 << 30)
         create.rewindTime = 7 * limits.rewind.keptTime
@@ -67,7 +47,7 @@ package final class RewindSimulation {
             .grantAccess(
                 GrantAccess(item: .item(WellKnownItem.root), principal: editor, role: .editor)))
         for _ in 0..<20 { try change(kind: 0) }
-        for _ in 0..<5 {
+        for _ in 0..<rewindCount {
             for _ in 0..<draws.pick([5, 15, 40]) {
                 history.append((time, model))
                 try change(kind: draws.below(12))

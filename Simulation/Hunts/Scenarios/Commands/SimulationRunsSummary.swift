@@ -29,6 +29,8 @@ package struct SimulationRunsSummary: Sendable {
     package private(set) var operationCount = 0
     package private(set) var faults: [String: Int] = [:]
     package private(set) var actions: [String: Int] = [:]
+    /// For each kind of command, the number of runs of whole servers that had it.
+    private var commandKinds: [String: Int] = [:]
     package private(set) var coverage = CoverageCounters()
     /// The longest wait of a caller after the cluster was healed.
     package private(set) var longestWait: Duration = .zero
@@ -45,6 +47,7 @@ package struct SimulationRunsSummary: Sendable {
         operationCount += report.operationCount
         faults.merge(report.faults, uniquingKeysWith: +)
         actions.merge(report.actions, uniquingKeysWith: +)
+        for kind in report.commandKinds { commandKinds[kind, default: 0] += 1 }
         coverage.add(report.coverage)
         longestWait = max(longestWait, report.longestWait)
         guard let flaw = report.flaw else { return nil }
@@ -127,6 +130,7 @@ package struct SimulationRunsSummary: Sendable {
                     "longest-wait-milliseconds",
                     number(Int(longestWait / .milliseconds(1)))),
                 JSONMember("faults", counts(faults)),
+                JSONMember("commands", counts(commandKinds)),
                 JSONMember(
                     "coverage",
                     JSONValue(

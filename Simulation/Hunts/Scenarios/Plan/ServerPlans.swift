@@ -34,9 +34,11 @@ package struct ServerPlans: Equatable, Sendable {
         plan.nodeCount = nodeCount ?? [1, 1, 1, 2, 3, 3, 3, 4, 5][Int(random.next() % 9)]
         // What users do costs little time, and has the most combinations.
         let common: Set<Feature> = [.sharing, .teams, .accounts, .holds, .rewinds]
+        let costly: Set<Feature> = [.sync, .regions, .keys]
         plan.features = Set(
             Feature.allCases.filter {
-                $0 != .probes && random.chance(common.contains($0) ? 0.75 : 0.5)
+                $0 != .probes
+                    && random.chance(common.contains($0) ? 0.75 : costly.contains($0) ? 0.25 : 0.5)
             })
         plan.isEncrypted = Machine.encrypts(seed: seed)
         (plan.healAt, plan.stopAt) = (.seconds(25), .seconds(30))

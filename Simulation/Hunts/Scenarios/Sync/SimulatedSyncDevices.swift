@@ -1,3 +1,4 @@
+internal import Servers
 internal import Cluster
 internal import Drive
 internal import DriveModel
@@ -193,5 +194,22 @@ final class SimulatedSyncDevices: @unchecked Sendable {
         isVoid = model?.items[folder.number] == nil || model?.devices.count != 3
         hunt?.world.note("the server is rewound")
         hunt?.world.writeOffDestroyedLines()
+    }
+}
+
+extension SimulatedSyncDevices: SyncTransport {
+    func serve<Answer: Sendable>(
+        key: String?, _ request: @escaping @Sendable (Files, Caller) async throws -> Answer,
+        answer: @escaping (Result<Answer, any Error>) -> Void
+    ) {
+        gateways.serve(as: account, key: key, { try await request($0.files, $1) }, answer: answer)
+    }
+
+    func note(_ event: ClusterConnection.Event) {
+        switch event {
+        case .changeRefused: cluster.record.coverage.note(.syncChangeRefused)
+        case .commitLookedUp: cluster.record.coverage.note(.syncCommitLookedUp)
+        case .feedTooOld: cluster.record.coverage.note(.syncFeedTooOld)
+        }
     }
 }

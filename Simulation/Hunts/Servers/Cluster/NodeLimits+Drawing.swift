@@ -17,6 +17,7 @@ extension NodeLimits {
         passwordCost = .negligible
         files.smallByteCountMax = 300
         files.chunkByteCount = 4_000
+        files.uploads.averageChunkByteCountMin = 1
         (files.answerTime, files.chunkTime) = (.seconds(3), .seconds(4))
         storageNode = StorageNode.Settings(drawing: &random)
         storageNode.listCountMax = 1_000

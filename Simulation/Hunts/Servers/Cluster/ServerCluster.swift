@@ -9,6 +9,7 @@ internal import NativeClient
 internal import Raft
 internal import Replication
 package import Schema
+internal import StorageMachines
 internal import Supervisor
 package import VirtualWorld
 internal import World
@@ -24,6 +25,8 @@ package final class ServerCluster: @unchecked Sendable {
     package private(set) var flaw: (promise: Promise, text: String)?
     /// How often the users and the operator have done each thing.
     package private(set) var counts: [String: Int] = [:]
+    /// The kinds of commands that a state machine has accepted.
+    package internal(set) var commandKinds: Set<String> = []
     /// Whether disks fail or fill up, so that a node may have to exit.
     package var hasDiskErrors = false
     /// Whether a date has been wrong, so that the run can't tell when data expires.
@@ -117,18 +120,27 @@ package final class ServerCluster: @unchecked Sendable {
         server.record = record
     }
 
-    /// As `cairn admin token create`, and `cairn server --join`.
-    func join(_ server: SimulatedServer) async throws {
+    /// As `cairn admin token create`. Returns the token's number.
+    @discardableResult
+    func createToken(
+        _ secret: [UInt8], in region: UInt32? = nil, for time: Duration = .seconds(86_400)
+    ) async throws -> UInt64? {
+        let expires = UInt64(world.clock.wallTime().nanosecondsSince1970 + time.nanoseconds)
+        let create = CreateToken(
+            hash: FixedBytes(array: Secrets.hash(secret)), roles: .all, useCount: 1,
+            expires: expires, notes: "", region: region)
+        return try await command(.createToken(create)).number
+    }
+
+    /// As `cairn server --join`.
+    func join(_ server: SimulatedServer, in region: UInt32? = nil) async throws {
         let (secret, identity) = (world.random.bytes(count: 32), identity(of: server))
-        let expires = UInt64(world.clock.wallTime().nanosecondsSince1970) + 86_400_000_000_000
-        try await command(
-            .createToken(
-                CreateToken(
-                    hash: FixedBytes(array: Secrets.hash(secret)), roles: .all, useCount: 1,
-                    expires: expires, notes: "")))
+        try await createToken(secret, in: region)
         let join = ClientJoin(
             secret: FixedBytes(array: secret), request: server.key, name: server.name, roles: .all,
-            addresses: identity.addresses, incarnation: identity.incarnation,
+            // A node that joins without its HTTP address has to report it.
+            addresses: identity.addresses.dropLast(random.pick(0, 1)),
+            incarnation: identity.incarnation,
             versionMin: identity.versionMin, versionMax: identity.versionMax)
         let answer = try await connect(as: nil) { try await $0.ask(.join(join)) }
         guard case .joined(let joined) = answer, let id = members.first?.record?.cluster else {
@@ -159,7 +171,7 @@ package final class ServerCluster: @unchecked Sendable {
             let restored = try await restore.restore(
                 archive, manifest, at: manifest.time, as: id, identity, secret: secret,
                 into: applier,
-                store, server.chunkDisk(), clock: platform.clock
+                store, server.chunkDisk(in: platform.world.files), clock: platform.clock
             ) { PlainSigner(clock: platform.clock).sign(server.key, for: $0) }
             var record = founder(NodeID(restored.node), identity, of: id)
             let replicas = try await startUnreachable(
@@ -172,6 +184,8 @@ package final class ServerCluster: @unchecked Sendable {
         }
         adminToken = AccountSecret(
             account: restored.administrator.account, secret: FixedBytes(array: secret))
+        // The restore has applied this command without a node.
+        commandKinds.insert("control.restoreCluster")
         return restored.lost
     }
 

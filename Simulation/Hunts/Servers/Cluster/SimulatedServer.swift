@@ -1,3 +1,5 @@
+internal import Crypto
+internal import Encryption
 internal import Assembly
 internal import Cluster
 internal import Identity
@@ -44,6 +46,9 @@ package final class SimulatedServer: @unchecked Sendable {
     private var calls: [(number: Int, abort: () -> Void)] = []
     private var callCount = 0
     private var random: SeededGenerator
+    private let salts: VirtualRandom
+    /// Stands for the keyring. Nil if the disk is plain.
+    private var keys: DataKeys?
 
     var name: String { machine.name }
     private var simulator: Simulator { machine.simulator }
@@ -53,17 +58,60 @@ package final class SimulatedServer: @unchecked Sendable {
     init(_ name: String, in cluster: ServerCluster, isEncrypted: Bool) {
         let simulator = cluster.simulator
         self.cluster = cluster
-        machine = Machine(name: name, simulator: simulator, isEncrypted: isEncrypted)
+        machine = Machine(name: name, simulator: simulator)
         (rows, chunkIndex) = (InMemoryDisk(in: simulator), InMemoryDisk(in: simulator))
         random = simulator.draws(for: "fate of \(name)")
         key = VirtualRandom(simulator.draws(for: "key of \(name)")).bytes(count: 32)
+        salts = VirtualRandom(simulator.draws(for: "salts of \(name)"))
+        if isEncrypted { keys = DataKeys(current: drawKey()) }
         machine.whenDown = { [unowned self] in ended() }
     }
 
-    func chunkDisk() throws -> StorageNode.Disk {
-        try machine.files.makeFolderIfMissing("volumes")
-        try machine.files.syncFolder(".")
-        return StorageNode.Disk(machine.files) { [chunkIndex] in MemoryStore(on: chunkIndex) }
+    /// The disk as a process that starts now sees it.
+    var files: any FileSystem {
+        keys.map { EncryptedFileSystem(machine.disk, keys: $0, random: salts) } ?? machine.files
+    }
+
+    func chunkDisk(in files: any FileSystem) throws -> StorageNode.Disk {
+        var disk = StorageNode.Disk(files) { [chunkIndex] in MemoryStore(on: chunkIndex) }
+        disk.retiredVolumes = try outdatedFiles(in: files)
+        return disk
+    }
+
+    // MARK: Keys
+
+    private func drawKey() -> DataKey {
+        let secret = salts.bytes(count: DataKey.byteCount)
+        return DataKey(SecretBytes(copying: RawSpan(_elements: secret.span)))
+    }
+
+    /// As `cairn key renew`, and a restart.
+    func renewKey() {
+        guard let old = keys, running != nil else { return }
+        simulator.note("the operator renews the data key of \(name)")
+        keys = DataKeys(current: drawKey(), older: old.all)
+        cluster.count("key renewals")
+        stop(for: .milliseconds(100))
+    }
+
+    /// Drops the older keys once the node has retired its old volumes. Returns false until then.
+    func finishKeyRenewal() async throws -> Bool {
+        guard let current = keys?.current, keys?.older.isEmpty == false else { return true }
+        guard try await call({ await $0.node.storage.disk.byteCountToRetire == nil }) else {
+            return false
+        }
+        if let path = try outdatedFiles(in: files).first {
+            cluster.fail(.data, "\(name) has finished its conversion without \(path)")
+        }
+        keys = DataKeys(current: current)
+        return true
+    }
+
+    private func outdatedFiles(in files: any FileSystem) throws -> [String] {
+        guard let files = files as? EncryptedFileSystem, !files.keys.older.isEmpty else {
+            return []
+        }
+        return try machine.disk.paths.filter { try !files.isUnderCurrentKey($0) }
     }
 
     // MARK: Processes
@@ -124,6 +172,11 @@ package final class SimulatedServer: @unchecked Sendable {
             nodeListen: addresses[0], adminListen: addresses[1], storageListen: addresses[2],
             host: nil)
         settings.limits = cluster.limits
+        settings.wrap = { [cluster] in CommandCounter(base: $0, cluster: cluster) }
+        // The start rewrites all files but the volumes, which the node retires while it runs.
+        if let files = platform.world.files as? EncryptedFileSystem, !files.keys.older.isEmpty {
+            try files.convertTree { $0.hasSuffix(".volume") ? nil : .xts }
+        }
         let registry = MetricsRegistry()
         var options = Log.Options()
         // The timeline has the replicas' events already.

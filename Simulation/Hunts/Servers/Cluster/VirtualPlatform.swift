@@ -24,7 +24,10 @@ final class VirtualPlatform: NodePlatform, NodeMonitor, LogSink, @unchecked Send
     init(_ server: SimulatedServer, _ process: Process) {
         self.server = server
         self.process = process
-        world = process.world(on: server.cluster.network)
+        let plain = process.world(on: server.cluster.network)
+        world = World(
+            clock: plain.clock, files: server.files, messages: plain.messages, random: plain.random,
+            makeLane: plain.makeLane)
         lane = process.makeLane("tasks", mayBlock: true)
     }
 
@@ -65,7 +68,7 @@ final class VirtualPlatform: NodePlatform, NodeMonitor, LogSink, @unchecked Send
     func openDisks(_ logger: Logger) throws -> (
         places: [StorageNode.Disk], unavailable: [DiskReport]
     ) {
-        ([try server.chunkDisk()], [])
+        ([try server.chunkDisk(in: world.files)], [])
     }
 
     func indexFiles() -> any FileSystem { world.files }
@@ -127,9 +130,11 @@ struct PlainSigner: CertificateSigner {
 
     func sign(_ request: [UInt8], for node: NodeID) -> NodeRegistry.SignedCertificate {
         let expires = UInt64(clock.wallTime().nanosecondsSince1970) + 365 * 86_400_000_000_000
+        let fingerprint =
+            request.dropLast(8) + (0..<8).map { UInt8(truncatingIfNeeded: expires >> (8 * $0)) }
         return (
             "node \(node)",
-            NodeCertificate(fingerprint: FixedBytes(array: request), expires: expires)
+            NodeCertificate(fingerprint: FixedBytes(array: Array(fingerprint)), expires: expires)
         )
     }
 }

@@ -47,6 +47,31 @@ extension Office {
         try await cluster.command(.changeBackupSchedule(ChangeBackupSchedule(step: .set(set))))
     }
 
+    /// Adds a region with one node, which never leaves.
+    func addRegion() async throws {
+        try await cluster.command(.addRegion(AddRegion(name: "eu")))
+        guard let row = try await cluster.regions().regions.first else { return }
+        region = row.number
+        let server = cluster.addServer()
+        try await cluster.join(server, in: region)
+        await wait { try await cluster.nodes().last?.row.state == .active ? nil : "eu has no node" }
+        let member = ShardMember(node: server.record?.node.rawValue ?? 0, role: .voter)
+        let shard = try await cluster.command(.addShard(AddShard(members: [member]))).number ?? 0
+        let slots = (0..<HashSlots.count).filter(row.contains).map {
+            SlotRange(first: $0, slotCount: 1)
+        }
+        await wait {
+            try await cluster.command(.planMoves(PlanMoves(slots: slots, to: shard)))
+            return nil
+        }
+        await wait { try await cluster.regions().regions[0].isReady ? nil : "eu isn't ready" }
+    }
+
+    /// The nodes of the default region.
+    func homeNodes() async throws -> [ClusterNodeInfo] {
+        try await cluster.nodes().filter { $0.row.region == nil }
+    }
+
     /// Changes a setting that the drives have got already.
     func setRewindTime() async throws {
         let time = SettingValue(number: UInt64(rewindTime.nanoseconds))
@@ -63,8 +88,9 @@ extension Office {
             await cluster.sleep(cluster.random.duration(in: .seconds(1) ... .seconds(8)))
             do {
                 if features.contains(.shards), chance(0.6) { try await moveDrive() }
+                if features.contains(.keys), chance(0.4) { pick(cluster.members)?.renewKey() }
                 guard features.contains(.membership), !isStopping else { continue }
-                let nodes = try await cluster.nodes().filter { $0.row.state != .removed }
+                let nodes = try await homeNodes().filter { $0.row.state != .removed }
                 if let leaving = nodes.first(where: { $0.row.state != .active }) {
                     if leaving.row.state == .drained { try await set(leaving.node, to: .removed) }
                 } else if chance(0.5), cluster.servers.count < 7 {
@@ -115,13 +141,17 @@ extension Office {
     }
 
     private func moveDrive() async throws {
-        let shards = try await cluster.shards().filter { StateMachineFactory.hasDrives($0.shard) }
+        let shards = try await cluster.shards().filter {
+            StateMachineFactory.hasDrives($0.shard) && $0.row.region == nil
+        }
         if shards.count < 2,
-            let node = pick(try await cluster.nodes().filter { $0.row.state == .active })
+            let node = pick(try await homeNodes().filter { $0.row.state == .active })
         {
             try await cluster.command(
                 .addShard(AddShard(members: [ShardMember(node: node.node, role: .voter)])))
-        } else if let drive = pick(drives), let shard = pick(shards) {
+        } else if let drive = pick(drives + [syncedDrive].compactMap(\.self)),
+            let shard = pick(shards)
+        {
             note("the operator moves the drive \(drive.name) to shard \(shard.shard)")
             let slot = SlotRange(first: HashSlots.slot(of: drive.id.rawValue), slotCount: 1)
             try await cluster.command(.planMoves(PlanMoves(slots: [slot], to: shard.shard)))

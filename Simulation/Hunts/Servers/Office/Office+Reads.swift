@@ -142,7 +142,7 @@ extension Office {
         cluster.fail(.access, "a link that doesn't cover \(file.name) in \(drive.name) reads it")
     }
 
-    private func tryRevokedToken(of person: Person) async {
+    func tryRevokedToken(of person: Person) async {
         guard let token = pick(person.revokedTokens),
             (try? await send(with: token) { try await $0.files.usage(for: $1) }) != nil
         else { return }

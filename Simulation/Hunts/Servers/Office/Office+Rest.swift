@@ -29,19 +29,25 @@ extension Office {
         if let node = nodes.first(where: { [.joining, .draining].contains($0.row.state) }) {
             return "node \(node.node) is still \(node.row.state)"
         }
-        guard case .placement(let placement) = try await cluster.ask(.placement(PlacementQuery())),
-            placement.epochNext == nil,
-            placement.current?.members.map(\.node)
-                == nodes.filter({ $0.row.state == .active }).map(\.node)
-        else { return "the placement still changes" }
+        func active(in region: UInt32?) -> [UInt64] {
+            nodes.filter { $0.row.state == .active && $0.row.region == region }.map(\.node)
+        }
+        for region in [nil] + nodes.compactMap(\.row.region).map(Optional.some) {
+            guard
+                case .placement(let placement) = try await cluster.ask(
+                    .placement(PlacementQuery(region: region))), placement.epochNext == nil,
+                placement.current?.members.map(\.node) == active(in: region)
+            else { return "the placement still changes" }
+        }
         guard
             case .moves(let moves) = try await cluster.ask(
                 .moves(MovesQuery(after: 0, countMax: 1, isActive: true))),
             moves.moves.isEmpty
         else { return "a slot still moves" }
-        let voterCount = min(3, nodes.count { $0.row.state == .active })
         for shard in try await cluster.shards()
-        where shard.row.members.count(where: { $0.role == .voter }) < voterCount {
+        where shard.row.members.count(where: { $0.role == .voter })
+            < min(3, active(in: shard.row.region).count)
+        {
             return "group \(shard.shard) has too few voters"
         }
         for server in cluster.members {
@@ -59,6 +65,7 @@ extension Office {
         if let loop = node.supervisor.records.first(where: { $0.error != nil }) {
             return "fails at \(loop.name): \(loop.error ?? "")"
         }
+        if try await !server.finishKeyRenewal() { return "still has files under an old key" }
         let storage = try await report(of: server)
         guard storage.lost.isEmpty else { return "has lost chunk \(storage.lost[0])" }
         guard storage.epoch != nil, storage.belowTargetCount == 0, storage.missingCount ?? 0 == 0
@@ -73,8 +80,8 @@ extension Office {
     /// Counts the replicas of some files without the help of the nodes' own statistics.
     func missingReplica() async throws -> String? {
         guard features.isDisjoint(with: [.fragments, .coldStore]) else { return nil }
-        let wanted = min(3, try await cluster.nodes().count { $0.row.state == .active })
-        for drive in drives where drive.isUsable {
+        let wanted = min(3, try await homeNodes().count { $0.row.state == .active })
+        for drive in drives where drive.isUsable && !isInRegion(drive) {
             for file in drive.files.filter({ $0.state == .live }).prefix(5) {
                 let chunks = try await send(as: drive.keeper) { [id = file.id] in
                     try await $0.files.chunks(of: id, PageRequest(), for: $1).chunks.elements
@@ -91,6 +98,8 @@ extension Office {
         }
         return nil
     }
+
+    func isInRegion(_ drive: KnownDrive) -> Bool { region != nil && drive.name == "cat" }
 
     /// A change of an account that hasn't reached its drive.
     func unsettledAccount() async throws -> String? {
@@ -117,7 +126,7 @@ extension Office {
     }
 
     /// Deletes all users and the team, and waits until their space is free.
-    func cleanUp() async {
+    func cleanUp() async throws {
         for drive in drives {
             for matter in drive.holds.filter({ $0.value != .no }).keys.sorted() {
                 drive.holds[matter] = .yes
@@ -134,7 +143,9 @@ extension Office {
                 name: "teams.restore-time", value: SettingValue(number: 1_000_000_000))
             _ = try? await cluster.command(.putSetting(time))
         }
-        for drive in drives where !drive.isTeam { await deleteAccount(of: drive) }
+        for drive in drives + [syncedDrive].compactMap(\.self) where !drive.isTeam {
+            await deleteAccount(of: drive)
+        }
         await wait {
             for server in cluster.members where server.running?.node.readiness.obstacle == nil {
                 let storage = try await report(of: server)
@@ -143,6 +154,7 @@ extension Office {
             }
             return try await unsettledAccount()
         }
+        try await cluster.command(.forgetAccount(ForgetAccount(account: people[1].id.rawValue)))
         cluster.count("cleanups")
     }
 }

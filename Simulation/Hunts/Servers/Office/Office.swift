@@ -25,6 +25,12 @@ final class Office: @unchecked Sendable {
     let admin = Person(Replicas.administrator, AccountID(rawValue: 1))
     var people: [Person] = []
     var drives: [KnownDrive] = []
+    /// The drive of the user with the sync devices, whose files only they know.
+    var syncedDrive: KnownDrive?
+    /// The region that holds the last person's drive.
+    var region: UInt32?
+    /// The administrator's files with an acknowledged edit.
+    var editedFiles: [ItemID] = []
     var group: GroupID?
     var allowsLinks = Fact.yes
     /// Counts the requests that may have granted a right.
@@ -65,6 +71,11 @@ final class Office: @unchecked Sendable {
 
     // MARK: Requests
 
+    /// A load balancer would pass over a node that has been drained.
+    func pickServer() -> SimulatedServer? {
+        pick(cluster.members.filter { $0.running?.node.readiness.obstacle != Readiness.drained })
+    }
+
     /// Sends a request to random nodes until one of them gives an answer.
     func send<Value: Sendable>(
         _ body: @escaping @Sendable (SimulatedServer.Running) async throws -> Value
@@ -73,9 +84,7 @@ final class Office: @unchecked Sendable {
         let began = now
         while true {
             var reason = "no node is ready"
-            // A load balancer would pass over a node that has been drained.
-            let server = pick(
-                cluster.members.filter { $0.running?.node.readiness.obstacle != Readiness.drained })
+            let server = pickServer()
             do {
                 guard let server else { throw SimulatedServer.Down() }
                 let value = try await server.call(body)
@@ -135,8 +144,11 @@ final class Office: @unchecked Sendable {
     }
 
     @discardableResult
-    func logIn(_ person: Person, invitation: String? = nil) async throws(Refusal) -> String {
+    func logIn(_ person: Person, invitation: String? = nil, code: String? = nil)
+        async throws(Refusal) -> String
+    {
         var login = LoginRequest(name: person.name, password: invitation ?? person.password)
+        login.code = code
         login.newPassword = invitation.map { _ in person.password }
         let token = try await send { [login] running in
             let authenticator = running.services.authenticator
@@ -187,18 +199,35 @@ final class Office: @unchecked Sendable {
 
     // MARK: Setting up
 
-    func createAccounts() async throws {
-        let password = try PasswordHash.make(admin.password, cost: .negligible) {
-            cluster.world.random.bytes(count: $0)
-        }
-        try await cluster.command(
-            .setPassword(SetPassword(account: admin.id.rawValue, password: password)))
-        for name in ["ann", "bob", "cat"] {
+    func createAccount(_ name: String, in region: UInt32? = nil) async throws -> Person {
+        guard let region else {
             let invitation = try await send(as: admin, writes: true) {
                 try await $0.authenticator.createAccount(NewAccount(name: name), for: $1)
             }
             let person = Person(name, invitation.account)
             try await logIn(person, invitation: invitation.password)
+            return person
+        }
+        let create = CreateAccount(
+            name: name, displayName: name, isAdministrator: false, region: region)
+        let number = try await cluster.command(.createAccount(create)).number
+        let person = Person(name, AccountID(rawValue: number ?? 0))
+        try await setPassword(of: person)
+        return person
+    }
+
+    private func setPassword(of person: Person) async throws {
+        let password = try PasswordHash.make(person.password, cost: .negligible) {
+            cluster.world.random.bytes(count: $0)
+        }
+        try await cluster.command(
+            .setPassword(SetPassword(account: person.id.rawValue, password: password)))
+    }
+
+    func createAccounts() async throws {
+        try await setPassword(of: admin)
+        for name in ["ann", "bob", "cat"] {
+            let person = try await createAccount(name, in: name == "cat" ? region : nil)
             people.append(person)
             drives.append(KnownDrive(name, person.id.drive, keeper: person))
         }

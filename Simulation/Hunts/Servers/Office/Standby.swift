@@ -10,7 +10,7 @@ internal import World
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class Standby: @unchecked Sendable {
     let server: SimulatedServer
-    var copy: BackupArchive { BackupArchive(FolderBackupStore(server.machine.files)) }
+    var copy: BackupArchive { BackupArchive(FolderBackupStore(server.files)) }
     private let cluster: ServerCluster
     private var status = StandbyStatus()
 
@@ -54,7 +54,8 @@ final class Standby: @unchecked Sendable {
     ) async throws {
         try await server.runCommand { [self] platform in
             let follower = try StandbyFollower(
-                status, copy: copy, disk: server.chunkDisk(), clock: platform.clock,
+                status, copy: copy, disk: server.chunkDisk(in: platform.world.files),
+                clock: platform.clock,
                 limits: cluster.limits
             ) { self.status = $0 }
             try await body(follower, platform.lane)
@@ -109,6 +110,10 @@ extension Office {
             manifest, from: standby?.copy ?? archive,
             on: standby?.server ?? cluster.makeServer("restored"))
         if let version = lost.versions.first { cluster.fail(.data, "the backup lacks \(version)") }
+        // A backup has the drives of one region, and disables the users of the others.
+        for drive in drives where isInRegion(drive) {
+            (drive.keeper.isActive, drive.held) = (.no, [])
+        }
         await checkEverything(before: cut)
         cluster.count(standby == nil ? "backups restored" : "promotions")
     }

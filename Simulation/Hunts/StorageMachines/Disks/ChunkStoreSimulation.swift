@@ -1,3 +1,4 @@
+internal import HuntRunner
 internal import Chunks
 internal import Crypto
 internal import KeyValue
@@ -110,10 +111,10 @@ final class ChunkStoreSimulation {
         injector.whenCalled = { [simulator] _ in simulator.run(for: .nanoseconds(1)) }
     }
 
-    func run() {
+    func run(_ run: Hunt.Run) {
         open(isIndexKept: true)
         guard random.chance(0.97) else { return runWithLargeChunk() }
-        for _ in 0..<(chunks.count > 100 ? 25 : 80) {
+        for _ in 0..<run.steps(of: chunks.count > 100 ? 25 : 80) {
             guard flaw == nil, let (store, reader) = opened else { return }
             if random.chance(0.7) { time += Self.tick }
             let action = actions[random.index(below: actions.count)]

@@ -77,7 +77,7 @@ final class StorageNodeSimulation: @unchecked Sendable {
     private var disturbedAt = Instant(nanoseconds: 0)
     private var requests: [UInt64: Request] = [:]
     private var ticketLast: UInt64 = 0
-    private var stepCount = 0
+    private var stepsLeft = 0
     private let cutProbability: Double
     private let errorProbability: Double
     private let pauseMax: Duration
@@ -98,7 +98,8 @@ final class StorageNodeSimulation: @unchecked Sendable {
         disk.injector.targets = disk.injector.drawTargets()
     }
 
-    func run() {
+    func run(stepCount: Int) {
+        stepsLeft = stepCount
         disk.machine.whenDown = { [unowned self] in processEnded() }
         start()
         stepLater()
@@ -182,9 +183,9 @@ final class StorageNodeSimulation: @unchecked Sendable {
 
     private func stepLater() {
         simulator.schedule(after: random.duration(in: .zero...pauseMax)) { [self] in
-            guard flaw == nil, stepCount < 250 else { return }
+            guard flaw == nil, stepsLeft > 0 else { return }
             if connection != nil {
-                stepCount += 1
+                stepsLeft -= 1
                 if random.chance(0.12) { disturb() } else { call() }
             }
             stepLater()

@@ -1,3 +1,4 @@
+internal import HuntRunner
 internal import Crypto
 internal import Placement
 internal import Schema
@@ -117,7 +118,7 @@ final class TierSimulation: @unchecked Sendable {
         )
     }
 
-    func run() {
+    func run(_ run: Hunt.Run) {
         if !beginsWithoutTiers {
             if !neverCodes {
                 machines.setCoding(ErasureCode.allCases.randomElement(using: &random))
@@ -129,7 +130,9 @@ final class TierSimulation: @unchecked Sendable {
         for id in names where random.chance(0.8) { save([id]) }
         actLater()
         faults.begin()
-        for _ in 0..<random.pick(8, 20, 30) where machines.flaw == nil { runOneSecond() }
+        for _ in 0..<run.steps(of: random.pick(8, 20, 30)) where machines.flaw == nil {
+            runOneSecond()
+        }
         areUsersActive = false
         faults.heal()
         // Most drills need another tier.

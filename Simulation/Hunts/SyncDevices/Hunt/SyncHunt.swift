@@ -52,9 +52,11 @@ package final class SyncHunt: @unchecked Sendable {
     }
 
     /// Runs a seed against the model server.
-    package static func run(seed: UInt64, logsCalls: Bool = false) -> SyncHunt {
+    package static func run(seed: UInt64, _ plan: HuntPlan? = nil, logsCalls: Bool = false)
+        -> SyncHunt
+    {
         let simulator = Simulator(seed: seed)
-        let hunt = SyncHunt(HuntPlan(seed: seed), in: SyncWorld(simulator))
+        let hunt = SyncHunt(plan ?? HuntPlan(seed: seed), in: SyncWorld(simulator))
         hunt.world.logsCalls = logsCalls
         hunt.start()
         while !hunt.isFinished { simulator.run(for: .seconds(10)) }

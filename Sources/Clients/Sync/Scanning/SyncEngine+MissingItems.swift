@@ -153,6 +153,7 @@ extension SyncEngine {
             else { continue }
             trees.forgetBase(of: id)
         }
+        saved.changedFiles.removeAll { !trees.ids(with: $0).contains { trees[$0].differs } }
     }
 
     /// Turns new files into moves of the missing files that had their contents.

@@ -169,7 +169,6 @@ extension SyncEngine {
         saved.problems = Array(failedItems.prefix(SyncStatus.listCountMax))
         if trees.differingCount == 0 {
             saved.rewind = nil
-            saved.changedFiles = []
             saved.confirmedDeletions = []
             try await reportSynced()
         }

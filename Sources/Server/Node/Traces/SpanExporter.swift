@@ -1,3 +1,4 @@
+package import Supervisor
 package import Platform
 internal import Raft
 package import Replication
@@ -35,35 +36,24 @@ package final class SpanExporter: SpanSink {
     private let task = Mutex<Task<Void, Never>?>(nil)
     private let sent: Counter
     private let dropped: Counter
-    private let logger: Logger
 
     package init(
         _ settings: Settings, node: UInt64, clock: any Clock, registry: MetricsRegistry,
-        logger: Logger,
         on loop: EventLoop
     ) {
         self.settings = settings
         self.node = node
         self.clock = clock
         self.loop = loop
-        self.logger = logger
         sent = registry.counter("cairn_spans_sent_total", "Spans that the collector has accepted.")
         dropped = registry.counter(
             "cairn_spans_dropped_total", "Spans dropped for a full queue or by the collector.")
     }
 
-    package func begin() {
-        let work = Task {
-            var failedLast = false
-            while !Task.isCancelled {
-                try? await Task.sleep(for: settings.interval)
-                while let outcome = await sendSome() {
-                    if let reason = outcome.reason, !failedLast {
-                        logger.warning("spans not sent", ["reason": .text(reason)])
-                    }
-                    failedLast = outcome.reason != nil
-                    if failedLast { break }
-                }
+    package func begin(under supervisor: Supervisor) {
+        let work = supervisor.start { [self] in
+            await supervisor.run("exporting traces", every: settings.interval) {
+                while try await sendSome() {}
             }
         }
         task.withLock { $0 = work }
@@ -150,23 +140,23 @@ package final class SpanExporter: SpanSink {
 
     // MARK: Sending
 
-    private struct Outcome {
-        /// The reason for the failure. Nil if the collector accepted the spans.
-        let reason: String?
+    private struct Refusal: Error, CustomStringConvertible {
+        let description: String
     }
 
-    /// Sends one batch of spans. Returns nil if the queue was empty.
-    private func sendSome() async -> Outcome? {
+    /// Returns false if no span was waiting.
+    private func sendSome() async throws -> Bool {
         let spans = queue.withLock { queue in
             let some = Array(queue.prefix(Self.spanCountAtOnce))
             queue.removeFirst(some.count)
             return some
         }
-        guard !spans.isEmpty else { return nil }
+        guard !spans.isEmpty else { return false }
         let body = Span.json(spans, node: node)
         let reason = await TraceExportRequest.post(body, to: settings.collector, on: loop)
         (reason == nil ? sent : dropped).add(UInt64(spans.count))
-        return Outcome(reason: reason)
+        if let reason { throw Refusal(description: reason) }
+        return true
     }
 }
 

@@ -1,3 +1,4 @@
+import HuntRunner
 import Glibc
 import SyncDevices
 import Testing
@@ -14,9 +15,8 @@ func environment(_ name: String) -> String? {
             UInt64($0)!
         }
         var lines: [String] = []
-        let isClean = SyncHuntCommand.run(
-            seeds: bounds[0]...bounds.last!, logsCalls: environment("SYNC_CALLS") != nil
-        ) { lines.append($0) }
+        let isClean = Hunt.devices(logsCalls: environment("SYNC_CALLS") != nil)
+            .run(seeds: bounds[0]...bounds.last!) { lines.append($0) }
         if !isClean || environment("SYNC_SEEDS") != nil { print(lines.joined(separator: "\n")) }
         #expect(isClean)
     }
@@ -39,5 +39,16 @@ func environment(_ name: String) -> String? {
             SyncHunt.run(seed: seed, logsCalls: true).world.simulator.trace.digest
         }
         #expect(digests[0] == digests[1])
+    }
+
+    @Test func theRunnerShortensTheFirstRunThatFails() {
+        let hunt = Hunt("toy") { run in
+            let flaw = run.steps(of: 200) > 61 ? "step 62 breaks" : run.length < 9 ? "other" : nil
+            return Hunt.Outcome(flaw: run.seed == 2 ? flaw : nil, counts: [:], timeline: [])
+        }
+        var lines: [String] = []
+        let isClean = hunt.run(seeds: 1...3) { lines.append($0) }
+        #expect(!isClean)
+        #expect(lines.contains("To replay it: cairn-sim toy --seeds 2 --length 31"))
     }
 }

@@ -170,7 +170,9 @@ import World
         story.wait(5)
         let backup = story.server.state
         story.b.user.write("f", "mine")
-        story.before("fetch", on: story.b) { story.server.rewind(to: backup) }
+        story.before("commit", on: story.b) {
+            story.before("changes", on: story.b) { story.server.rewind(to: backup) }
+        }
         story.run(story.b)
         story.converge()
         story.expect(story.server.snapshot.tree.values.contains("theirs"), true)
@@ -220,5 +222,21 @@ import World
         story.converge()
         story.expect(
             story.server.snapshot.tree["f"] != "second" || story.b.snapshot.count > 2, true)
+    }
+
+    @Test func aFileThatWasSavedDuringAJoinWhichNeverEndsTakesLaterEdits() {
+        let story = Story()
+        story.b.database.erase()
+        story.b.network.isOffline = true
+        story.b.user.write("f", "first")
+        story.b.user.write("stuck", "unreadable")
+        story.b.setUnreadable("stuck", true)
+        story.run(story.b)
+        story.b.user.save("f", "second")
+        story.b.network.isOffline = false
+        story.sync(story.b, story.a)
+        story.a.user.write("f", "third")
+        story.sync(story.a, story.b)
+        story.expect(story.b, has: ["f": "third", "stuck": "unreadable"])
     }
 }

@@ -1,3 +1,4 @@
+import HuntRunner
 import Drive
 import DriveModel
 import DriveShards
@@ -12,7 +13,7 @@ private let editor: UInt64 = 8
 @Suite struct RewindTests {
     @Test func `rewound folders equal the past of a model`() {
         var lines: [String] = []
-        let isPassed = RewindSimulation.run(seeds: 1...12) { lines.append($0) }
+        let isPassed = Hunt.rewinds.run(seeds: 1...12) { lines.append($0) }
         #expect(isPassed, "\(lines)")
     }
 

@@ -1,41 +1,52 @@
-internal import Chunking
+package import Chunking
 internal import Crypto
-internal import Files
-internal import Identity
-internal import Reconcile
-internal import Sync
-internal import SyncDevices
+package import Files
+package import Identity
+package import Reconcile
+package import Sync
+package import SyncDevices
 internal import VirtualWorld
 internal import World
+
+/// Takes the requests of one account's sync devices to a gateway.
+package protocol SyncTransport: AnyObject {
+    /// Answers once.
+    func serve<Answer: Sendable>(
+        key: String?, _ request: @escaping @Sendable (Files, Caller) async throws -> Answer,
+        answer: @escaping (Result<Answer, any Error>) -> Void)
+    func note(_ event: ClusterConnection.Event)
+}
 
 /// The synced folder in a simulated cluster. It calls the file service as the API's handlers do.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
-final class ClusterConnection: SyncServer, @unchecked Sendable {
+package final class ClusterConnection: SyncServer, @unchecked Sendable {
+    package enum Event { case changeRefused, commitLookedUp, feedTooOld }
+
     private let device: Device
     private let deviceID: UInt64
     private let folder: ItemID
-    private let devices: SimulatedSyncDevices
+    private let transport: any SyncTransport
     private let pageSize: Int
     private var interruptions: [() -> Void] = []
 
-    init(
+    package init(
         from device: Device, id: UInt64, to folder: ItemID, pageSize: Int,
-        through devices: SimulatedSyncDevices
+        through transport: any SyncTransport
     ) {
         self.pageSize = pageSize
         self.device = device
         deviceID = id
         self.folder = folder
-        self.devices = devices
+        self.transport = transport
     }
 
-    var root: SyncID { SyncID(folder.number) }
+    package var root: SyncID { SyncID(folder.number) }
 
-    func tree(below id: SyncID, page: String?) async throws -> TreePage {
+    package func tree(below id: SyncID, page: String?) async throws -> TreePage {
         do {
-            return try await send { [self] gateway, caller in
-                let page = try await gateway.files.subtree(
+            return try await send { [self] files, caller in
+                let page = try await files.subtree(
                     of: item(id), page: page, limit: pageSize, for: caller)
                 return TreePage(
                     items: page.items.map(ServerItem.init), nextPage: page.nextPage,
@@ -46,9 +57,9 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
         }
     }
 
-    func changes(since cursor: String, wait: Duration) async throws -> Sync.ChangePage {
-        try await send(isInterruptible: wait > .zero) { [self] gateway, caller in
-            let page = try await gateway.files.changes(
+    package func changes(since cursor: String, wait: Duration) async throws -> Sync.ChangePage {
+        try await send(isInterruptible: wait > .zero) { [self] files, caller in
+            let page = try await files.changes(
                 below: folder, since: cursor, limit: pageSize, wait: wait, for: caller)
             return Sync.ChangePage(
                 items: page.items.map(ServerItem.init), gone: page.gone.map { SyncID($0.number) },
@@ -57,46 +68,46 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
         }
     }
 
-    func commit(_ changes: [ServerChange], key: String, cursor: String) async throws
+    package func commit(_ changes: [ServerChange], key: String, cursor: String) async throws
         -> [ChangeOutcome]
     {
         let converted = changes.map { ConditionalChange(action(of: $0), isJoined: $0.isJoined) }
-        let outcomes = try await send(key: key) { [folder] gateway, caller in
-            try await gateway.files.commit(converted, in: folder, cursor: cursor, for: caller)
+        let outcomes = try await send(key: key) { [folder] files, caller in
+            try await files.commit(converted, in: folder, cursor: cursor, for: caller)
                 .map(ChangeOutcome.init)
         }
         for (change, outcome) in zip(changes, outcomes) {
             device.note("commits: \(change.text { "#\($0.rawValue)" }) -> \(outcome.text)")
-            if case .refused = outcome { note(.syncChangeRefused) }
+            if case .refused = outcome { transport.note(.changeRefused) }
         }
         return outcomes
     }
 
-    func outcomes(ofCommit key: String, cursor: String) async throws -> [ChangeOutcome]? {
-        note(.syncCommitLookedUp)
-        return try await send(key: key) { [folder] gateway, caller in
-            try await gateway.files.closeCommit(in: folder, cursor: cursor, for: caller)?
+    package func outcomes(ofCommit key: String, cursor: String) async throws -> [ChangeOutcome]? {
+        transport.note(.commitLookedUp)
+        return try await send(key: key) { [folder] files, caller in
+            try await files.closeCommit(in: folder, cursor: cursor, for: caller)?
                 .map(ChangeOutcome.init)
         }
     }
 
-    func fetch(_ ranges: [VersionRange]) async throws -> [Result<[UInt8], ServerError>] {
+    package func fetch(_ ranges: [VersionRange]) async throws -> [Result<[UInt8], ServerError>] {
         let ranges = ranges.map {
             FileRange(
                 file: item($0.id), version: $0.version,
                 range: UInt64($0.range.lowerBound)..<UInt64($0.range.upperBound))
         }
-        return try await send { gateway, caller in
-            try await gateway.files.fetch(ranges, for: caller).results
+        return try await send { files, caller in
+            try await files.fetch(ranges, for: caller).results
                 .map { $0.mapError { ServerError(from: $0) } }
         }
     }
 
-    func chunks(of id: SyncID, version: UInt64) async throws -> [ChunkInfo] {
-        try await send { [self] gateway, caller in
+    package func chunks(of id: SyncID, version: UInt64) async throws -> [ChunkInfo] {
+        try await send { [self] files, caller in
             var (chunks, page) = ([ChunkInfo](), PageRequest(limit: pageSize))
             repeat {
-                let found = try await gateway.files.chunks(
+                let found = try await files.chunks(
                     of: item(id), version: version, page, for: caller
                 ).chunks
                 chunks += found.elements.map { ChunkInfo(hash: $0.hash, byteCount: $0.byteCount) }
@@ -106,11 +117,11 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
         }
     }
 
-    func versions(of id: SyncID) async throws -> [ServerVersion] {
-        try await send { [self] gateway, caller in
+    package func versions(of id: SyncID) async throws -> [ServerVersion] {
+        try await send { [self] files, caller in
             var (versions, page) = ([FileVersion](), PageRequest())
             repeat {
-                let found = try await gateway.files.versions(of: item(id), page, for: caller)
+                let found = try await files.versions(of: item(id), page, for: caller)
                 versions += found.elements
                 page.cursor = found.cursor
             } while page.cursor != nil
@@ -124,35 +135,37 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
         }
     }
 
-    func deletedFiles() async throws -> [Sync.DeletedFile] {
-        try await send { [self] gateway, caller in
-            var (files, cursor) = ([] as [Sync.DeletedFile], nil as String?)
+    package func deletedFiles() async throws -> [Sync.DeletedFile] {
+        try await send { [self] files, caller in
+            var (found, cursor) = ([] as [Sync.DeletedFile], nil as String?)
             repeat {
-                let page = try await gateway.files.deletedFiles(
+                let page = try await files.deletedFiles(
                     below: folder, PageRequest(limit: pageSize, cursor: cursor), for: caller)
-                files += page.elements.map {
+                found += page.elements.map {
                     .init(byteCount: Int($0.byteCount), fingerprints: $0.fingerprints)
                 }
                 cursor = page.cursor
             } while cursor != nil
-            return files
+            return found
         }
     }
 
-    func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws -> PendingUpload {
-        try await send { [self] gateway, caller in
-            let size = devices.gateways.settings.uploads.chunkCountPerPage
+    package func beginUpload(of chunks: [ChunkInfo], replacing id: SyncID?) async throws
+        -> PendingUpload
+    {
+        try await send { [self] files, caller in
+            let size = files.settings.uploads.chunkCountPerPage
             func page(_ index: Int) -> DeclaredChunks {
                 let page = chunks.dropFirst(index * size).prefix(size)
                 return DeclaredChunks(page.map(\.hash), byteCounts: page.map(\.byteCount))
             }
-            let upload = try await gateway.files.beginUpload(
+            let upload = try await files.beginUpload(
                 forCommitIn: folder, replacing: id.map(item),
                 byteCount: chunks.reduce(0) { $0 + $1.byteCount }, digest: Digest(ofChunks: chunks),
                 chunks: page(0), for: caller)
             var hashes = upload.missing
             for index in (0..<(chunks.count + size - 1) / size).dropFirst() {
-                hashes += try await gateway.files.declare(
+                hashes += try await files.declare(
                     page(index), page: index, of: upload.id, for: caller
                 ).missing
             }
@@ -161,58 +174,54 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
         }
     }
 
-    func uploadChunk(_ bytes: [UInt8], _ chunk: ChunkInfo, at index: Int, of upload: String)
+    package func uploadChunk(_ bytes: [UInt8], _ chunk: ChunkInfo, at index: Int, of upload: String)
         async throws
     {
-        try await send { gateway, caller in
-            _ = try await gateway.files.receive(
+        try await send { files, caller in
+            _ = try await files.receive(
                 chunk: chunk.hash, of: UploadID(upload)!, from: InMemoryByteSource(bytes),
                 for: caller)
         }
     }
 
-    func cancelUpload(_ upload: String) async throws {
-        try await send { try await $0.files.cancelUpload(UploadID(upload)!, for: $1) }
+    package func cancelUpload(_ upload: String) async throws {
+        try await send { try await $0.cancelUpload(UploadID(upload)!, for: $1) }
     }
 
-    func reportSynced(cursor: String) async throws {
+    package func reportSynced(cursor: String) async throws {
         try await send { [deviceID, folder] in
-            try await $0.files.recordSync(of: deviceID, in: folder, at: cursor, for: $1)
+            try await $0.recordSync(of: deviceID, in: folder, at: cursor, for: $1)
         }
     }
 
-    func interruptWaiting() {
+    package func interruptWaiting() {
         for interrupt in interruptions { interrupt() }
         interruptions = []
     }
 
     private func send<Answer: Sendable>(
         key: String? = nil, isInterruptible: Bool = false,
-        _ request: @escaping SyncGateways.Request<Answer>
+        _ request: @escaping @Sendable (Files, Caller) async throws -> Answer
     ) async throws -> Answer {
         do {
             return try await device.send { [self] answer in
                 if isInterruptible {
                     interruptions = [{ answer(.failure(ServerError(.unavailable, "interrupted"))) }]
                 }
-                devices.gateways.serve(
-                    as: devices.account, key: key,
-                    { [deviceID] gateway, caller in
+                transport.serve(
+                    key: key,
+                    { [deviceID] files, caller in
                         var caller = caller
                         caller.device = deviceID
-                        return try await request(gateway, caller)
+                        return try await request(files, caller)
                     }, answer: answer)
             }
         } catch {
             let error = ServerError(from: error)
             device.note("gets the error \(error.kind): \(error)")
-            if error.kind == .resync { note(.syncFeedTooOld) }
+            if error.kind == .resync { transport.note(.feedTooOld) }
             throw error
         }
-    }
-
-    private func note(_ point: CoveragePoint) {
-        devices.gateways.cluster.record.coverage.note(point)
     }
 
     private func item(_ id: SyncID) -> ItemID { ItemID(drive: folder.drive, number: id.rawValue) }
