@@ -11,6 +11,8 @@ struct Ledger {
     private(set) var mergeCount = 0
     /// The contents that users have swapped with others.
     private(set) var swapped: Set<[UInt8]> = []
+    /// The contents that swaps have taken from each path since the devices last converged.
+    var swappedAway: [String: [(device: String, bytes: [UInt8])]] = [:]
     private var lines: Set<Line> = []
     private var repeatedLines: Set<Line> = []
     /// The last lines of the texts from which a user has removed the end. A merge may end there too.
@@ -40,7 +42,16 @@ struct Ledger {
     }
 
     /// To the engine, a swap of two files is an edit of each.
-    mutating func recordSwap(_ first: [UInt8], _ second: [UInt8]) {
+    mutating func recordSwap(of files: [(path: String, bytes: [UInt8])], by device: String) {
+        let (first, second) = (files[0].bytes, files[1].bytes)
+        for (file, arriving) in zip(files, [second, first]) {
+            // If a content returns to a name from which another user has swapped it, the first user
+            // has left that file unchanged, and the other one has overwritten it.
+            if swappedAway[file.path]?.contains(where: { $0 != device && $1 == arriving }) == true {
+                record(nil, replacing: arriving)
+            }
+            swappedAway[file.path, default: []].append((device, file.bytes))
+        }
         swapped.formUnion([first, second])
         noteEnd(of: first, replacing: second)
         noteEnd(of: second, replacing: first)

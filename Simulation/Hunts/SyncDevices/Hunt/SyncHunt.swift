@@ -192,6 +192,7 @@ package final class SyncHunt: @unchecked Sendable {
                 device.fail(2, "the last run ended as \(device.status?.summary ?? "killed")")
             }
         }
+        world.ledger.swappedAway = [:]
         coverage.note(.converged)
     }
 

@@ -148,7 +148,8 @@ package struct User {
         else { return }
         act("swaps \(first) and \(second)") {
             device.world.moveTargets.formUnion([first, second])
-            device.world.ledger.recordSwap(one.bytes, other.bytes)
+            device.world.ledger.recordSwap(
+                of: [(first, one.bytes), (second, other.bytes)], by: device.name)
             disk.apply(
                 [
                     .unlink(one), .unlink(other), .link(one, in: other.parent!, as: other.name),

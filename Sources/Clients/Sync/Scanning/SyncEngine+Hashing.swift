@@ -123,13 +123,14 @@ extension SyncEngine {
         guard status.byteCount <= settings.chunkSizes.minimum else {
             throw ItemFailure.changedLocally
         }
+        let wasRacy = scanner.fileSystemTime.map { status.changeTime >= $0 } ?? true
         let isRacy = isRacy(status)
         let bytes = try file.read(at: 0, count: status.byteCount)
         guard try file.status() == status, bytes.count == status.byteCount else {
             throw ItemFailure.changedLocally
         }
         // The status can't show a save that has begun within the tick of the last change.
-        if isRacy, !hasWriter, try folder.hasWriter(path) { throw ItemFailure.openForWriting }
+        if wasRacy, !hasWriter, try folder.hasWriter(path) { throw ItemFailure.openForWriting }
         totals.hashedFileCount += 1
         var content = SyncItem.Content(of: bytes)
         // Another client may have cut even a small file into several chunks.
@@ -180,7 +181,8 @@ extension SyncEngine {
         let base = await baseChunks(of: trees[id])
         try checkEpoch(epoch)
         guard let current = fileID(with: identity) else { return }
-        let (file, status, hasWriter) = try openForHashing(requirePath(of: current), identity)
+        let path = try requirePath(of: current)
+        let (file, status, hasWriter) = try openForHashing(path, identity)
         // A write in the tick of the last change would go unnoticed, and tear the content.
         var delay = Duration.milliseconds(5)
         scanner.fileSystemTime = nil
@@ -189,6 +191,10 @@ extension SyncEngine {
             delay *= 2
         }
         let isRacy = isRacy(status)
+        // A save may have begun within that tick, also under another name.
+        guard try openForHashing(path, identity).hasWriter == hasWriter else {
+            throw ItemFailure.changedLocally
+        }
         let chunker = Chunker(byteCount: status.byteCount, base: base, sizes: settings.chunkSizes)
         let chunks = try await hash(file, status, with: chunker, epoch)
         if status.byteCount > settings.chunkSizes.minimum { try saveChunkList(chunks) }

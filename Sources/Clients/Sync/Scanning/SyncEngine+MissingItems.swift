@@ -153,7 +153,10 @@ extension SyncEngine {
             else { continue }
             trees.forgetBase(of: id)
         }
-        saved.changedFiles.removeAll { !trees.ids(with: $0).contains { trees[$0].differs } }
+        let open = saved.changedFiles.filter { trees.ids(with: $0).contains { trees[$0].differs } }
+        // A mark that a power cut brings back would make a conflict of the next download.
+        if open != saved.changedFiles { storage.advancesPass = true }
+        saved.changedFiles = open
     }
 
     /// Turns new files into moves of the missing files that had their contents.
