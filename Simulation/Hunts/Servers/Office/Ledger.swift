@@ -116,6 +116,8 @@ final class KnownDrive: @unchecked Sendable {
     var files: [KnownFile] = []
     /// A team's drive is closed while the team is deleted.
     var isOpen = Fact.yes
+    /// When the administrator began to delete the team.
+    var lastOpen = Instant(nanoseconds: 0)
     var holds = ["first": Fact.no, "second": .no]
     /// The versions that the current holds must keep.
     var held: [Version] = []

@@ -123,12 +123,15 @@ extension Office {
     private func closeOrOpen(_ drive: KnownDrive) async {
         let wasMaybe = drive.isOpen == .maybe
         await occupy(drive) {
+            if drive.isOpen == .yes { drive.lastOpen = now }
             await flip(drive.isOpen, ("undeletes the team", "closes the team")) {
                 (drive.isOpen, drive.accountChanged) = ($0, now)
             } _: {
                 _ = try await $0.updateTeam(drive.name, isDeleted: !$1, for: $2)
             }
-            guard drive.isOpen == .maybe, !doTeamsExpire || drive.isHeld && !wasMaybe else {
+            let isInTime = now - drive.lastOpen < .seconds(2) && !cluster.hasWrongClocks
+            guard drive.isOpen == .maybe, !doTeamsExpire || isInTime || drive.isHeld && !wasMaybe
+            else {
                 return
             }
             cluster.fail(.data, "the team can't be deleted or restored")

@@ -143,10 +143,15 @@ extension Office {
     }
 
     func tryRevokedToken(of person: Person) async {
-        guard let token = pick(person.revokedTokens),
-            (try? await send(with: token) { try await $0.files.usage(for: $1) }) != nil
-        else { return }
-        cluster.fail(.access, "a token of \(person.name) works after its revocation")
+        guard let token = pick(person.revokedTokens) else { return }
+        await tryRevoked(token, "a revoked token of \(person.name)")
+    }
+
+    func tryRevoked(_ token: String, _ text: String) async {
+        guard (try? await send(with: token) { try await $0.files.usage(for: $1) }) != nil else {
+            return
+        }
+        cluster.fail(.access, "\(text) works")
     }
 
     /// An auditor can read what a hold keeps, and nothing without a hold.

@@ -54,12 +54,19 @@ extension Office {
     }
 
     private func link(_ folder: KnownFolder, of drive: KnownDrive) async {
+        let password = chance(0.3) ? "nobody is told this" : nil
         let link = try? await send(as: drive.keeper, writes: true) {
             try await $0.files.createLink(
-                to: folder.id, ShareSettings(access: .role(.viewer)), for: $1)
+                to: folder.id, ShareSettings(access: .role(.viewer), password: password), for: $1)
         }
         guard let link else { return }
-        folder.grants[link.code] = .init(exists: .yes, share: link.share.id, code: link.code)
+        // No guest has the password, so such a link admits nobody, whatever else is changed.
+        folder.grants[link.code] = .init(
+            exists: password == nil ? .yes : .no, share: link.share.id, code: link.code)
+        _ = try? await send(as: drive.keeper, writes: true) {
+            try await $0.files.updateShare(
+                link.share.id, ShareSettings(downloadLimit: 1_000), for: $1)
+        }
         cluster.count("links")
     }
 

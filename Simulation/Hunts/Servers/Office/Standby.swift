@@ -114,6 +114,10 @@ extension Office {
         for drive in drives where isInRegion(drive) {
             (drive.keeper.isActive, drive.held) = (.no, [])
         }
+        // The backup may be older than a revocation.
+        for token in people.flatMap(\.revokedTokens) + people.compactMap(\.token) {
+            await tryRevoked(token, "a token from before the restore")
+        }
         await checkEverything(before: cut)
         cluster.count(standby == nil ? "backups restored" : "promotions")
     }

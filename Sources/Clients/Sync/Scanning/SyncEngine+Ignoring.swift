@@ -177,6 +177,14 @@ extension SyncEngine {
                     for: hold.rulePath, isFolder: status.kind == .folder)
                 guard reason == nil, status.kind != nil else { continue }
                 present.append(hold)
+                // A file that was moved over a held one doesn't sync there, so its source returns.
+                if hold.cause != .ignored, status.kind != .folder,
+                    let id = scanner.missing.byIdentity[status.identity], trees[id].local == nil,
+                    let last = scanner.missing.entries[id]?.last,
+                    status.matches(last, on: saved.attributes)
+                {
+                    cancelDeletion(of: id)
+                }
             case .success(nil):
                 guard !isFull, find(hold.path, on: .remote) == nil else { continue }
             case .failure: present.append(hold)

@@ -239,4 +239,15 @@ import World
         story.sync(story.a, story.b)
         story.expect(story.b, has: ["f": "third", "stuck": "unreadable"])
     }
+
+    @Test func aFileThatIsMovedOverAHeldOneStaysOnTheServer() {
+        let story = Story(["f": "mine", "gone": "old"])
+        story.a.user.delete("gone")
+        story.sync(story.a)
+        story.b.database.erase()
+        story.sync(story.b)
+        story.b.user.move("f", to: "gone")
+        story.sync(story.b)
+        story.expect(story.server.snapshot.tree, ["f": "mine"])
+    }
 }
