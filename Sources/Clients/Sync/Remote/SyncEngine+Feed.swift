@@ -281,6 +281,13 @@ extension SyncEngine {
             work.failures[item.id]?.retryAt = now
             if item.isWritable, !known.isWritable { prepareForNewRights() }
         }
+        // A conflict remains if the server's file returns to the old content. That may be a move.
+        let record = trees[item.id]
+        if let base = record.synced?.content, item.item.content == base,
+            record.remote?.item.content ?? base != base, record.local?.item.content != base
+        {
+            trees.forgetBase(of: item.id)
+        }
         trees.setRemote(item)
         noteLargeFile(item)
     }
