@@ -148,8 +148,9 @@ package final class Device: @unchecked Sendable {
         if state { database.replaceAll(with: backup.tables) }
         guard folder else { return }
         for file in openFiles { file.close() }
+        // The files of the backup may be outdated, so they save no line.
+        world.writeOffDestroyedLines(without: self)
         disk.replaceAll(with: backup.items)
-        world.writeOffDestroyedLines()
     }
 
     package func note(_ text: String) { world.note("\(name) \(text)") }

@@ -28,10 +28,10 @@ extension SyncWorld {
     }
 
     /// Stops owing the lines that neither a device nor the server has any more.
-    package func writeOffDestroyedLines() {
+    package func writeOffDestroyedLines(without lost: Device? = nil) {
         // A download that isn't in its place yet is no copy that a user has.
         let places =
-            devices.map {
+            devices.filter { $0 !== lost }.map {
                 $0.disk.snapshot(includingEngineFolder: true).filter {
                     !$0.key.hasPrefix(".cairn/part-")
                 }
