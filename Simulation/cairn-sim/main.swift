@@ -1,7 +1,7 @@
-internal import HuntRunner
 internal import Cases
 internal import CommandLine
 internal import DriveShards
+internal import HuntRunner
 internal import JobWorkers
 internal import RaftCluster
 internal import Scenarios

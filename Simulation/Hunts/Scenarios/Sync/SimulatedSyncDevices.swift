@@ -1,10 +1,10 @@
-internal import Servers
 internal import Cluster
 internal import Drive
 internal import DriveModel
 internal import Files
 internal import Identity
 internal import Schema
+internal import Servers
 internal import Sync
 internal import SyncDevices
 internal import VirtualWorld

@@ -1,7 +1,7 @@
-internal import Crypto
-internal import Encryption
 internal import Assembly
 internal import Cluster
+internal import Crypto
+internal import Encryption
 internal import Identity
 internal import KeyValue
 internal import Raft

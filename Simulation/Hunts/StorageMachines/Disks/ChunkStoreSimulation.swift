@@ -1,6 +1,6 @@
-internal import HuntRunner
 internal import Chunks
 internal import Crypto
+internal import HuntRunner
 internal import KeyValue
 internal import Placement
 internal import Storage

@@ -1,5 +1,5 @@
-internal import HuntRunner
 internal import Crypto
+internal import HuntRunner
 internal import Placement
 internal import Schema
 internal import Storage

@@ -37,7 +37,11 @@ struct Ledger {
             }
         }
         for line in Self.lines(of: old) where !written.contains(line) { owed.remove(line) }
-        if let new { contents.insert(new) }
+        // An old content in a new file may take the name of a longer one that was just deleted.
+        if let new, !contents.insert(new).inserted, old.isEmpty, let end = Self.lines(of: new).last
+        {
+            shortenedEnds.insert(end)
+        }
         noteEnd(of: new ?? [], replacing: old)
     }
 

@@ -256,6 +256,14 @@ package final class SyncHunt: @unchecked Sendable {
             }
         }
         if world.team != nil { await round() }
+        // If there are many deletions, the first confirmation is only for them.
+        guard
+            world.devices.contains(where: { !$0.isRunning && $0.status?.problems.isEmpty == false }
+            ),
+            plan.has(.massDeletions)
+        else { return }
+        await runEach(after: [.confirm])
+        await round()
     }
 
     /// Gets a status from each device, also from those that watch.

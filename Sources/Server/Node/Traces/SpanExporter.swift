@@ -1,8 +1,8 @@
-package import Supervisor
 package import Platform
 internal import Raft
 package import Replication
 internal import Schema
+package import Supervisor
 internal import Synchronization
 package import Telemetry
 package import World

@@ -1,5 +1,5 @@
-import HuntRunner
 import Glibc
+import HuntRunner
 import SyncDevices
 import Testing
 import VirtualWorld

@@ -1,7 +1,7 @@
-import HuntRunner
 import Drive
 import DriveModel
 import DriveShards
+import HuntRunner
 import KeyValue
 import Schema
 import Testing
