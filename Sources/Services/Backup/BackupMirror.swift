@@ -48,8 +48,9 @@ package struct BackupMirror: Sendable {
 
     private mutating func fetch(_ sums: [[UInt8]], from archive: BackupArchive) throws(BackupError)
     {
-        let lacking = Set(sums).subtracting(intact).filter { (try? copy.blob($0)) == nil }
-        for blob in archive.blobs(Array(lacking)) { _ = try copy.put(try blob.bytes.get()) }
+        let lacking = Set(sums).subtracting(intact).sorted { $0.lexicographicallyPrecedes($1) }
+            .filter { (try? copy.blob($0)) == nil }
+        for blob in archive.blobs(lacking) { _ = try copy.put(try blob.bytes.get()) }
         intact.formUnion(sums)
     }
 

@@ -90,8 +90,8 @@ package final class StandbyFollower {
 
     /// Leaves those chunks in `wanted` that the archive lacks. The next backup may bring them.
     private func copyChunks(from archive: BackupArchive, except absent: Set<Digest>) throws {
-        mirror.wanted = Set(chunks.lacking(Array(mirror.wanted)))
-        let sums = mirror.wanted.subtracting(absent).map(\.array)
+        mirror.wanted = Set(chunks.lacking(mirror.wanted.sorted()))
+        let sums = mirror.wanted.subtracting(absent).sorted().map(\.array)
         guard !sums.isEmpty else { return }
         var (batch, reported) = ([ChunkBuffer](), clock.now())
         func write() throws {
