@@ -80,7 +80,10 @@ extension Office {
     /// Counts the replicas of some files without the help of the nodes' own statistics.
     func missingReplica() async throws -> String? {
         guard features.isDisjoint(with: [.fragments, .coldStore]) else { return nil }
-        let wanted = min(3, try await homeNodes().count { $0.row.state == .active })
+        let active = try await homeNodes().filter { $0.row.state == .active }.map(\.node)
+        let wanted = min(3, active.count)
+        // A node locates only the chunks of its own region.
+        let home = cluster.members.first { $0.record?.node.rawValue == active.first }
         for drive in drives where drive.isUsable && !isInRegion(drive) {
             for file in drive.files.filter({ $0.state == .live }).prefix(5) {
                 let chunks = try await send(as: drive.keeper) { [id = file.id] in
@@ -90,7 +93,7 @@ extension Office {
                 where file.content?.byteCount ?? 0 > cluster.limits.files.smallByteCountMax {
                     guard
                         case .located(let found) = try await cluster.ask(
-                            .locate(ClientLocate(chunk: chunk.hash.fixed))),
+                            .locate(ClientLocate(chunk: chunk.hash.fixed)), of: home),
                         found.copies.count(where: { $0.state?.byteCount != nil }) >= wanted
                     else { return "a chunk of \(file.name) has fewer than \(wanted) replicas" }
                 }
