@@ -60,7 +60,7 @@ extension Office {
                 to: folder.id, ShareSettings(access: .role(.viewer), password: password), for: $1)
         }
         guard let link else { return }
-        // No guest has the password, so such a link admits nobody, whatever else is changed.
+        // No guest knows the password. So the link must stay closed, also after the update below.
         folder.grants[link.code] = .init(
             exists: password == nil ? .yes : .no, share: link.share.id, code: link.code)
         _ = try? await send(as: drive.keeper, writes: true) {

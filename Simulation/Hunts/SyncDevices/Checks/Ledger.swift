@@ -49,8 +49,8 @@ struct Ledger {
     mutating func recordSwap(of files: [(path: String, bytes: [UInt8])], by device: String) {
         let (first, second) = (files[0].bytes, files[1].bytes)
         for (file, arriving) in zip(files, [second, first]) {
-            // If a content returns to a name from which another user has swapped it, the first user
-            // has left that file unchanged, and the other one has overwritten it.
+            // This swap undoes another user's. The file then looks unchanged to that user's engine,
+            // which may overwrite it.
             if swappedAway[file.path]?.contains(where: { $0 != device && $1 == arriving }) == true {
                 record(nil, replacing: arriving)
             }

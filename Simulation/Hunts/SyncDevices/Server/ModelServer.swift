@@ -117,16 +117,15 @@ package final class ModelServer {
 
     // MARK: Reading
 
-    func oldVersions(at path: String) -> [[UInt8]] {
+    private func versions(at path: String) -> [Version] {
         let id = ids(below: Self.root).first { self.path(of: $0) == path }
-        return id.flatMap { state.items[$0] }?.versions.dropLast().map(\.bytes) ?? []
+        return id.flatMap { state.items[$0]?.versions } ?? []
     }
 
+    func oldVersions(at path: String) -> [[UInt8]] { versions(at: path).dropLast().map(\.bytes) }
+
     func wasSaved(_ path: String, after other: String) -> Bool {
-        func saved(_ path: String) -> WallTime? {
-            let id = ids(below: Self.root).first { self.path(of: $0) == path }
-            return id.flatMap { state.items[$0]?.versions.last?.info.saved }
-        }
+        func saved(_ path: String) -> WallTime? { versions(at: path).last?.info.saved }
         guard let first = saved(other), let second = saved(path) else { return false }
         return second > first
     }

@@ -177,7 +177,7 @@ extension SyncEngine {
                     for: hold.rulePath, isFolder: status.kind == .folder)
                 guard reason == nil, status.kind != nil else { continue }
                 present.append(hold)
-                // A file that was moved over a held one doesn't sync there, so its source returns.
+                // A held path isn't uploaded. If a file was moved there, keep it at its old path too.
                 if hold.cause != .ignored, status.kind != .folder,
                     let id = scanner.missing.byIdentity[status.identity], trees[id].local == nil,
                     let last = scanner.missing.entries[id]?.last,
