@@ -397,7 +397,7 @@ let package = Package(
         program(
             "cairn-sim", at: "Simulation/cairn-sim",
             uses: [
-                "Cases", "CommandLine", "DriveShards", "HuntRunner", "JobWorkers", "JSON",
+                "Cases", "CommandLine", "DriveShards", "HuntRunner", "JSON",
                 "RaftCluster",
                 "Scenarios",
                 "Scripts",
@@ -424,14 +424,6 @@ let package = Package(
         support(
             "DriveShards", at: "Simulation/Hunts/DriveShards",
             uses: ["Drive", "DriveModel", "HuntRunner", "KeyValue", "RandomDraws", "Schema"]),
-        support(
-            "JobWorkers", at: "Simulation/Hunts/JobWorkers",
-            uses: [
-                "Cluster", "Control", "ControlModel", "Drive", "Files", "HuntRunner", "Identity",
-                "Jobs", "Journal",
-                "KeyValue", "Raft", "Replication", "Requests", "Schema", "Storage", "TextMerge",
-                "VirtualWorld", "World",
-            ]),
         support("Histories", at: "Simulation/Models/Histories", optimize: .speed),
         support("HuntRunner", at: "Simulation/Hunts/HuntRunner", optimize: .none),
         support("RandomDraws", at: "Simulation/World/RandomDraws", optimize: .speed),
@@ -451,7 +443,7 @@ let package = Package(
             "Servers", at: "Simulation/Hunts/Servers",
             uses: [
                 "Accounts", "Assembly", "Backup", "Chunking", "Chunks", "Cluster", "Control",
-                "Crypto", "Drive", "Encryption", "Files", "Identity", "Journal", "KeyValue",
+                "Crypto", "Drive", "Encryption", "Files", "Identity", "Jobs", "Journal", "KeyValue",
                 "NativeClient", "Raft", "Reconcile", "Replication", "Schema", "Storage",
                 "StorageMachines", "Supervisor", "Sync", "SyncDevices", "Telemetry", "TextMerge",
                 "VirtualWorld", "World",
@@ -582,7 +574,6 @@ let package = Package(
                 "Replication", "Requests", "Schema", "VirtualWorld", "World",
             ]),
         tests(of: "IgnoreRules", in: "Unit/Pure"),
-        tests(of: "Jobs", in: "Unit/Services", uses: ["JobWorkers"]),
         tests(of: "Scanner", in: "Unit/Workers", uses: ["Schema"]),
         tests(of: "Journal", in: "Unit/Disk", optimize: .size, uses: ["World"]),
         tests(of: "JSON", in: "Unit/Base"),

@@ -11,8 +11,6 @@ enum SimulatorSubcommand: Sendable {
     case chunks
     case tiers
     case shards
-    case jobs
-    case editing
     case stores
     case rewinds
     case devices
@@ -214,23 +212,6 @@ let program = Program<SimulatorSubcommand>(
             ],
             sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
             action: .tiers),
-        Command(
-            "jobs",
-            summary: "Run background jobs while workers fail and slots move.",
-            discussion: "Checks that each job and each schedule takes effect once.",
-            examples: [
-                Example("cairn-sim jobs --seeds 1..200", "Search for a few minutes."),
-                Example("cairn-sim jobs --seeds 17..17", "What happens in seed 17."),
-            ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
-            action: .jobs),
-        Command(
-            "editing",
-            summary: "Let editors type into one file while nodes fail.",
-            discussion: "Checks that they converge, and that no acknowledged edit is lost.",
-            examples: [Example("cairn-sim editing --seeds 1..200", "Search for a few minutes.")],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
-            action: .editing),
         Command(
             "shards",
             summary: "Run the drives' state machines alone, against a model of each drive.",

@@ -2,7 +2,6 @@ internal import Cases
 internal import CommandLine
 internal import DriveShards
 internal import HuntRunner
-internal import JobWorkers
 internal import RaftCluster
 internal import Scenarios
 internal import Scripts
@@ -27,7 +26,6 @@ do throws(TextFileError) {
         case .stores: run(.stores)
         case .chunks: run(.chunks)
         case .tiers: run(.tiers)
-        case .jobs, .editing: run(.jobs(hasEditors: job == .editing))
         case .shards:
             run(
                 .shards(

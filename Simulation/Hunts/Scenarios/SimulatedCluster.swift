@@ -60,7 +60,6 @@ final class SimulatedCluster: @unchecked Sendable {
     private let hasMoves: Bool
     private(set) var files: SimulatedStorageNodes?
     private(set) var sharing: SharingGateways?
-    private(set) var credentials: CredentialLedger?
     /// Present if the nodes manage their groups themselves.
     private(set) var memberships: MembershipChecker?
 
@@ -189,7 +188,6 @@ final class SimulatedCluster: @unchecked Sendable {
         if plan.isSelfManaged { memberships = MembershipChecker(self, plan) }
         let founding = groups.mapValues { membership(of: $0) }
         if plan.hasSharing { sharing = SharingGateways(plan, simulator) }
-        if plan.hasAccounts { credentials = CredentialLedger() }
         if plan.hasFiles { files = SimulatedStorageNodes(plan, simulator, network, record.shards) }
         for node in founders {
             node.founds = founding.filter { $0.value[node.id] != nil }
@@ -200,7 +198,6 @@ final class SimulatedCluster: @unchecked Sendable {
                 record.ended(node.id)
                 files?.ended(node.id)
                 sharing?.ended(node.id)
-                credentials?.gateways[node.id.rawValue] = nil
                 if nodes.allSatisfy({ !$0.machine.isUp }) {
                     record.coverage.note(.allDownAtOnce)
                 }
@@ -356,12 +353,6 @@ final class SimulatedCluster: @unchecked Sendable {
                         host.assumeIsolated { $0.observer = watch }
                         node.host = host
                         begin(on: node, host, slots, notifier)
-                        if let credentials, let slots {
-                            let world = process.world(on: network)
-                            credentials.gateways[node.id.rawValue] = host.assumeIsolated {
-                                AccountGateway(on: $0, process, slots: slots, world: world)
-                            }
-                        }
                         if let files, let slots, let notifier {
                             let world = process.world(on: network)
                             let gateway = host.assumeIsolated {

@@ -64,8 +64,6 @@ extension SimulatedOperator {
         simulator.schedule(after: .milliseconds(100)) { [self] in
             let commit = loss.statuses[group]?.values.map(\.commit).max() ?? .zero
             cluster.record.setBack(group, to: commit)
-            cluster.files?.record.keepVersions(of: cluster.record.shards)
-            cluster.files?.access.retireAll()
             cluster.whenSetBack()
             cluster.serve(group, from: loss.left)
             for node in loss.left { cut(node, isMended: true) }

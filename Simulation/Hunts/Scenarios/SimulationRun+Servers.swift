@@ -80,7 +80,7 @@ extension Fault {
         case .stop: servers[0].stop(for: duration)
         case .blackout: for server in cluster.servers { server.crash(for: duration) }
         default:
-            if kind == .fill { cluster.hasDiskErrors = true }
+            if kind == .fill { (cluster.hasDiskErrors, cluster.hasFullDisks) = (true, true) }
             strike(servers.map(\.machine), among: cluster.servers.map(\.machine), cluster.network)
         }
     }

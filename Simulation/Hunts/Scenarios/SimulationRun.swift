@@ -47,7 +47,6 @@ package struct SimulationRun {
     private let cluster: SimulatedCluster
     private let clients: [SimulatedClient]
     private let users: [any SimulatedCaller]
-    private let people: [SimulatedFileUser]
     private let storyUsers: [StoryUser]
     private let devices: SimulatedSyncDevices?
     private let teams: [SharingTeam]
@@ -85,19 +84,11 @@ package struct SimulationRun {
         clients =
             plan.hasDrives ? [] : callers.map { SimulatedClient($0, of: plan, cluster: cluster) }
         let workers =
-            plan.hasStories ? callers.prefix(2) : plan.hasMoves ? callers.dropLast() : callers[...]
+            plan.hasMoves ? callers.dropLast() : callers[...]
         storyUsers = StoryUser.all(of: plan, cluster)
-        people =
-            cluster.files.map { files in
-                plan.hasSync ? [] : workers.map { SimulatedFileUser($0, cluster: cluster, files) }
-            } ?? []
         devices = cluster.files.flatMap {
             plan.hasSync ? SimulatedSyncDevices(plan, cluster, $0) : nil
         }
-        let accountUsers: [any SimulatedCaller] =
-            cluster.credentials.map { ledger in
-                (1...4).map { SimulatedAccountUser($0, cluster: cluster, ledger) }
-            } ?? []
         teams =
             cluster.sharing.map { gateways in
                 plan.clients.indices.map { SharingTeam($0, of: plan, cluster, gateways) }
@@ -105,7 +96,7 @@ package struct SimulationRun {
         users =
             (plan.hasDrives && !plan.hasFiles && !plan.hasSharing
                 ? workers.map { DriveWorkload($0, of: plan, cluster: cluster) } : [])
-            + (plan.hasMoves ? [ControlGroupWorkload(plan, cluster: cluster)] : []) + accountUsers
+            + (plan.hasMoves ? [ControlGroupWorkload(plan, cluster: cluster)] : [])
             + teams
         auditor = SimulatedClient(auditing: cluster, keyCount: plan.keyCount)
     }
@@ -120,7 +111,7 @@ package struct SimulationRun {
     }
 
     private var callers: [any SimulatedCaller] {
-        clients as [any SimulatedCaller] + users + people + storyUsers
+        clients as [any SimulatedCaller] + users + storyUsers
     }
 
     private var rest: RestPhase {
@@ -150,7 +141,6 @@ package struct SimulationRun {
         // requests. Skip this if members come and go, since that still causes requests.
         let restFlaw = plan.spareCount == 0 ? digestFlaw : nil
         if !plan.hasDrives { auditor.audit() }
-        people.first?.readAll()
         simulator.run(for: plan.endAt - plan.stopAt - restDuration)
         var report = Report(plan: plan)
         report.flaw = findFlaw() ?? restFlaw ?? storageFlaw ?? cluster.files?.memoryFlaw
@@ -176,11 +166,7 @@ package struct SimulationRun {
         if let files = cluster.files {
             report.faults.merge(files.counts, uniquingKeysWith: +)
             report.faults.merge(files.storyCounts, uniquingKeysWith: +)
-            report.faults["file saved"] = files.record.versions.count
-            report.faults["access through a share"] = files.access.allowedCount
-            report.faults["access refused"] = files.access.refusedCount
         }
-        report.faults.merge(cluster.credentials?.counts ?? [:], uniquingKeysWith: +)
         for team in teams { report.faults.merge(team.counts, uniquingKeysWith: +) }
         report.faults["restart"] = cluster.restartCount
         report.faults["clean stop"] = cluster.stopCount

@@ -20,6 +20,10 @@ package enum Feature: String, CaseIterable, Sendable {
     case standby
     /// Three devices sync a folder.
     case sync
+    /// Files get texts and thumbnails from background jobs, which fail at times. Users search.
+    case jobs
+    /// Four editors type into one file.
+    case editing
     /// One user's drive is in a second region.
     case regions
     /// The disks are encrypted, and nodes get new data keys.

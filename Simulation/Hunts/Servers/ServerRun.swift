@@ -66,21 +66,24 @@ package final class ServerRun: @unchecked Sendable {
         let (office, cluster, features) = (office, cluster, office.features)
         let standby = features.contains(.standby) ? Standby(cluster) : nil
         syncHunt?.start()
-        await withDiscardingTaskGroup { tasks in
+        try await withThrowingDiscardingTaskGroup { tasks in
             for _ in 0..<3 { tasks.addTask { await office.work() } }
             for _ in 0..<2 { tasks.addTask { await office.snoop() } }
             tasks.addTask { await office.administer() }
             tasks.addTask { await office.operate() }
             if features.contains(.chores) { tasks.addTask { await office.doChores() } }
+            if features.contains(.jobs) { tasks.addTask { try await office.queueJobs() } }
+            if features.contains(.editing) { tasks.addTask { try await office.editTogether() } }
             if features.contains(.probes) { tasks.addTask { await self.availability.watch() } }
             if office.hasBackups { tasks.addTask { await office.watchBackups() } }
             tasks.addTask { await standby?.follow(in: office) }
             await cluster.sleep(healAfter)
-            office.healed = office.now
+            cluster.healed = office.now
             await cluster.sleep(stopAfter - healAfter)
             office.isStopping = true
         }
         office.note("people stop working")
+        if features.contains(.accounts) { await office.makeLastChange() }
         await office.wait { try await office.unfinishedWork() }
         await office.wait { try await office.unsettledAccount() }
         // Garbage collection gets the time to delete what it shouldn't.
@@ -88,7 +91,7 @@ package final class ServerRun: @unchecked Sendable {
         office.isAtRest = true
         await office.checkEverything()
         if let syncHunt { await office.checkSync(syncHunt) }
-        await office.wait { try await office.unsavedEdit() }
+        if features.contains(.jobs) { try await office.checkJobs() }
         await office.wait { try await office.missingReplica() }
         if features.contains(.cleanup), !office.hasBackups || office.chance(0.5) {
             try await office.cleanUp()

@@ -17,6 +17,10 @@ package final class Supervisor: Sendable {
         package var isStuck = false
         fileprivate var failingSince: Instant?
         fileprivate var logged: Instant?
+
+        package init(name: String, lastSuccess: WallTime? = nil, failureCount: Int = 0) {
+            (self.name, self.lastSuccess, self.failureCount) = (name, lastSuccess, failureCount)
+        }
     }
 
     private static let backoffMin = Duration.milliseconds(100)
@@ -75,7 +79,9 @@ package final class Supervisor: Sendable {
                 try await step()
                 let time = clock.wallTime()
                 recordsByName.withLock {
-                    $0[name] = Record(name: name, lastSuccess: time, logged: $0[name]?.logged)
+                    var record = Record(name: name, lastSuccess: time)
+                    record.logged = $0[name]?.logged
+                    $0[name] = record
                 }
                 backoff = Self.backoffMin
             } catch {

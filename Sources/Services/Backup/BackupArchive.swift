@@ -283,23 +283,33 @@ package struct BackupArchive: Sendable {
     }
 
     /// Reads blobs in order. A remote store is asked for several at once.
-    package func blobs(_ sums: [[UInt8]]) -> some Sequence<ReadBlob> {
+    package func blobs(_ sums: [[UInt8]], failsIfUnreadable: Bool = false) -> some Sequence<
+        ReadBlob
+    > {
         let count = store.threads?.countMax ?? 1
         return stride(from: 0, to: sums.count, by: count).lazy.flatMap { start in
             store.map(Array(sums[start...].prefix(count))) { sum -> ReadBlob in
-                (sum, Result { () throws(BackupError) in try blob(sum) })
+                (
+                    sum,
+                    Result { () throws(BackupError) in
+                        try blob(sum, failsIfUnreadable: failsIfUnreadable)
+                    }
+                )
             }
         }
     }
 
-    /// Reads a blob, and checks it against its hash (invariant 3).
-    package func blob(_ sum: [UInt8]) throws(BackupError) -> [UInt8] {
+    /// Reads a blob, and checks it against its hash (invariant 3). An I/O error counts as damage,
+    /// unless `failsIfUnreadable`.
+    package func blob(_ sum: [UInt8], failsIfUnreadable: Bool = false) throws(BackupError)
+        -> [UInt8]
+    {
         var found: [UInt8]?
         func isWhole(_ bytes: [UInt8]) -> Bool {
             if Backup.sum(of: bytes) == sum { found = bytes }
             return found != nil
         }
-        let isThere = try read(path(of: sum), until: isWhole)
+        let isThere = try read(path(of: sum), failsIfUnreadable: failsIfUnreadable, until: isWhole)
         // A store that gave wrong answers for a while may have had an intact blob set aside.
         if !isThere { _ = try read(path(of: sum) + Self.aside, until: isWhole) }
         if let found { return found }
@@ -322,12 +332,13 @@ package struct BackupArchive: Sendable {
     /// Reads an object, and retries once if it is damaged or unreadable, because the fault may be
     /// in the network or in memory. Returns false if the object doesn't exist.
     private func read(
-        _ path: String, until isWhole: ([UInt8]) -> Bool
+        _ path: String, failsIfUnreadable: Bool = false, until isWhole: ([UInt8]) -> Bool
     ) throws(BackupError) -> Bool {
-        for _ in 0..<2 {
+        for attempt in 0..<2 {
             do throws(FileError) { if isWhole(try store.read(path)) { break } } catch {
                 switch error.kind {
                 case .notFound: return false
+                case .inputOutput where failsIfUnreadable && attempt > 0: throw .store(error)
                 case .inputOutput, .corrupt: continue
                 default: throw .store(error)
                 }

@@ -130,13 +130,6 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
             case .initCluster, .addShard, .setShardState, .setShardMembers, .removeShard,
                 .planMoves, .splitShard, .advanceMove, .abortMove:
                 continue
-            // Skip account changes here, because `CredentialLedger` has to know of each one.
-            case .createAccount, .updateAccount, .setAccountStatus, .changeAccount, .setPassword,
-                .setSecondFactor, .revokeSessions, .createAccountToken, .revokeAccountToken,
-                .recordLogin:
-                if cluster.credentials != nil { continue }
-                return body
-            case .putSetting where cluster.credentials != nil: continue
             // Don't lower the limit on concurrent slot moves: moves would wait until the end of the
             // run.
             case .putSetting(let put) where put.name == "slot.max-concurrent-moves": continue

@@ -76,8 +76,6 @@ actor FileGateway: PlacementSubscriber {
 final class SimulatedStorageNodes: @unchecked Sendable {
     let machines: StorageMachines
     private(set) var gateways: [UInt64: FileGateway] = [:]
-    let record = UploadHistory()
-    let access = AccessHistory()
     var storyCounts: [String: Int] = [:]
     /// The trees that a story has listed at one gateway and passed to another that died. The dead
     /// gateway's task never ends, so it keeps the tree and its memory.
@@ -189,66 +187,18 @@ extension SimulatedStorageNodes: ChunkReferences {
     }
 }
 
-/// The contents that users have sent, and the versions of files that were acknowledged.
-final class UploadHistory {
-    struct Version: Hashable {
-        let drive: UInt64
-        let item: UInt64
-        let number: UInt64
-
-        init(_ file: ItemID, _ number: UInt64) {
-            drive = file.drive.rawValue
-            item = file.number
-            self.number = number
-        }
-
-        var file: ItemID { ItemID(drive: DriveID(rawValue: drive), number: item) }
-    }
-
-    struct Content {
-        let seed: UInt64
-        let byteCount: Int
-
-        var bytes: [UInt8] {
-            var generator = SeededGenerator(seed: seed, for: "content")
-            let words = (0...byteCount / 8).map { _ in generator.next().littleEndian }
-            return unsafe words.withUnsafeBytes { unsafe Array($0.prefix(byteCount)) }
-        }
-    }
-
-    /// The contents sent so far. No two of them have the same size.
-    var sent: [Content] = []
-    private(set) var acknowledged: [Version: Content] = [:]
-    /// The acknowledged versions, in the order of their acknowledgement.
-    private(set) var versions: [Version] = []
-
-    func content(ofSize byteCount: Int) -> Content? { sent.first { $0.byteCount == byteCount } }
-
-    func add(_ version: Version, _ content: Content) -> String? {
-        if let known = acknowledged[version] {
-            return known.seed == content.seed
-                ? nil : "two contents were acknowledged as version \(version)"
-        }
-        acknowledged[version] = content
-        versions.append(version)
-        return nil
-    }
-
-    /// Drops the versions that a rollback has lost, since their numbers are reused.
-    func keepVersions(of shards: ShardChecker) {
-        versions.removeAll { !shards.has($0) }
-        acknowledged = acknowledged.filter { shards.has($0.key) }
-    }
+struct SavedVersion: Hashable {
+    let file: ItemID
+    let number: UInt64
 }
 
 extension ShardChecker {
-    func has(_ version: UploadHistory.Version) -> Bool { chunks(of: version) != nil }
-
-    func chunks(of version: UploadHistory.Version) -> [Digest]? {
-        guard let model = model(of: version.drive), model.path(of: version.item) != nil else {
+    func chunks(of version: SavedVersion) -> [Digest]? {
+        let item = version.file.number
+        guard let model = model(of: version.file.drive.rawValue), model.path(of: item) != nil else {
             return nil
         }
-        return model.items[version.item]?.versions.first { $0.number == version.number }?.chunks
+        return model.items[item]?.versions.first { $0.number == version.number }?.chunks
             .map { id in Digest(bytes: .init { id[$0] }) }
     }
 }

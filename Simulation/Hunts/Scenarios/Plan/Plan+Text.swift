@@ -58,10 +58,8 @@ extension Plan {
         add("self-managed", \.isSelfManaged)
         add("automatic-shards", \.hasAutomaticShards)
         add("files", \.hasFiles)
-        add("stories", \.hasStories)
         add("parts", \.hasParts)
         add("sync", \.hasSync)
-        add("accounts", \.hasAccounts)
         add("sharing", \.hasSharing)
         add("trees", \.hasTrees)
         add("search", \.hasSearch)
@@ -169,9 +167,7 @@ extension Plan {
         case "sharing": hasSharing = try argument { Bool($0) }
         case "trees": hasTrees = try argument { Bool($0) }
         case "search": hasSearch = try argument { Bool($0) }
-        case "accounts": hasAccounts = try argument { Bool($0) }
         case "files": hasFiles = try argument { Bool($0) }
-        case "stories": hasStories = try argument { Bool($0) }
         case "parts": hasParts = try argument { Bool($0) }
         case "encrypted": isEncrypted = try argument { Bool($0) }
         case "keys": keyCount = try count(1...1000)

@@ -31,16 +31,12 @@ package struct Plan: Equatable, Sendable {
     package var isSelfManaged = false
     /// Whether shards are added and removed automatically. Requires `isSelfManaged`.
     package var hasAutomaticShards = false
-    /// Callers upload and read files, and there are storage nodes with their own faults.
+    /// `StoryUser`s work with files, and there are storage nodes with their own faults.
     package var hasFiles = false
-    /// Whether `StoryUser`s replace all but two of the people. Requires `hasFiles`.
-    package var hasStories = false
-    /// Whether most steps of stories are multipart uploads and copies. Requires `hasStories`.
+    /// Whether most steps of stories are multipart uploads and copies. Requires `hasFiles`.
     package var hasParts = false
     /// Whether three devices sync a folder, in place of other callers. Requires `hasFiles`.
     package var hasSync = false
-    /// Whether users log in and manage credentials through each node. Requires `hasMoves`.
-    package var hasAccounts = false
     /// Whether each caller is a team of users who share files. Requires `hasDrives`.
     package var hasSharing = false
     /// Whether the teams also walk and change their trees by path. Requires `hasSharing`.

@@ -29,7 +29,6 @@ package enum Scenario: String, CaseIterable, Sendable {
     case upgrades
     case files
     case traps
-    case accounts
     case sync
     case sharing
     case alone
@@ -42,7 +41,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             "Whole servers with users and an operator, under partitions, crashes and other faults."
         case .calm: "Nothing goes wrong."
         case .files:
-            "People upload, read and share files, while storage nodes fail and data moves."
+            "People upload, read and copy files, while storage nodes fail and data moves."
         case .crashes:
             "Machines lose power, also in the middle of a write or soon after a process was killed."
         case .network: "Messages are lost, doubled and late; nodes are cut off."
@@ -57,7 +56,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .members: "Members join, leave and hand over, with a share of all other troubles."
         case .quorum: "Most members of all groups are lost permanently, or for a long time."
         case .setbacks:
-            "Shards lose most members, and what only these had, while people share or save files."
+            "Shards lose most members, and what only these had, while people share files."
         case .witnesses: "One member has no data; machines lose power, and nodes are cut off."
         case .idle:
             "Callers fall silent, and then states go bad, and disks are full for a while."
@@ -74,8 +73,6 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .upgrades:
             "Nodes are upgraded to a next release one by one, with a share of all other troubles."
         case .traps: "Entries crash the state machine, and the operator skips them; machines crash."
-        case .accounts:
-            "People log in while their tokens and passwords are revoked, with all other troubles."
         case .sync: "Three devices sync a folder while their users work, with all other troubles."
         case .sharing:
             "Teams share, list, search and follow small files, mostly with all other troubles."
@@ -90,7 +87,7 @@ package enum Scenario: String, CaseIterable, Sendable {
     private var isMixed: Bool {
         self == .swarm || self == .groups || self == .members || self == .quorum
             || self == .drives || self == .moves || self == .reconcilers || self == .backups
-            || self == .upgrades || self == .files || self == .accounts || self == .sync
+            || self == .upgrades || self == .files || self == .sync
             || self == .sharing
     }
 
@@ -99,7 +96,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .crashes, .network, .members, .witnesses, .snapshots, .crowd, .leases, .swarm:
             true
         case .calm, .disks, .rot, .liars, .full, .wipes, .rollbacks, .groups, .quorum, .setbacks,
-            .idle, .drives, .moves, .reconcilers, .backups, .upgrades, .files, .traps, .accounts,
+            .idle, .drives, .moves, .reconcilers, .backups, .upgrades, .files, .traps,
             .sync, .sharing, .alone, .dates, .servers:
             false
         }
@@ -133,7 +130,6 @@ package enum Scenario: String, CaseIterable, Sendable {
         if self == .files {
             plan.hasDrives = true
             plan.hasFiles = true
-            plan.hasStories = true
             plan.hasParts = seed % 4 == 3
             plan.hasMoves = random.chance(0.5)
             plan.groupCount = plan.hasMoves ? 3 : Int.random(in: 1...2, using: &random)
@@ -174,16 +170,8 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.hasMoves = true
             plan.groupCount = Int.random(in: 2...3, using: &random)
         }
-        if self == .accounts {
-            plan.hasDrives = true
-            plan.hasMoves = true
-            plan.hasAccounts = true
-            plan.groupCount = 2
-            plan.clients = [100, 100]
-        }
         if self == .setbacks {
             plan.hasDrives = true
-            plan.hasFiles = seed % 3 == 0
             plan.groupCount = 2
             plan.nodeCount = 6
             plan.faults.append(.draw(.setBack, at: .seconds(4), nodeCount: 6, &random))
@@ -231,7 +219,6 @@ package enum Scenario: String, CaseIterable, Sendable {
             loss.amount = Int.random(in: 0...999, using: &random)
             plan.faults.append(loss)
         } else if self != .reconcilers, !plan.hasSync, !plan.hasSharing, self != .files,
-            self != .accounts,
             draws(.members)
         {
             plan.spareCount = 2

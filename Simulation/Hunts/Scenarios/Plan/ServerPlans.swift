@@ -34,7 +34,7 @@ package struct ServerPlans: Equatable, Sendable {
         plan.nodeCount = nodeCount ?? [1, 1, 1, 2, 3, 3, 3, 4, 5][Int(random.next() % 9)]
         // What users do costs little time, and has the most combinations.
         let common: Set<Feature> = [.sharing, .teams, .accounts, .holds, .rewinds]
-        let costly: Set<Feature> = [.sync, .regions, .keys]
+        let costly: Set<Feature> = [.sync, .regions, .keys, .jobs, .editing]
         plan.features = Set(
             Feature.allCases.filter {
                 $0 != .probes

@@ -71,12 +71,13 @@ final class SimulatedSyncDevices: @unchecked Sendable {
 
     private func openShards(then next: @escaping @Sendable () -> Void) {
         let homes = shards.homes
-        gateways.insist(as: owner) { gateway, caller in
+        gateways.insist(as: owner) { gateway, _ in
             for home in Set(homes.values).sorted() {
                 let slots = homes.filter { $0.value == home }.keys.sorted()
                 let open = OpenSlots(first: slots[0], slotCount: UInt32(slots.count))
-                _ = try await FileAction.openSlots(home, open)
-                    .perform(on: gateway.node, for: caller, isHasty: false)
+                _ = try await gateway.node.groups.command(
+                    group: home, encoded(DriveCommand(body: .openSlots(open))),
+                    until: gateway.node.lane.clock.now() + .seconds(3))
             }
         } then: {
             next()

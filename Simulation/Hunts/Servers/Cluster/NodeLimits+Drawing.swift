@@ -3,6 +3,7 @@ internal import Assembly
 internal import Chunks
 internal import Drive
 internal import Files
+internal import Jobs
 internal import Journal
 internal import Raft
 internal import Replication
@@ -32,6 +33,16 @@ extension NodeLimits {
         drive.sweptItemCount = random.pick(2, 500)
         drive.rewind.batchCount = random.pick(2, 1_000)
         drive.exportedRowCount = random.pick(10, 2_000)
+        (drive.jobs.leaseTime, drive.jobs.retryTime) = (3_000_000_000, 200_000_000)
+        (drive.jobs.attemptCountMax, drive.jobs.countMax) = (3, random.pick(3, 1_000))
+        (drive.jobs.backfillItemCount, drive.jobs.backfillJobCount) = (5, 2)
+        (jobs.renewalInterval, jobs.retryInterval) = (.seconds(1), .milliseconds(500))
+        (jobs.obstacleInterval, jobs.answerTime) = (.seconds(2), .seconds(2))
+        jobs.sweepInterval = .seconds(10)
+        (drive.editing.quietTime, drive.editing.unsavedTimeMax) = (500_000_000, 2_000_000_000)
+        if random.chance(0.5) {
+            (drive.editing.editCountMax, drive.editing.idleTime) = (25, 2_000_000_000)
+        }
         journal.segmentByteCount = 4 << 20
         journal.batchByteCountMax = 2 << 20
         host.flushTicks = random.pick(10, host.flushTicks)

@@ -29,6 +29,12 @@ package final class ServerCluster: @unchecked Sendable {
     package internal(set) var commandKinds: Set<String> = []
     /// Whether disks fail or fill up, so that a node may have to exit.
     package var hasDiskErrors = false
+    /// Whether a disk has been full, so that deleted data may have been dropped early.
+    package var hasFullDisks = false
+    /// Whether nodes have handlers for the jobs of files.
+    var hasJobHandlers = false
+    /// When the faults ended.
+    var healed: Instant?
     /// Whether a date has been wrong, so that the run can't tell when data expires.
     package var hasWrongClocks = false
     let limits: NodeLimits
@@ -57,7 +63,8 @@ package final class ServerCluster: @unchecked Sendable {
     var members: [SimulatedServer] { servers.filter { $0.record != nil && !$0.isRetired } }
 
     /// The node that was last elected to lead the first shard.
-    package internal(set) var leader: SimulatedServer?
+    package var leader: SimulatedServer? { leaders[StateMachineFactory.firstShard] }
+    var leaders: [UInt64: SimulatedServer] = [:]
 
     func addServer() -> SimulatedServer {
         servers.append(makeServer("n\(servers.count + 1)"))

@@ -189,7 +189,11 @@ package final class SimulatedServer: @unchecked Sendable {
             whenRemoved: { [self] in simulator.schedule(after: .zero) { [self] in retire() } },
             whenFailed: { [self] in exit(platform, "\($0)") })
         let services = try NodeServices(node, log: log)
-        try await services.begin(registry: registry)
+        let handlers = (cluster.hasJobHandlers ? SimulatedHandler.kinds : []).map {
+            SimulatedHandler(
+                kind: $0, cluster: cluster, groups: node.replicas.client, lane: platform.lane)
+        }
+        try await services.begin(with: handlers, registry: registry)
         await node.begin(servingHTTPAt: addresses[3])
         if self.platform === platform { running = Running(node: node, services: services) }
     }

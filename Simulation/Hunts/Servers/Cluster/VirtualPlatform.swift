@@ -98,10 +98,8 @@ final class VirtualPlatform: NodePlatform, NodeMonitor, LogSink, @unchecked Send
     func note(_ event: NodeEvent) {
         server.machine.simulator.note("\(server.name): \(event)")
         if case .fenced = event { server.cluster.fail(.data, "\(server.name): \(event)") }
-        guard case .core(StateMachineFactory.firstShard, .roleChanged(.leader, _, _)) = event else {
-            return
-        }
-        server.cluster.leader = server
+        guard case .core(let group, .roleChanged(.leader, _, _)) = event else { return }
+        server.cluster.leaders[group] = server
     }
 
     /// The node's log goes into the timeline.

@@ -114,6 +114,8 @@ final class KnownDrive: @unchecked Sendable {
     /// The folders `a`, `b`, `c` and `c/d`. The folder `c` moves between the first two.
     var folders: [KnownFolder] = []
     var files: [KnownFile] = []
+    /// The other users who have ever been made managers.
+    var managers: Set<String> = []
     /// A team's drive is closed while the team is deleted.
     var isOpen = Fact.yes
     /// When the administrator began to delete the team.

@@ -1,4 +1,5 @@
 internal import Assembly
+internal import Cluster
 internal import Control
 internal import Files
 internal import Identity
@@ -19,6 +20,7 @@ extension Office {
             case 1 where features.contains(.sharing): await changeLinkPolicy()
             case 2 where features.contains(.accounts):
                 await chance(0.5) ? logOut(drive.keeper) : revokeToken(of: drive.keeper)
+            case 9 where features.contains(.accounts): try? await revokePassword()
             case 3 where features.contains(.accounts): await changeQuota(of: drive)
             case 4 where drive.isTeam: await closeOrOpen(drive)
             case 4 where features.contains(.accounts): await disableOrEnable(drive)
@@ -105,6 +107,42 @@ extension Office {
         if isRevoked != nil { person.revokedTokens.append(token) }
     }
 
+    /// A new user's password is changed or reset, while somebody else logs in with it.
+    private func revokePassword() async throws {
+        let visitor = try await createAccount("visitor\(cluster.random.next() % 1_000_000)")
+        let (session, isReset) = (visitor.token ?? "", chance(0.5))
+        var ended = [try await logIn(visitor)] + (isReset ? [session] : [])
+        async let race = try? logIn(visitor)
+        await cluster.sleep(cluster.random.duration(in: .zero ... .milliseconds(3)))
+        if isReset {
+            _ = try await send(as: admin, writes: true) {
+                var change = AccountChange()
+                change.resetsPassword = true
+                return try await $0.authenticator.updateAccount(visitor.id, change, for: $1)
+            }
+        } else {
+            _ = try await send(with: session, writes: true) {
+                try await $0.authenticator.changePassword(
+                    visitor.password, to: "another horse, just as correct", revokingTokens: true,
+                    for: $1)
+            }
+        }
+        if let late = await race { ended.append(late) }
+        for token in ended { await tryRevoked(token, "a session of a revoked password") }
+        if (try? await logIn(visitor)) != nil { cluster.fail(.access, "a revoked password works") }
+        cluster.count("passwords revoked")
+    }
+
+    /// A later change would repeat the work that this one leaves to the control group's next leader.
+    func makeLastChange() async {
+        let givers = drives.flatMap(\.folders).flatMap { $0.grants.sorted { $0.key < $1.key } }
+            .filter { $1.exists == .yes && $1.giver?.isActive == .yes }.compactMap(\.value.giver)
+        guard let giver = pick(givers), let drive = drives.first(where: { $0.keeper === giver })
+        else { return }
+        await disableOrEnable(drive)
+        cluster.leaders[StateMachineFactory.control]?.kill(for: .seconds(1))
+    }
+
     private func changeQuota(of drive: KnownDrive) async {
         let quota = (1 << 30) + cluster.random.next() % 1_000
         drive.quota = nil
@@ -155,6 +193,7 @@ extension Office {
         let name = (drive.isTeam ? TeamMark.prefix : "") + drive.name
         await occupy(drive) {
             let wasHeld = drive.isHeld
+            if drive.holds[matter] == .no, chance(0.3) { await holdHalfway(drive, in: matter) }
             await flip(drive.holds[matter] ?? .no, ("holds \(name)", "releases \(name)")) {
                 (drive.holds[matter], drive.accountChanged) = ($0, now)
                 if !drive.isHeld { drive.held = [] }
@@ -167,6 +206,17 @@ extension Office {
                 guard let content = file.content else { continue }
                 drive.held.append(.init(file: file.id, number: file.version, content: content))
             }
+        }
+    }
+
+    /// Records a hold as a gateway does that dies before it has told the drive.
+    private func holdHalfway(_ drive: KnownDrive, in matter: String) async {
+        (drive.holds[matter], drive.accountChanged) = (.maybe, now)
+        let hold = ChangeHold(action: .add, name: matter, account: drive.id.owner.rawValue)
+        guard (try? await cluster.command(.changeHold(hold))) != nil else { return }
+        await wait {
+            try await row(of: drive)?.retention?.isOnHold == true
+                ? nil : "the hold doesn't reach the drive \(drive.name)"
         }
     }
 

@@ -6,7 +6,6 @@ internal import Files
 internal import Identity
 internal import Replication
 internal import Schema
-internal import TextMerge
 internal import VirtualWorld
 internal import World
 
@@ -14,7 +13,7 @@ internal import World
 extension Office {
     func doChores() async {
         let chores = [
-            hostVisitor, editText, arrangeZones, tidyNodes, reshapeShards, tidyCluster,
+            hostVisitor, arrangeZones, tidyNodes, reshapeShards, tidyCluster,
         ]
         while !isStopping, let chore = pick(chores) {
             await cluster.sleep(cluster.random.duration(in: .zero ... .seconds(3)))
@@ -102,31 +101,6 @@ extension Office {
         for _ in 0..<2 {
             _ = try await server.call { try await $0.node.requestCertificate(server.key) }
         }
-    }
-
-    /// An edit in the page's editor must reach a version, which a background job saves.
-    private func editText() async throws {
-        let name = "notes\(cluster.random.next()).md"
-        let file = try await send(as: admin, writes: true) {
-            let empty = Content(seed: 0, byteCount: 0)
-            return try await $0.files.save(empty, as: .name(name, in: .root(of: $1.drive)), for: $1)
-                .id
-        }
-        let start = try await send(as: admin) { try await $0.files.editableText(of: file, for: $1) }
-        var request = EditRequest(base: start.revision, client: 1)
-        request.edit = (1, TextEdit([.insert(ArraySlice("typed".unicodeScalars))]))
-        try await send(as: admin, writes: true) { [request] in
-            try await $0.files.submit(request, to: file, for: $1)
-        }
-        editedFiles.append(file)
-    }
-
-    func unsavedEdit() async throws -> String? {
-        for file in editedFiles {
-            let saved = try await send(as: admin) { try await $0.files.bytes(of: file, for: $1) }
-            if saved.bytes != Array("typed".utf8) { return "the edit of \(file) is in no version" }
-        }
-        return nil
     }
 
     private func reshapeShards() async throws {

@@ -26,21 +26,23 @@ extension Office {
         case (6, _): await copy(to: drive)
         case (13, _): await chance(0.5) ? moveFolder(in: drive) : uploadSlowly(to: drive)
         case (7...9, _) where features.contains(.sharing): await changeAccess(to: drive)
+        case (12, _) where features.contains(.sharing) && chance(0.3): await hideFile(in: drive)
         case (10...11, _) where features.contains(.rewinds): await markOrRewind(drive)
         default: await create(in: drive)
         }
     }
 
     /// Contents recur, so that uploads meet chunks that are being deleted.
-    private func drawContent() -> Content {
+    func drawContent() -> Content {
         let seed = chance(0.4) ? cluster.random.next() % 6 : cluster.random.next()
         return Content(
             seed: seed, byteCount: [20, 900, 3_500, 9_000][Int(seed / 2 % 4)] + Int(seed % 97))
     }
 
-    private func newName() -> String {
+    func newName() -> String {
         fileCount += 1
         return "f\(fileCount)"
+            + (features.contains(.jobs) ? fileCount % 3 == 0 ? ".png" : ".pdf" : "")
     }
 
     /// The keeper, or sometimes an editor.

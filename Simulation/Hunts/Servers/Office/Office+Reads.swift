@@ -19,6 +19,7 @@ extension Office {
             case 2: await tryToWrite(to: file.id, in: file.folder, of: drive, as: person)
             case 3 where features.contains(.holds): await audit(drive, pick(drive.held))
             case 4: await tryToList(pick(drive.folders) ?? drive.root, in: drive, as: person)
+            case 5: await tryToFind(file, in: drive, as: person)
             default: await read(file, in: drive, as: person)
             }
         }
@@ -69,6 +70,31 @@ extension Office {
             grants == grantCount
         else { return }
         cluster.fail(.access, "\(person.name) lists \(folder.id) without a right")
+    }
+
+    func search(_ text: String, as person: Person) async throws(Refusal) -> [RankedResults.Result] {
+        try await send(as: person) { services, caller in
+            var (filter, page) = (SearchFilter(), PageRequest(limit: 20))
+            var hits: [RankedResults.Result] = []
+            filter.text = text
+            repeat {
+                let found = try await services.files.searchNamesAndContent(
+                    filter, page, for: caller)
+                hits += found.results
+                page.cursor = found.cursor
+            } while page.cursor != nil
+            return hits
+        }
+    }
+
+    private func tryToFind(_ file: KnownFile, in drive: KnownDrive, as person: Person) async {
+        guard !drive.mayAdmit(person, to: file.folder) else { return }
+        let grants = grantCount
+        let hits = try? await search(chance(0.5) ? file.name : "document", as: person)
+        guard hits?.contains(where: { $0.item.id == file.id }) == true, grants == grantCount else {
+            return
+        }
+        cluster.fail(.access, "\(person.name) finds \(file.name) without a right")
     }
 
     func keepersDrive(of drive: KnownDrive) -> KnownDrive {

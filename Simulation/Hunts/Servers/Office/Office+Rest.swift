@@ -11,9 +11,10 @@ internal import World
 
 // The check of the third promise.
 extension Office {
-    /// Waits until `obstacle` finds nothing, and fails if that takes longer than two minutes.
-    func wait(for obstacle: () async throws -> String?) async {
-        let deadline = now + .seconds(120)
+    /// Waits until `obstacle` finds nothing, and fails if that takes too long.
+    func wait(within time: Duration = .seconds(120), for obstacle: () async throws -> String?) async
+    {
+        let deadline = now + time
         while true {
             let found: String?
             do { found = try await obstacle() } catch { found = "\(error)" }
@@ -104,24 +105,29 @@ extension Office {
 
     func isInRegion(_ drive: KnownDrive) -> Bool { region != nil && drive.name == "cat" }
 
+    /// Nil if the drive doesn't exist.
+    func row(of drive: KnownDrive) async throws -> DriveRow? {
+        let stat = try await send { running in
+            try await running.node.replicas.client.query(
+                drive: drive.id.rawValue, by: Actor(user: drive.id.owner.rawValue),
+                .driveStat(DriveStatQuery()),
+                until: running.node.platform.clock.now() + .seconds(5))
+        }
+        return if case .driveStat(let found) = stat { found.drive } else { nil }
+    }
+
     /// A change of an account that hasn't reached its drive.
     func unsettledAccount() async throws -> String? {
         for drive in drives {
-            let stat = try await send { running in
-                try await running.node.replicas.client.query(
-                    drive: drive.id.rawValue, by: Actor(user: drive.id.owner.rawValue),
-                    .driveStat(DriveStatQuery()),
-                    until: running.node.platform.clock.now() + .seconds(5))
-            }
-            guard case .driveStat(let found) = stat else { continue }
+            guard let row = try await row(of: drive) else { continue }
             if drive.keeper.isDeleted, !drive.isTeam {
                 return "the drive of the deleted \(drive.name) exists"
             }
-            let times = [found.drive.retention?.time, found.drive.clusterRetention?[.trashTime]]
+            let times = [row.retention?.time, row.clusterRetention?[.trashTime]]
             if times != [rewindTime, trashTime].map({ UInt64($0.nanoseconds) }) {
                 return "the drive \(drive.name) doesn't keep deleted data for the cluster's times"
             }
-            if let quota = drive.quota, found.drive.byteCountMax != quota {
+            if let quota = drive.quota, row.byteCountMax != quota {
                 return "the drive \(drive.name) lacks its new quota"
             }
         }

@@ -35,11 +35,54 @@ extension Office {
         await tryFolders(of: drive)
     }
 
+    /// Hides a new folder from a user, whatever other rights that user has. Its file stays hidden
+    /// in the trash too.
+    func hideFile(in drive: KnownDrive) async {
+        // A team's manager can't be denied anything.
+        guard
+            let person = pick(
+                people.filter { $0 !== drive.keeper && !drive.managers.contains($0.name) })
+        else { return }
+        let (name, content, parent) = (newName(), drawContent(), pick(drive.folders) ?? drive.root)
+        func perform<Value: Sendable>(_ body: @escaping Request<Value>) async throws -> Value {
+            try await send(as: drive.keeper, writes: true, body)
+        }
+        note("\(drive.keeper.name) hides \(name) from \(person.name)")
+        do {
+            let folder = try await perform {
+                try await $0.files.createFolder("hidden \(name)", in: parent.id, for: $1).id
+            }
+            _ = try await perform {
+                try await $0.files.share(folder, with: [person.name], as: .denied, for: $1)
+            }
+            let file = try await perform {
+                try await $0.files.save(content, as: .name(name, in: folder), for: $1).id
+            }
+            for isTrashed in [false, true] {
+                let item = chance(0.5) ? file : folder
+                if isTrashed { _ = try await perform { try await $0.files.trash(item, for: $1) } }
+                let read = try? await send(as: person) {
+                    try await $0.files.bytes(of: file, for: $1)
+                }
+                if read != nil { cluster.fail(.access, "\(person.name) reads the hidden \(name)") }
+            }
+            _ = try await perform { try await $0.files.delete(folder, for: $1) }
+            cluster.count("denials")
+        } catch {
+            note("\(drive.keeper.name) is refused: \(error)")
+        }
+    }
+
     private func revoke(_ recipient: String, on folder: KnownFolder, of drive: KnownDrive) async {
         guard let share = folder.grants[recipient]?.share.take() else { return }
         folder.grants[recipient]?.exists = .maybe
         note("\(drive.keeper.name) revokes \(share)")
+        let isDisabled = folder.grants[recipient]?.code != nil && chance(0.5)
         let revoked: Void? = try? await send(as: drive.keeper, writes: true) {
+            guard !isDisabled else {
+                _ = try await $0.files.updateShare(share, ShareSettings(isDisabled: true), for: $1)
+                return
+            }
             try await $0.files.revokeShare(share, for: $1)
         }
         guard revoked != nil else { return }
@@ -77,6 +120,7 @@ extension Office {
         let role: Role =
             folder === drive.root && isToUser && chance(0.3)
             ? .owner : chance(0.6) ? .editor : .viewer
+        if role == .owner { drive.managers.insert(recipient) }
         let couldWrite = folder.grants[recipient].map { $0.mayWrite && $0.exists != .no } ?? false
         let isBrief = role != .owner && chance(0.15)
         let date = cluster.world.clock.wallTime().nanosecondsSince1970

@@ -29,8 +29,8 @@ final class Office: @unchecked Sendable {
     var syncedDrive: KnownDrive?
     /// The region that holds the last person's drive.
     var region: UInt32?
-    /// The administrator's files with an acknowledged edit.
-    var editedFiles: [ItemID] = []
+    /// The subjects of the acknowledged jobs in the administrator's drive.
+    var jobs: [UInt64] = []
     var group: GroupID?
     var allowsLinks = Fact.yes
     /// Counts the requests that may have granted a right.
@@ -41,8 +41,6 @@ final class Office: @unchecked Sendable {
     var isAtRest = false
     /// The longest pause between two actions of a user.
     let pause: Duration
-    /// When the faults ended.
-    var healed: Instant?
     let trashTime: Duration
     let rewindTime: Duration
     /// Whether a deleted team can be restored for only a few seconds.
@@ -55,6 +53,7 @@ final class Office: @unchecked Sendable {
     init(_ cluster: ServerCluster, _ features: Set<Feature>) {
         self.cluster = cluster
         self.features = features
+        cluster.hasJobHandlers = features.contains(.jobs)
         let isShort = features.contains(.cleanup) || cluster.random.chance(0.5)
         pause = .milliseconds(cluster.random.pick(150, 400, 1_000))
         doTeamsExpire = cluster.random.chance(0.3)
@@ -97,7 +96,7 @@ final class Office: @unchecked Sendable {
                 }
                 (mayHaveHappened, reason) = (true, "\(server?.name ?? "") says \(error)")
             }
-            if let healed, now - max(healed, began) > Self.patience {
+            if let healed = cluster.healed, now - max(healed, began) > Self.patience {
                 cluster.fail(.rest, "a request keeps failing without faults: \(reason)")
             }
             await cluster.sleep(

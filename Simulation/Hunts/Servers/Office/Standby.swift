@@ -1,6 +1,8 @@
 internal import Assembly
 internal import Backup
+internal import Chunks
 internal import Schema
+internal import Storage
 internal import Supervisor
 internal import VirtualWorld
 internal import World
@@ -49,10 +51,22 @@ final class Standby: @unchecked Sendable {
         }
     }
 
+    /// However the last process has ended, a promotion must find all chunks of its backup.
+    private func checkCopy(on platform: VirtualPlatform) throws {
+        guard let manifest = try BackupMirror(copy).committed() else { return }
+        let disk = try server.chunkDisk(in: platform.world.files)
+        let store = try ChunkStore(
+            files: disk.files, index: disk.openIndex(), cluster.limits.storageNode.chunks)
+        let needed = try copy.chunks(of: manifest).subtracting(copy.absentChunks(of: manifest))
+        guard let chunk = needed.filter({ !store.inventory.contains($0) }).min() else { return }
+        cluster.fail(.data, "the standby has a backup without its chunk \(chunk)")
+    }
+
     private func runFollower(
         _ body: @escaping @concurrent @Sendable (StandbyFollower, any Lane) async throws -> Void
     ) async throws {
         try await server.runCommand { [self] platform in
+            try checkCopy(on: platform)
             let follower = try StandbyFollower(
                 status, copy: copy, disk: server.chunkDisk(in: platform.world.files),
                 clock: platform.clock,

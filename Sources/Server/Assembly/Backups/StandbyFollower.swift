@@ -100,7 +100,8 @@ package final class StandbyFollower {
             batch = []
         }
         defer { status.pendingCount = 0 }
-        for (count, blob) in archive.blobs(sums).enumerated() {
+        // An I/O error may pass, and the previous backup is complete.
+        for (count, blob) in archive.blobs(sums, failsIfUnreadable: true).enumerated() {
             if case .failure(.damaged) = blob.bytes { continue }
             batch.append(ChunkBuffer(Digest(array: blob.sum), copying: try blob.bytes.get()))
             if batch.count >= Self.batchCount { try write() }

@@ -60,6 +60,9 @@ final class ServerMonitor: NodeMonitor {
             }
             look.encryption = await NodeServer.encryptionReport(of: folder, storage)
             let failures = await storage.maintenance.failures
+            look.loops += failures.steps.map {
+                .init(name: $0.name, lastSuccess: $0.lastSuccess, failureCount: $0.failureCount)
+            }
             look.maintenanceProblems = failures.problems(at: SystemClock.shared.now())
             if look.encryption?.isConverting == true,
                 let missing = await storage.disk.missingVolumes.first

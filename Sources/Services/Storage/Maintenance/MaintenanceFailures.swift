@@ -42,6 +42,7 @@ package struct MaintenanceFailures: Sendable {
     private static let logInterval = Duration.seconds(60)
 
     private var streaks: [Step: Streak] = [:]
+    private var successes: [Step: WallTime] = [:]
     package private(set) var count: UInt64 = 0
 
     package init() {}
@@ -57,7 +58,17 @@ package struct MaintenanceFailures: Sendable {
         return isLogged
     }
 
-    package mutating func recordSuccess(of step: Step) { streaks[step]?.count = 0 }
+    package mutating func recordSuccess(of step: Step, at date: WallTime) {
+        streaks[step]?.count = 0
+        successes[step] = date
+    }
+
+    /// Each step that has run, with its failures since its last success.
+    package var steps: [(name: String, failureCount: Int, lastSuccess: WallTime?)] {
+        Step.allCases.filter { streaks[$0] != nil || successes[$0] != nil }.map {
+            ($0.rawValue, streaks[$0]?.count ?? 0, successes[$0])
+        }
+    }
 
     /// The reason of the step's latest failure, if that is no older than `time`.
     func reason(of step: Step, since time: Instant) -> String? {
@@ -91,7 +102,7 @@ extension StorageMaintenance {
     ) async -> Value? {
         do {
             let value = try await body()
-            failures.recordSuccess(of: step)
+            failures.recordSuccess(of: step, at: client.lane.clock.wallTime())
             return value
         } catch {
             record(error, of: step)

@@ -14,7 +14,9 @@ import World
         #expect(logged == [true, false, true])
         #expect(failures.problems(at: start + .seconds(60)).first?.contains("disk error") == true)
         #expect(failures.problems(at: start + .seconds(3_600)) == [])
-        failures.recordSuccess(of: .purging)
+        #expect(failures.steps.map(\.failureCount) == [3])
+        failures.recordSuccess(of: .purging, at: WallTime(nanosecondsSince1970: 7))
+        #expect(failures.steps.map(\.lastSuccess) == [WallTime(nanosecondsSince1970: 7)])
         #expect(failures.problems(at: start + .seconds(60)) == [])
     }
 

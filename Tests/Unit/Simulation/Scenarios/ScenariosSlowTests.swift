@@ -17,12 +17,17 @@ import Testing
         #expect(report.digest != SimulationRun.report(of: plan).digest)
     }
 
-    @Test func `revoked credentials are refused by all gateways, in every run alike`() {
-        let plan = Scenario.accounts.plan(seed: 4).brief
+    @Test(arguments: [
+        ("accounts", "passwords revoked"), ("jobs", "documents found"),
+        ("editing", "concurrent edits"),
+    ])
+    func `a feature of whole servers does its work despite crashes`(feature: String, action: String)
+        throws
+    {
+        let plan = try Plan("features \(feature)\nat 3s crash leader for 2s\nat 9s blackout for 1s")
         let report = SimulationRun.report(of: plan)
-        #expect(report.flaw == nil, "\(plan.text)")
-        #expect(report.faults["login"] != nil && report.faults["revoked token refused"] != nil)
-        #expect(report.digest == SimulationRun.report(of: plan).digest)
+        #expect(report.flaw == nil)
+        #expect(report.actions[action] != nil)
     }
 
     @Test func `only the majority of partitioned servers serves, in every run alike`() throws {

@@ -110,7 +110,7 @@ extension FileStory {
 
     /// Checks, at the moment of a version's acknowledgement, that its chunks have two replicas.
     func checkReplicas(of id: ItemID, version: UInt64) throws {
-        let key = UploadHistory.Version(id, version)
+        let key = SavedVersion(file: id, number: version)
         guard acknowledged.insert(key).inserted else { return }
         for chunk in user.shards.chunks(of: key) ?? [] {
             try check(

@@ -69,7 +69,7 @@ final class FileStory: @unchecked Sendable {
     var hasRetried = false
     /// The code of an upload-only link to the folder of side 0, once there is one.
     var linkCode = ""
-    var acknowledged: Set<UploadHistory.Version> = []
+    var acknowledged: Set<SavedVersion> = []
     private var sharedSides: Set<Int> = []
     /// Each drive's time when its folder was created.
     private var startTimes: [Int: UInt64] = [:]

@@ -73,7 +73,7 @@ final class StoryUser: SimulatedCaller, @unchecked Sendable {
     }
 
     static func all(of plan: Plan, _ cluster: SimulatedCluster) -> [StoryUser] {
-        guard plan.hasStories, let storage = cluster.files else { return [] }
+        guard !plan.hasSync, let storage = cluster.files else { return [] }
         return (0..<count).map { StoryUser($0, of: plan, cluster, storage) }
     }
 

@@ -136,7 +136,7 @@ extension CommitClient {
 
     func drawBytes(count range: ClosedRange<Int>) -> [UInt8] {
         let count = Int.random(in: range, using: &random)
-        return UploadHistory.Content(seed: random.next(), byteCount: count).bytes
+        return VirtualRandom(SeededGenerator(seed: random.next())).bytes(count: count)
     }
 
     private func addBytes(to change: inout DrawnChange, _ isHostile: Bool) {

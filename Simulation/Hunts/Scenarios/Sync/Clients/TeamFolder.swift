@@ -87,7 +87,7 @@ final class TeamFolder: @unchecked Sendable {
     }
 
     private func saveSecret(of account: UInt64, then next: @escaping () -> Void) {
-        let bytes = UploadHistory.Content(seed: account, byteCount: 400).bytes
+        let bytes = VirtualRandom(SeededGenerator(seed: account)).bytes(count: 400)
         _ = hash(remembering: bytes)
         gateways.insist(as: account, key: "secret") { gateway, caller in
             try await gateway.files.upload(

@@ -14,17 +14,17 @@ internal import World
 struct SimulatedHandler: JobHandler {
     struct Failure: Error {}
 
-    /// The payload of a job that always fails.
-    static let poison: [UInt8] = [1]
     /// The payload of a job that takes half a minute.
     static let slow: [UInt8] = [2]
 
+    static let kinds: [JobKind] = [.thumbnail, .text, .maintenance]
+
     let kind: JobKind
-    let cluster: JobCluster
+    let cluster: ServerCluster
     let groups: LocalClient
     let lane: any Lane
 
-    static func text(ofSize byteCount: UInt64) -> String { "document size\(byteCount)" }
+    static func text(ofSize byteCount: some BinaryInteger) -> String { "document size\(byteCount)" }
 
     func isEnabled(by settings: SettingsAnswer) -> Bool {
         kind != .maintenance && settings[.thumbnailsInAdvance].flag == true
@@ -37,13 +37,13 @@ struct SimulatedHandler: JobHandler {
         await lane.sleep(
             cluster.random.duration(in: .zero...(.milliseconds(isFaulty(0.1) ? 5_000 : 200))))
         if job.payload == Self.slow { await lane.sleep(.seconds(30)) }
-        if job.payload == Self.poison || isFaulty(0.2) { throw Failure() }
+        if isFaulty(0.2) { throw Failure() }
         if isFaulty(0.1) { throw JobPaused("a service is down") }
         return result
     }
 
     private func isFaulty(_ probability: Double) -> Bool {
-        cluster.hasFaults && cluster.random.chance(probability)
+        cluster.healed == nil && cluster.random.chance(probability)
     }
 
     private func result(of job: Job) async throws -> JobResult {

@@ -3,7 +3,9 @@ internal import Identity
 internal import TextMerge
 
 /// The characters that must be in the final text, and those that must not. Each is typed only once.
-final class EditLedger {
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+final class EditLedger: @unchecked Sendable {
     private(set) var inserted: Set<Unicode.Scalar> = []
     private(set) var deleted: Set<Unicode.Scalar> = []
     /// Also has the characters whose deletion was never acknowledged.
@@ -35,26 +37,19 @@ final class SimulatedEditor: @unchecked Sendable {
     private(set) var text: TextEdit.Text = []
     private let client: UInt64
     private let file: ItemID
-    private let caller: Caller
-    private let cluster: JobCluster
+    private let office: Office
     private let ledger: EditLedger
     private var confirmed: TextEdit.Text = []
     private var revision: RevisionID?
     private var sent: TextEdit?
     private var queued = TextEdit()
     private var counter: UInt64 = 0
-    private var node = 0
+    private var server: SimulatedServer?
     private var connectionCount = 0
+    private var cluster: ServerCluster { office.cluster }
 
-    init(
-        _ client: UInt64, of file: ItemID, _ caller: Caller, _ cluster: JobCluster,
-        _ ledger: EditLedger
-    ) {
-        self.client = client
-        self.file = file
-        self.caller = caller
-        self.cluster = cluster
-        self.ledger = ledger
+    init(_ client: UInt64, of file: ItemID, in office: Office, _ ledger: EditLedger) {
+        (self.client, self.file, self.office, self.ledger) = (client, file, office, ledger)
     }
 
     func type(using random: inout some RandomNumberGenerator) {
@@ -78,30 +73,30 @@ final class SimulatedEditor: @unchecked Sendable {
         var request = EditRequest(base: revision, client: client)
         request.edit = sent.map { (counter, $0) }
         let (before, after) = (confirmed, apply(sent ?? TextEdit(), to: confirmed))
-        cluster.run(at: node) { [self, request] in
-            do { try await $0.files.submit(request, to: file, for: caller) } catch {
+        office.start(at: server) { [self, request] files, caller in
+            do { try await files.submit(request, to: file, for: caller) } catch {
                 return note(error)
             }
             ledger.acknowledge(from: before, to: after)
         }
     }
 
-    func connect(to node: Int) {
-        self.node = node
+    func connect() {
+        server = office.pickServer()
         connectionCount += 1
-        cluster.run(at: node) { [self, connection = connectionCount] in
-            do { try await follow($0.files, connection) } catch {
+        office.start(at: server) { [self, connection = connectionCount] files, caller in
+            do { try await follow(files, caller, connection) } catch {
                 note(error)
                 guard ServiceError(error)?.code == "revision_gone", connection == connectionCount
                 else { return }
                 // The user is offered the unsent text as a file.
                 (revision, sent, queued) = (nil, nil, TextEdit())
-                connect(to: node)
+                connect()
             }
         }
     }
 
-    private func follow(_ files: Files, _ connection: Int) async throws {
+    private func follow(_ files: Files, _ caller: Caller, _ connection: Int) async throws {
         if revision == nil {
             let start = try await files.editableText(of: file, for: caller)
             guard connection == connectionCount else { return }
@@ -110,7 +105,7 @@ final class SimulatedEditor: @unchecked Sendable {
         }
         guard let revision else { return }
         var watcher = try await files.watchEdits(
-            of: file, after: revision, client: client, for: caller, renewal: { [caller] in caller })
+            of: file, after: revision, client: client, for: caller, renewal: { caller })
         send()
         while case let update = try await watcher.next(), connection == connectionCount {
             for edit in update.edits { receive(edit) }
@@ -122,8 +117,10 @@ final class SimulatedEditor: @unchecked Sendable {
         let before = confirmed
         (confirmed, revision) = (apply(edit.steps, to: before), edit.revision)
         if edit.counter == counter, let own = sent.take() {
-            if own != edit.steps { cluster.flaw = "the shard has transformed an edit differently" }
-            cluster.counts["acknowledged edit", default: 0] += 1
+            if own != edit.steps {
+                cluster.fail(.data, "the shard has transformed an edit differently")
+            }
+            cluster.count("edits")
             return ledger.acknowledge(from: before, to: confirmed)
         }
         var remote = edit.steps
@@ -131,7 +128,7 @@ final class SimulatedEditor: @unchecked Sendable {
             defer { remote = remote.transformed(past: local, isFirst: true) }
             return local.transformed(past: remote, isFirst: false)
         }
-        if sent != nil { cluster.counts["concurrent edit", default: 0] += 1 }
+        if sent != nil { cluster.count("concurrent edits") }
         sent = sent.map(transform)
         queued = transform(queued)
         text = apply(remote, to: text)
@@ -139,15 +136,14 @@ final class SimulatedEditor: @unchecked Sendable {
 
     private func apply(_ edit: TextEdit, to text: TextEdit.Text) -> TextEdit.Text {
         if let result = edit.applied(to: text) { return result }
-        cluster.flaw = "an edit doesn't fit the text of editor \(client)"
+        cluster.fail(.data, "an edit doesn't fit the text of editor \(client)")
         return text
     }
 
     private func note(_ error: any Error) {
         let code = ServiceError(error)?.code ?? "failure"
-        cluster.counts[code, default: 0] += 1
         if ["edit_invalid", "internal"].contains(code) {
-            cluster.flaw = "editor \(client): \(error)"
+            cluster.fail(.data, "editor \(client): \(error)")
         }
     }
 }
