@@ -119,7 +119,7 @@ let package = Package(
                 "Accounts", "Admin", "Archives", "Assembly", "Backup", "Coding", "CommandLine",
                 "Commands", "Encryption", "Gateway", "HTTP", "Identity", "JSON", "Mount",
                 "NativeClient", "Node", "OfficeText", "Platform", "Replication", "Schema",
-                "Storage", "SyncClient", "Telemetry", "World",
+                "Storage", "Supervisor", "SyncClient", "Telemetry", "World",
             ]),
         .target(name: "AllocatorOptions", path: "Sources/Program/AllocatorOptions"),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
@@ -397,11 +397,8 @@ let package = Package(
         program(
             "cairn-sim", at: "Simulation/cairn-sim",
             uses: [
-                "Cases", "CommandLine", "DriveShards", "HuntRunner", "JSON",
-                "RaftCluster",
-                "Scenarios",
-                "Scripts",
-                "StorageMachines", "SyncDevices", "Timeline",
+                "Cases", "CommandLine", "DriveShards", "HuntRunner", "JSON", "RaftCluster",
+                "Scenarios", "Scripts", "StorageMachines", "SyncDevices", "Timeline",
             ], linking: [staticRuntime, staticFoundation]),
         support(
             "Cases", at: "Simulation/Hunts/Cases", optimize: .none,
@@ -433,20 +430,18 @@ let package = Package(
         support(
             "Scenarios", at: "Simulation/Hunts/Scenarios",
             uses: [
-                "Accounts", "Backup", "Chunking", "Cluster", "Control", "ControlModel", "Crypto",
-                "Drive", "DriveModel", "Files", "Histories", "Identity", "Journal", "JSON",
-                "KeyValue", "Raft", "RandomDraws", "Reconcile", "Replication", "Requests", "Schema",
-                "Scripts", "Servers", "Storage", "StorageMachines", "Sync", "SyncDevices",
-                "TextIndex", "VirtualWorld", "World",
+                "Backup", "Cluster", "Control", "ControlModel", "Crypto", "Drive", "DriveModel",
+                "Histories", "Journal", "JSON", "KeyValue", "Raft", "RandomDraws", "Replication",
+                "Requests", "Schema", "Scripts", "Servers", "VirtualWorld", "World",
             ], excluding: ["Regressions"]),
         support(
-            "Servers", at: "Simulation/Hunts/Servers",
+            "Servers", at: "Simulation/Hunts/Servers", optimize: .none,
             uses: [
                 "Accounts", "Assembly", "Backup", "Chunking", "Chunks", "Cluster", "Control",
-                "Crypto", "Drive", "Encryption", "Files", "Identity", "Jobs", "Journal", "KeyValue",
-                "NativeClient", "Raft", "Reconcile", "Replication", "Schema", "Storage",
-                "StorageMachines", "Supervisor", "Sync", "SyncDevices", "Telemetry", "TextMerge",
-                "VirtualWorld", "World",
+                "Crypto", "Drive", "DriveModel", "Encryption", "Files", "Identity", "Jobs",
+                "Journal", "KeyValue", "NativeClient", "Raft", "RandomDraws", "Reconcile",
+                "Replication", "Schema", "Storage", "StorageMachines", "Supervisor", "Sync",
+                "SyncDevices", "Telemetry", "TextIndex", "TextMerge", "VirtualWorld", "World",
             ]),
         support("Scripts", at: "Simulation/Hunts/Scripts", optimize: .none),
         support(

@@ -1,27 +1,17 @@
-internal import JSON
 internal import CommandLine
+internal import DriveShards
+internal import HuntRunner
+internal import JSON
 internal import RaftCluster
 internal import Scenarios
+internal import StorageMachines
+internal import SyncDevices
 
 /// The commands of `cairn-sim`. `main.swift` runs them.
 enum SimulatorSubcommand: Sendable {
-    case cases
-    case histories
-    case raft
-    case chunks
-    case tiers
-    case shards
-    case stores
-    case rewinds
-    case devices
-    case explore
-    case run
-    case scenarios
-    case hunts
-    case replay
-    case shrink
-    case digest
-    case speed
+    case cases, histories, explore
+    case run, scenarios, hunts, replay, shrink
+    case hunt(@Sendable (Settings) -> Hunt)
 }
 
 enum SimulatorFlags {
@@ -52,7 +42,7 @@ enum SimulatorFlags {
         help: "Run each seed's plan in half the time.", reach: .flag)
     static let digests = Key(
         "digests", Kind<Bool>.boolean, default: false,
-        help: "Print each run's hash, as `digest` does.", reach: .flag)
+        help: "Print a hash of all that happens in each run.", reach: .flag)
     static let html = Key(
         "html", Kind<Bool>.boolean, default: false,
         help: "Print a web page with a lane for each machine and caller.", reach: .flag)
@@ -74,15 +64,6 @@ enum SimulatorFlags {
     static let logsCalls = Key(
         "calls", Kind<Bool>.boolean, default: false,
         help: "Show every call of the sync engines.", reach: .flag)
-    static let usesLocks = Key(
-        "locks", Kind<Bool>.boolean, default: false,
-        help: "Let the users lock items, as WebDAV clients do.", reach: .flag)
-    static let usesHolds = Key(
-        "holds", Kind<Bool>.boolean, default: false,
-        help: "Let the drives retain deleted data, and put them on legal hold.", reach: .flag)
-    static let usesParts = Key(
-        "parts", Kind<Bool>.boolean, default: false,
-        help: "Let the users upload in parts and copy content, as S3 clients do.", reach: .flag)
     static let members = Key(
         optional: "members", .integer(1...9), help: "Members of each cluster; 3, 5 and 7 in turn.",
         reach: .flag)
@@ -99,6 +80,11 @@ enum SimulatorFlags {
     static let states = Key(
         "states", .integer(1...1_000_000_000), default: 100_000_000,
         help: "Distinct states after which the search stops.", reach: .flag)
+
+    static let plans = HelpSection("Plans", [scenario, faults, nodes, isBrief, files])
+    static let search = HelpSection("Search", [seeds, minutes, keepsGoing, digests, json])
+    static let bounds = HelpSection(
+        "Bounds", [start, campaigns, silences, crashes, proposals, copies, packets, states])
 
     private static func bound(_ name: String, _ standard: Int, _ help: String) -> Key<Int> {
         Key(name, .integer(0...100), default: standard, help: help, reach: .flag)
@@ -156,132 +142,26 @@ extension Kind<ClosedRange<UInt64>> {
     }
 }
 
+private func hunt(
+    _ name: String, _ summary: String, _ flags: any AnyKey...,
+    make: @escaping @Sendable (Settings) -> Hunt
+) -> Command<SimulatorSubcommand> {
+    Command(
+        name, summary: summary,
+        discussion: "Exit codes: 0 all checks held, 1 some failed, 64 wrong usage.",
+        examples: [
+            Example("cairn-sim \(name) --seeds 1..1000", "Search for a few minutes."),
+            Example("cairn-sim \(name) --seeds 17", "What happens in seed 17."),
+        ],
+        sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length] + flags)],
+        action: .hunt(make))
+}
+
 let program = Program<SimulatorSubcommand>(
     "cairn-sim",
-    summary: "Simulates Cairn's components, and checks recorded histories.",
+    summary: "Simulates Cairn under partitions, crashes and other faults.",
     variablePrefix: nil,
     commands: [
-        Command(
-            "cases",
-            summary: "Run scripts of commands with their expected outputs.",
-            discussion: "Prints a line for each case that differs, with the expected and "
-                + "actual output. Exit codes: 0 all passed, 1 some failed, 64 wrong usage.",
-            examples: [Example("cairn-sim cases Tests/Unit/Scripts", "All scripts of a folder.")],
-            arguments: [SimulatorFlags.paths],
-            sections: [HelpSection("Expectations", [SimulatorFlags.rewrites])],
-            action: .cases),
-        Command(
-            "histories",
-            summary: "Check recorded histories for linearizability.",
-            discussion: "A file's name says what is expected: NAME.ok.EXT or NAME.bad.EXT. "
-                + "Prints a line for each file whose verdict differs. Exit codes: 0 all agreed, "
-                + "1 some differed, 64 wrong usage.",
-            examples: [Example("cairn-sim histories chaos-run", "All histories of a folder.")],
-            arguments: [SimulatorFlags.paths],
-            action: .histories),
-        Command(
-            "raft",
-            summary: "Run clusters of Raft cores under faults, one for each seed.",
-            discussion: "Prints each broken rule, and how often the states that "
-                + "matter were reached. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
-            examples: [Example("cairn-sim raft --seeds 1..10000", "Search for a few minutes.")],
-            sections: [
-                HelpSection(
-                    "Runs", [SimulatorFlags.seeds, SimulatorFlags.length, SimulatorFlags.members])
-            ],
-            action: .raft),
-        Command(
-            "chunks",
-            summary: "Run storage nodes under faults, with files that share chunks.",
-            discussion: "Tests chunk repair and garbage collection in their hardest "
-                + "cases. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
-            examples: [
-                Example("cairn-sim chunks --seeds 1..1000", "Search for a few minutes."),
-                Example("cairn-sim chunks --seeds 17..17", "What happens in seed 17."),
-            ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
-            action: .chunks),
-        Command(
-            "tiers",
-            summary: "Run storage nodes with erasure coding, several disks and a cold store.",
-            discussion: "Aims faults at the steps that move chunks between tiers. "
-                + "Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
-            examples: [
-                Example("cairn-sim tiers --seeds 1..300", "Search for a few minutes."),
-                Example("cairn-sim tiers --seeds 17..17", "What happens in seed 17."),
-            ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
-            action: .tiers),
-        Command(
-            "shards",
-            summary: "Run the drives' state machines alone, against a model of each drive.",
-            discussion: "Each seed draws limits, users' commands, sweeps, slot moves and failures "
-                + "of the store. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
-            examples: [
-                Example("cairn-sim shards --seeds 1..1000", "Search for a few minutes."),
-                Example("cairn-sim shards --seeds 17..17", "What happens in seed 17."),
-            ],
-            sections: [
-                HelpSection(
-                    "Runs",
-                    [
-                        SimulatorFlags.seeds, SimulatorFlags.length, SimulatorFlags.usesLocks,
-                        SimulatorFlags.usesHolds,
-                        SimulatorFlags.usesParts,
-                    ])
-            ],
-            action: .shards),
-        Command(
-            "stores",
-            summary: "Run one chunk store and one storage node under disk faults.",
-            discussion: "Crashes them thousands of times a second, and checks each promise "
-                + "against a model. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
-            examples: [
-                Example("cairn-sim stores --seeds 1..10000", "Search for a few minutes."),
-                Example("cairn-sim stores --seeds 17..17", "What leads to the failure of seed 17."),
-            ],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
-            action: .stores),
-        Command(
-            "rewinds",
-            summary: "Rearrange a drive, and rewind its folders.",
-            discussion: "Checks that a rewound folder equals the past of a model.",
-            examples: [Example("cairn-sim rewinds --seeds 17..17", "What happens in seed 17.")],
-            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.length])],
-            action: .rewinds),
-        Command(
-            "devices",
-            summary: "Run three devices that sync a folder through a model of the server.",
-            discussion: "Each seed draws users' actions and faults. A single seed prints "
-                + "its history. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
-            examples: [
-                Example("cairn-sim devices --seeds 1..10000", "Search for a few minutes."),
-                Example("cairn-sim devices --seeds 17..17 --calls", "What happens in seed 17."),
-            ],
-            sections: [
-                HelpSection(
-                    "Runs", [SimulatorFlags.seeds, SimulatorFlags.length, SimulatorFlags.logsCalls])
-            ],
-            action: .devices),
-        Command(
-            "explore",
-            summary: "Explore every state of three Raft cores, within bounds.",
-            discussion: "Prints the number of distinct states, or the steps that break a rule. "
-                + "Exit codes: 0 all held, 1 a rule was broken, 64 wrong usage.",
-            examples: [
-                Example("cairn-sim explore --campaigns 1 --crashes 1", "Takes a minute."),
-                Example("cairn-sim explore --start conflict", "Two rival logs."),
-            ],
-            sections: [
-                HelpSection(
-                    "Bounds",
-                    [
-                        SimulatorFlags.start, SimulatorFlags.campaigns, SimulatorFlags.silences,
-                        SimulatorFlags.crashes, SimulatorFlags.proposals, SimulatorFlags.copies,
-                        SimulatorFlags.packets, SimulatorFlags.states,
-                    ])
-            ],
-            action: .explore),
         Command(
             "run",
             summary: "Run simulated clusters under partitions, crashes and other faults.",
@@ -297,16 +177,7 @@ let program = Program<SimulatorSubcommand>(
                     "cairn-sim run --seeds 1..1000000 --scenario disks --minutes 30",
                     "Half an hour of bad disks."),
             ],
-            sections: [
-                HelpSection(
-                    "Runs",
-                    [
-                        SimulatorFlags.seeds, SimulatorFlags.scenario, SimulatorFlags.faults,
-                        SimulatorFlags.nodes, SimulatorFlags.minutes,
-                        SimulatorFlags.keepsGoing, SimulatorFlags.isBrief, SimulatorFlags.digests,
-                        SimulatorFlags.files, SimulatorFlags.json,
-                    ])
-            ],
+            sections: [SimulatorFlags.plans, SimulatorFlags.search],
             action: .run),
         Command(
             "scenarios",
@@ -328,15 +199,7 @@ let program = Program<SimulatorSubcommand>(
                 Example("cairn-sim replay 17 --html > 17.html", "The same timeline as a chart."),
             ],
             arguments: [SimulatorFlags.subject],
-            sections: [
-                HelpSection("Output", [SimulatorFlags.html]),
-                HelpSection(
-                    "Runs",
-                    [
-                        SimulatorFlags.scenario, SimulatorFlags.faults, SimulatorFlags.nodes,
-                        SimulatorFlags.isBrief, SimulatorFlags.files,
-                    ]),
-            ],
+            sections: [SimulatorFlags.plans, HelpSection("Output", [SimulatorFlags.html])],
             action: .replay),
         Command(
             "shrink",
@@ -348,36 +211,49 @@ let program = Program<SimulatorSubcommand>(
                 Example("cairn-sim shrink 17 > found.scenario", "Shrink seed 17.")
             ],
             arguments: [SimulatorFlags.subject],
-            sections: [
-                HelpSection(
-                    "Runs",
-                    [
-                        SimulatorFlags.scenario, SimulatorFlags.faults, SimulatorFlags.nodes,
-                        SimulatorFlags.isBrief, SimulatorFlags.minutes,
-                        SimulatorFlags.files,
-                    ])
-            ],
+            sections: [SimulatorFlags.plans, HelpSection("Search", [SimulatorFlags.minutes])],
             action: .shrink),
+        hunt("raft", "Run clusters of Raft cores.", SimulatorFlags.members) {
+            .raft(memberCount: $0[SimulatorFlags.members])
+        },
+        hunt("stores", "Run one chunk store and one storage node under disk faults.") { _ in .stores
+        },
+        hunt("chunks", "Run storage nodes with repair and garbage collection.") { _ in .chunks },
+        hunt("tiers", "Run storage nodes with erasure coding, several disks and a cold store.") {
+            _ in .tiers
+        },
+        hunt("shards", "Run the drives' state machines against a model.") { _ in .shards },
+        hunt("rewinds", "Rearrange a drive, and rewind its folders.") { _ in .rewinds },
+        hunt("devices", "Run three devices that sync a folder.", SimulatorFlags.logsCalls) {
+            .devices(logsCalls: $0[SimulatorFlags.logsCalls])
+        },
         Command(
-            "digest",
-            summary: "Print a hash of all that happens in a run.",
-            discussion: "It is the same each time, on any machine.",
-            examples: [Example("cairn-sim digest 17", "The hash of seed 17.")],
-            arguments: [SimulatorFlags.subject],
-            sections: [
-                HelpSection(
-                    "Runs",
-                    [
-                        SimulatorFlags.scenario, SimulatorFlags.faults, SimulatorFlags.nodes,
-                        SimulatorFlags.isBrief, SimulatorFlags.files,
-                    ])
+            "explore",
+            summary: "Explore every state of three Raft cores, within bounds.",
+            discussion: "Prints the number of distinct states, or the steps that break a rule. "
+                + "Exit codes: 0 all held, 1 a rule was broken, 64 wrong usage.",
+            examples: [
+                Example("cairn-sim explore --campaigns 1 --crashes 1", "Takes a minute."),
+                Example("cairn-sim explore --start conflict", "Two rival logs."),
             ],
-            action: .digest),
+            sections: [SimulatorFlags.bounds],
+            action: .explore),
         Command(
-            "speed",
-            summary: "Measure how fast runs are on this machine.",
-            discussion: "Prints the events per second of a busy cluster, and the simulated hours "
-                + "of an idle one. Takes a minute.",
-            examples: [Example("cairn-sim speed", "Both measurements.")],
-            action: .speed),
+            "cases",
+            summary: "Run scripts of commands with their expected outputs.",
+            discussion: "Prints a line for each case that differs, with the expected and "
+                + "actual output. Exit codes: 0 all passed, 1 some failed, 64 wrong usage.",
+            examples: [Example("cairn-sim cases Tests/Unit/Scripts", "All scripts of a folder.")],
+            arguments: [SimulatorFlags.paths],
+            sections: [HelpSection("Expectations", [SimulatorFlags.rewrites])],
+            action: .cases),
+        Command(
+            "histories",
+            summary: "Check recorded histories for linearizability.",
+            discussion: "A file's name says what is expected: NAME.ok.EXT or NAME.bad.EXT. "
+                + "Prints a line for each file whose verdict differs. Exit codes: 0 all agreed, "
+                + "1 some differed, 64 wrong usage.",
+            examples: [Example("cairn-sim histories chaos-run", "All histories of a folder.")],
+            arguments: [SimulatorFlags.paths],
+            action: .histories),
     ])

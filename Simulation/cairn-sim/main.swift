@@ -1,17 +1,18 @@
 internal import Cases
 internal import CommandLine
-internal import DriveShards
 internal import HuntRunner
 internal import RaftCluster
 internal import Scenarios
 internal import Scripts
-internal import StorageMachines
-internal import SyncDevices
 internal import Timeline
 
 func put(_ line: String) { Terminal.put(line + "\n") }
 
 let (job, settings) = Terminal.start(program)
+#if DEBUG
+    // Without the optimiser, tasks make more hops between actors, which changes the order of events.
+    Terminal.say("cairn-sim: seeds run differently in a debug build; use `make sim`\n")
+#endif
 do throws(TextFileError) {
     let isPassed =
         switch job {
@@ -21,18 +22,7 @@ do throws(TextFileError) {
             try CasesCommand.run(settings[SimulatorFlags.paths], print: put).failedCount == 0
         case .histories:
             try HistoriesCommand.run(settings[SimulatorFlags.paths], print: put).failedCount == 0
-        case .raft: run(.raft(memberCount: settings[SimulatorFlags.members]))
-        case .rewinds: run(.rewinds)
-        case .stores: run(.stores)
-        case .chunks: run(.chunks)
-        case .tiers: run(.tiers)
-        case .shards:
-            run(
-                .shards(
-                    usesLocks: settings[SimulatorFlags.usesLocks],
-                    usesParts: settings[SimulatorFlags.usesParts],
-                    usesHolds: settings[SimulatorFlags.usesHolds]))
-        case .devices: run(.devices(logsCalls: settings[SimulatorFlags.logsCalls]))
+        case .hunt(let make): run(make(settings))
         case .explore:
             ExploreCommand.run(
                 SimulatorFlags.scope(settings), stateCountMax: settings[SimulatorFlags.states],
@@ -42,8 +32,6 @@ do throws(TextFileError) {
         case .hunts: listHunts()
         case .replay: replay()
         case .shrink: shrink()
-        case .digest: digest()
-        case .speed: speed()
         }
     // A passed run ends normally, so that a build with coverage counters writes them.
     if !isPassed { Terminal.exit(.failed) }
@@ -62,11 +50,12 @@ func refuse(_ error: ScenarioCatalogError) -> Never {
 /// The scenario that the flags select. `--faults` and `--nodes` stand for whole servers.
 func scenario() -> String? {
     guard serverPlans() != ServerPlans() else { return settings[SimulatorFlags.scenario] }
-    guard settings[SimulatorFlags.scenario] ?? "servers" == "servers" else {
-        Terminal.say("cairn-sim: --faults and --nodes are only for the scenario `servers`\n")
+    let name = settings[SimulatorFlags.scenario] ?? "servers"
+    guard Scenario(rawValue: name)?.hasServers == true else {
+        Terminal.say("cairn-sim: --faults and --nodes are only for scenarios of whole servers\n")
         Terminal.exit(.wrongUsage)
     }
-    return "servers"
+    return name
 }
 
 func serverPlans() -> ServerPlans {
@@ -103,7 +92,9 @@ func run() -> Bool {
         if settings.source(of: SimulatorFlags.seeds) == .default {
             order.scenario = order.scenario ?? "servers"
         }
-        if order.scenario == "servers" { order.progress = { Terminal.say($0) } }
+        if order.scenario.flatMap(Scenario.init)?.hasServers == true {
+            order.progress = { Terminal.say($0) }
+        }
         order.keepsGoing = settings[SimulatorFlags.keepsGoing]
         order.isBrief = settings[SimulatorFlags.isBrief]
         order.printsDigests = settings[SimulatorFlags.digests]
@@ -169,15 +160,5 @@ func shrink() -> Bool {
         return false
     }
     Terminal.put(scenario)
-    return true
-}
-
-func digest() -> Bool {
-    put(SimulationRun.report(of: subject().plan).digestText)
-    return true
-}
-
-func speed() -> Bool {
-    SimulatorBenchmarkCommand.run(print: put)
     return true
 }

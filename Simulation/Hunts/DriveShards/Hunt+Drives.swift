@@ -1,11 +1,11 @@
 package import HuntRunner
 
 extension Hunt {
-    package static func shards(usesLocks: Bool, usesParts: Bool, usesHolds: Bool) -> Hunt {
-        let flags = [(" --locks", usesLocks), (" --parts", usesParts), (" --holds", usesHolds)]
-        return Hunt("shards" + flags.filter(\.1).map(\.0).joined()) { run in
+    package static var shards: Hunt {
+        Hunt("shards") { run in
             let simulation = DriveSimulation(
-                seed: run.seed, usesLocks: usesLocks, usesParts: usesParts, usesHolds: usesHolds,
+                seed: run.seed, usesLocks: run.seed % 4 == 1, usesParts: run.seed % 4 == 2,
+                usesHolds: run.seed % 4 == 3,
                 keepsTimeline: run.keepsTimeline)
             let flaw = simulation.run(stepCount: run.steps(of: DriveSimulation.stepCount))
             return Outcome(

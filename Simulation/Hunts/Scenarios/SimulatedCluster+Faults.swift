@@ -222,7 +222,6 @@ extension SimulatedCluster {
             node.machine.disk.interrupt(nil)
             node.machine.slowness = 1
         }
-        files?.heal()
         if !hasHonestDisks, memberships == nil { admin.restoreLostReplicas() }
     }
 }

@@ -4,6 +4,7 @@ internal import KeyValue
 internal import Raft
 internal import Replication
 internal import Requests
+internal import Servers
 internal import VirtualWorld
 internal import World
 
@@ -26,8 +27,6 @@ final class SimulatedCluster: @unchecked Sendable {
     var isPaused: Bool { isHeld || simulator.now < pausedUntil }
     /// The number of callers that are waiting for an answer.
     var callersWaiting = 0
-    /// Called when a group has lost its latest entries, after the checkers have forgotten them.
-    var whenSetBack: () -> Void = {}
     private(set) lazy var admin = SimulatedOperator(self)
     private(set) lazy var backups = BackupChecker(self)
     private(set) lazy var traps = PoisonInjector(self)
@@ -58,8 +57,6 @@ final class SimulatedCluster: @unchecked Sendable {
     private var version = releases.old.max
     let hasDrives: Bool
     private let hasMoves: Bool
-    private(set) var files: SimulatedStorageNodes?
-    private(set) var sharing: SharingGateways?
     /// Present if the nodes manage their groups themselves.
     private(set) var memberships: MembershipChecker?
 
@@ -187,8 +184,6 @@ final class SimulatedCluster: @unchecked Sendable {
         if plan.isSelfManaged { groups[StateMachineFactory.map] = founders }
         if plan.isSelfManaged { memberships = MembershipChecker(self, plan) }
         let founding = groups.mapValues { membership(of: $0) }
-        if plan.hasSharing { sharing = SharingGateways(plan, simulator) }
-        if plan.hasFiles { files = SimulatedStorageNodes(plan, simulator, network, record.shards) }
         for node in founders {
             node.founds = founding.filter { $0.value[node.id] != nil }
         }
@@ -196,8 +191,6 @@ final class SimulatedCluster: @unchecked Sendable {
             node.machine.whenDown = { [unowned self, unowned node] in
                 (node.host, node.tasks) = (nil, nil)
                 record.ended(node.id)
-                files?.ended(node.id)
-                sharing?.ended(node.id)
                 if nodes.allSatisfy({ !$0.machine.isUp }) {
                     record.coverage.note(.allDownAtOnce)
                 }
@@ -295,7 +288,6 @@ final class SimulatedCluster: @unchecked Sendable {
         node.life += 1
         let watch = NodeObserver(node.id, life: node.life, record)
         // Only file services listen for changes of drives.
-        let notifier = files == nil && sharing == nil ? nil : DriveChangeNotifier()
         node.machine.boot { process in
             var setup = NodeSetup(
                 identity: NodeIdentity(
@@ -321,11 +313,6 @@ final class SimulatedCluster: @unchecked Sendable {
             let slots = hasDrives ? SlotMap { homes[$0] ?? 1 } : nil
             setup.settings.raft.usesLeases = usesLeases
             if simulator.seed % 2 == 0 { setup.settings.loopReadCountMax = 12 }
-            if files != nil {
-                // A command of a batch or a transfer holds several files.
-                setup.settings.raft.commandByteCountMax = 4 << 10
-                setup.settings.raft.messageByteCountMax = 5 << 10
-            }
             // Scrubs are costly with the large states of drives, and honest disks hide no damage.
             if hasDrives, hasHonestDisks {
                 (setup.settings.checkTicks, setup.settings.scrubTicks) = (100, 20)
@@ -333,7 +320,7 @@ final class SimulatedCluster: @unchecked Sendable {
             // A restored state may be compared at any index, so every index needs a digest.
             if hasBackups { setup.settings.digestInterval = 1 }
             // With tiny blocks, a backup can reuse most blocks of the one before it.
-            if hasBackups, files == nil, simulator.seed % 3 == 0 {
+            if hasBackups, simulator.seed % 3 == 0 {
                 setup.settings.snapshotBlockByteCount = 8
             }
             setup.journal = journalSettings
@@ -345,27 +332,13 @@ final class SimulatedCluster: @unchecked Sendable {
                 _ = try Replication.Node.start(
                     setup,
                     openStore: { [self] () throws(StoreError) in try openStore(of: node) },
-                    machine: notifier.map { RecordingStateMachines(record, watch: $0) }
-                        ?? traps.machine(of: node),
+                    machine: traps.machine(of: node),
                     world: process.world(on: network),
                     whenStarted: { [self] host in
                         simulator.note("\(node.machine.name) has started")
                         host.assumeIsolated { $0.observer = watch }
                         node.host = host
-                        begin(on: node, host, slots, notifier)
-                        if let files, let slots, let notifier {
-                            let world = process.world(on: network)
-                            let gateway = host.assumeIsolated {
-                                FileGateway(
-                                    node.id, on: $0, process, slots: slots,
-                                    notifier: notifier, accounts: files.accounts,
-                                    machines: files.machines, world: world)
-                            }
-                            files.began(gateway, at: node.id)
-                        }
-                        if let sharing, let slots, let notifier {
-                            sharing.begin(node.id, on: host, process, slots, notifier, network)
-                        }
+                        begin(on: node, host, slots)
                         node.isNew = false
                         reportVersions(of: node, versions)
                     },
@@ -380,11 +353,9 @@ final class SimulatedCluster: @unchecked Sendable {
         }
     }
 
-    private func begin(
-        on node: Node, _ host: ReplicaHost, _ slots: SlotMap?, _ notifier: DriveChangeNotifier?
-    ) {
+    private func begin(on node: Node, _ host: ReplicaHost, _ slots: SlotMap?) {
         let tasks = host.assumeIsolated {
-            ClusterBackgroundTasks.begin(on: $0, slots: slots, watch: notifier)
+            ClusterBackgroundTasks.begin(on: $0, slots: slots, watch: nil)
         }
         node.tasks = tasks
         if let settings = memberships?.settings {
@@ -491,14 +462,5 @@ final class SimulatedCluster: @unchecked Sendable {
         settings.batchByteCountMax = settings.segmentByteCount / 2
         settings.segmentCountMax = (4 << 20) / settings.segmentByteCount
         return settings
-    }
-}
-
-/// `@unchecked Sendable`: the whole simulation runs on one thread.
-final class MutableBox<Value>: @unchecked Sendable {
-    var value: Value
-
-    init(_ value: Value) {
-        self.value = value
     }
 }

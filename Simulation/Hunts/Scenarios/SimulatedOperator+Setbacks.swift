@@ -64,7 +64,6 @@ extension SimulatedOperator {
         simulator.schedule(after: .milliseconds(100)) { [self] in
             let commit = loss.statuses[group]?.values.map(\.commit).max() ?? .zero
             cluster.record.setBack(group, to: commit)
-            cluster.whenSetBack()
             cluster.serve(group, from: loss.left)
             for node in loss.left { cut(node, isMended: true) }
             begin("recover group \(group)")

@@ -10,6 +10,7 @@ extension SimulationRun {
             simulator, nodeCount: plan.nodeCount, features: plan.features,
             isEncrypted: plan.isEncrypted)
         let cluster = run.cluster
+        cluster.isCalm = plan.faults.isEmpty && Plan.dice.allSatisfy { plan[keyPath: $0.path] == 0 }
         cluster.hasWrongClocks = plan.faults.contains { $0.kind == .jump }
         cluster.hasDiskErrors =
             plan.disk.syncErrorProbability + plan.disk.readErrorProbability

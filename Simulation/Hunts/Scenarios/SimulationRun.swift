@@ -1,9 +1,8 @@
 internal import Cluster
-internal import Crypto
 internal import Histories
 internal import KeyValue
 internal import Replication
-internal import StorageMachines
+internal import Servers
 internal import VirtualWorld
 internal import World
 
@@ -47,9 +46,6 @@ package struct SimulationRun {
     private let cluster: SimulatedCluster
     private let clients: [SimulatedClient]
     private let users: [any SimulatedCaller]
-    private let storyUsers: [StoryUser]
-    private let devices: SimulatedSyncDevices?
-    private let teams: [SharingTeam]
     private let auditor: SimulatedClient
 
     /// How soon a caller has to be answered after healing. Nodes come back within 3 seconds, and
@@ -83,21 +79,10 @@ package struct SimulationRun {
         let callers = plan.clients.indices.map { $0 + 1 }
         clients =
             plan.hasDrives ? [] : callers.map { SimulatedClient($0, of: plan, cluster: cluster) }
-        let workers =
-            plan.hasMoves ? callers.dropLast() : callers[...]
-        storyUsers = StoryUser.all(of: plan, cluster)
-        devices = cluster.files.flatMap {
-            plan.hasSync ? SimulatedSyncDevices(plan, cluster, $0) : nil
-        }
-        teams =
-            cluster.sharing.map { gateways in
-                plan.clients.indices.map { SharingTeam($0, of: plan, cluster, gateways) }
-            } ?? []
+        let workers = plan.hasMoves ? callers.dropLast() : callers[...]
         users =
-            (plan.hasDrives && !plan.hasFiles && !plan.hasSharing
-                ? workers.map { DriveWorkload($0, of: plan, cluster: cluster) } : [])
+            (plan.hasDrives ? workers.map { DriveWorkload($0, of: plan, cluster: cluster) } : [])
             + (plan.hasMoves ? [ControlGroupWorkload(plan, cluster: cluster)] : [])
-            + teams
         auditor = SimulatedClient(auditing: cluster, keyCount: plan.keyCount)
     }
 
@@ -110,18 +95,11 @@ package struct SimulationRun {
         }
     }
 
-    private var callers: [any SimulatedCaller] {
-        clients as [any SimulatedCaller] + users + storyUsers
-    }
-
-    private var rest: RestPhase {
-        RestPhase(plan: plan, cluster: cluster) { callers.allSatisfy(\.isIdle) && !isApplying }
-    }
+    private var callers: [any SimulatedCaller] { clients + users }
 
     private func go() -> Report {
         for caller in callers { caller.begin() }
         cluster.memberships?.begin()
-        devices?.begin()
         for fault in plan.faults {
             simulator.schedule(after: fault.at) { [simulator, cluster] in
                 simulator.note("fault: \(fault.text)")
@@ -131,25 +109,20 @@ package struct SimulationRun {
         simulator.schedule(after: plan.healAt) { [cluster] in cluster.heal() }
         simulator.run(for: plan.stopAt)
         for caller in callers { caller.isStopping = true }
-        devices?.finish()
         let restDuration = max(.zero, plan.endAt - plan.stopAt - Self.auditDuration)
-        rest.run(for: restDuration)
-        let storageFlaw = storageFlaw
-        rest.end()
-        cluster.files?.machines.stopMaintenance()
+        simulator.run(for: restDuration)
         // Compare the replicas while the cluster is idle: damage has to be repaired even without
         // requests. Skip this if members come and go, since that still causes requests.
         let restFlaw = plan.spareCount == 0 ? digestFlaw : nil
         if !plan.hasDrives { auditor.audit() }
         simulator.run(for: plan.endAt - plan.stopAt - restDuration)
         var report = Report(plan: plan)
-        report.flaw = findFlaw() ?? restFlaw ?? storageFlaw ?? cluster.files?.memoryFlaw
+        report.flaw = findFlaw() ?? restFlaw
         if let flaw = report.flaw { simulator.annotate("violation: \(flaw)") }
         report.digest = simulator.trace.digest
         report.eventCount = simulator.eventCount
         report.nanoseconds = simulator.now.nanoseconds
         report.operationCount = callers.reduce(0) { $0 + $1.answeredCount }
-        report.operationCount += devices?.answeredCount ?? 0
         report.faults = cluster.network.faults
         for node in cluster.nodes {
             report.faults.merge(node.machine.disk.faults, uniquingKeysWith: +)
@@ -163,11 +136,6 @@ package struct SimulationRun {
             report.faults["slot moved"] = cluster.record.shards.movedCount
             report.faults["move given up"] = cluster.record.shards.givenUpCount
         }
-        if let files = cluster.files {
-            report.faults.merge(files.counts, uniquingKeysWith: +)
-            report.faults.merge(files.storyCounts, uniquingKeysWith: +)
-        }
-        for team in teams { report.faults.merge(team.counts, uniquingKeysWith: +) }
         report.faults["restart"] = cluster.restartCount
         report.faults["clean stop"] = cluster.stopCount
         report.faults["state given up"] = cluster.damagedCount
@@ -181,8 +149,6 @@ package struct SimulationRun {
         report.longestWait = callers.map(\.longestWait).max() ?? .zero
         report.crashes = cluster.crashes
         report.lines = simulator.trace.lines
-        devices?.end()
-        for user in storyUsers { user.end() }
         cluster.end()
         return report
     }
@@ -201,35 +167,12 @@ package struct SimulationRun {
         let progress = progressFlaw
         for client in clients { client.close() }
         if let flaw = immediateFlaw { return flaw }
-        if let flaw = devices?.flaw { return CheckFailure(.sync, flaw) }
         return linearizabilityFlaw ?? progress ?? changesFlaw ?? digestFlaw ?? drivesFlaw
             ?? sweepsFlaw ?? backupsFlaw ?? plaintextFlaw
     }
 
     private var plaintextFlaw: CheckFailure? {
-        let storage = cluster.files.map { $0.machines.numbers.compactMap($0.machines.machine) }
-        return (cluster.nodes.map(\.machine) + (storage ?? [])).compactMap(\.plaintextFlaw).first
-            .map { CheckFailure(.plaintext, $0) }
-    }
-
-    /// Finds chunk replicas that are still missing after an idle period, and leftover garbage.
-    private var storageFlaw: CheckFailure? {
-        guard let files = cluster.files else { return nil }
-        var flaw: String?
-        for _ in 0..<33 {
-            let (shards, machines) = (cluster.record.shards, files.machines)
-            let inFiles = shards.chunksOfFiles
-            let referenced = shards.referencedChunks.compactMap { name in
-                let id = Digest(bytes: .init { name[$0] })
-                // An abandoned upload may declare chunks that it has never sent.
-                let isSent = machines.holders(of: id).contains { !machines.lost.contains($0) }
-                return inFiles.contains(name) || isSent ? id : nil
-            }
-            flaw = machines.flaw(Set(referenced)) ?? machines.leak()
-            if flaw == nil { return nil }
-            rest.run(for: .milliseconds(1500))
-        }
-        return flaw.map { CheckFailure(.durability, $0) }
+        cluster.nodes.compactMap(\.machine.plaintextFlaw).first.map { CheckFailure(.plaintext, $0) }
     }
 
     private var backupsFlaw: CheckFailure? {
@@ -239,9 +182,7 @@ package struct SimulationRun {
     }
 
     private var invariantFlaw: CheckFailure? {
-        if let flaw = cluster.flaws.first ?? cluster.files?.machines.flaw {
-            return CheckFailure(.invariant, flaw)
-        }
+        if let flaw = cluster.flaws.first { return CheckFailure(.invariant, flaw) }
         guard simulator.escapeCount > 0 else { return nil }
         return CheckFailure(
             .escape,

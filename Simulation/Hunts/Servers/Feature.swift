@@ -34,6 +34,20 @@ package enum Feature: String, CaseIterable, Sendable {
     case cleanup
     /// Each node is asked for a read and a write twice a second.
     case probes
+    /// Users upload, download and copy in every way, also as hostile clients would (`FileStory`).
+    case stories
+    /// Two users send the requests of sync directly (`TeamFolder`).
+    case commits
+    /// Users and guests share, list, search and follow small files (`SharingTeam`).
+    case collaboration
+
+    /// Each of these replaces the office's users. The drives get tiny limits, and a model of each
+    /// drive predicts every answer.
+    package static let modelled: [Feature] = [.stories, .commits, .collaboration]
+    /// The features that do nothing which those models don't know.
+    package static let besideModelled: [Feature] = [
+        .membership, .shards, .fragments, .coldStore, .backups, .standby, .keys, .sync, .cleanup,
+    ]
 }
 
 /// What every run checks from outside, as users and operators would see it.

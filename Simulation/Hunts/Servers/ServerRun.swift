@@ -1,3 +1,4 @@
+internal import Cluster
 internal import SyncDevices
 package import VirtualWorld
 internal import World
@@ -10,13 +11,17 @@ package final class ServerRun: @unchecked Sendable {
     package let cluster: ServerCluster
     private let office: Office
     private let availability: Availability
-    private var syncHunt: SyncHunt?
+    private var synced: SyncedFolder?
+    /// The users of a modelled feature, who return when the office stops.
+    private var users: [@Sendable () async throws -> Void] = []
+    private var maySetBack = false
     private var isFinished = false
 
     package init(_ simulator: Simulator, nodeCount: Int, features: Set<Feature>, isEncrypted: Bool)
     {
         cluster = ServerCluster(
-            simulator, nodeCount: nodeCount, isEncrypted: isEncrypted || features.contains(.keys))
+            simulator, nodeCount: nodeCount, features: features,
+            isEncrypted: isEncrypted || features.contains(.keys))
         office = Office(cluster, features)
         availability = Availability(office)
     }
@@ -32,7 +37,7 @@ package final class ServerRun: @unchecked Sendable {
     ) {
         Task.detached(executorPreference: cluster.lane) { [self] in
             do {
-                try await setUp()
+                try await setUp(workingFor: stopAfter)
                 beginFaults()
                 try await workAndCheck(healAfter: healAfter, stopAfter: stopAfter)
             } catch {
@@ -45,28 +50,60 @@ package final class ServerRun: @unchecked Sendable {
             cluster.simulator.run(for: .milliseconds(100))
             if cluster.simulator.now > deadline { cluster.fail(.rest, "a request never ends") }
         }
-        syncHunt.take()?.world.end()
+        synced.take()?.hunt.world.end()
         for server in cluster.servers { server.end() }
     }
 
-    private func setUp() async throws {
+    private func setUp(workingFor time: Duration) async throws {
         try await cluster.found(on: cluster.servers[0])
         await office.wait { try await office.unfinishedWork() }
         for server in cluster.servers.dropFirst() { try await cluster.join(server) }
         await office.wait { try await office.unfinishedWork() }
         try await office.configure()
         if office.features.contains(.regions) { try await office.addRegion() }
-        try await office.createAccounts()
-        if office.features.contains(.sync) { syncHunt = try await office.makeSyncHunt() }
+        try await office.setPassword(of: office.admin)
+        if !cluster.hasModels { try await office.createAccounts() }
+        maySetBack =
+            cluster.servers.count == 1
+            && office.features.subtracting([.sync, .cleanup]) == [.commits]
+        if office.features.contains(.sync) {
+            synced = try await SyncedFolder(in: office, maySetBack: maySetBack)
+        }
+        for number in 0..<StoryUser.count where office.features.contains(.stories) {
+            users.append(try await StoryUser(number, in: office, workingFor: time).run)
+        }
+        if office.features.contains(.commits) { users.append(try await TeamFolder(in: office).run) }
+        if office.features.contains(.collaboration) {
+            users.append(try await SharingTeam(in: office).run)
+        }
         try await office.setRewindTime()
         office.note("the cluster is set up, and people begin to work")
+    }
+
+    /// The only server returns to a snapshot of its disks, and loses what it has acknowledged since.
+    private func setBack(within time: Duration) async {
+        let (server, shard) = (cluster.servers[0], StateMachineFactory.firstShard)
+        await cluster.sleep(time / 4)
+        let (restore, index) = (server.takeSnapshot(), cluster.shards.indexes[shard] ?? 0)
+        await cluster.sleep(time / 2)
+        // The clients judge their last answers first.
+        server.crash(for: .milliseconds(200))
+        await cluster.sleep(.milliseconds(5))
+        office.note("\(server.name) is rolled back")
+        restore()
+        cluster.shards.setBack(shard, to: index)
+        office.setBackCount += 1
+        synced?.hunt.world.writeOffDestroyedLines()
+        cluster.count("rollbacks")
     }
 
     private func workAndCheck(healAfter: Duration, stopAfter: Duration) async throws {
         let (office, cluster, features) = (office, cluster, office.features)
         let standby = features.contains(.standby) ? Standby(cluster) : nil
-        syncHunt?.start()
+        let syncing = Task(executorPreference: cluster.lane) { try await self.synced?.run() }
         try await withThrowingDiscardingTaskGroup { tasks in
+            for user in users { tasks.addTask { try await user() } }
+            if maySetBack { tasks.addTask { await self.setBack(within: healAfter) } }
             for _ in 0..<3 { tasks.addTask { await office.work() } }
             for _ in 0..<2 { tasks.addTask { await office.snoop() } }
             tasks.addTask { await office.administer() }
@@ -89,10 +126,16 @@ package final class ServerRun: @unchecked Sendable {
         // Garbage collection gets the time to delete what it shouldn't.
         await cluster.sleep(.seconds(15))
         office.isAtRest = true
+        await office.recoverDeletedFiles()
         await office.checkEverything()
-        if let syncHunt { await office.checkSync(syncHunt) }
+        try await syncing.value
+        await office.wait { office.heldMemory }
         if features.contains(.jobs) { try await office.checkJobs() }
         await office.wait { try await office.missingReplica() }
+        for server in cluster.members {
+            if let flaw = server.machine.plaintextFlaw { cluster.fail(.access, flaw) }
+        }
+        cluster.hasModels = false
         if features.contains(.cleanup), !office.hasBackups || office.chance(0.5) {
             try await office.cleanUp()
         } else if office.hasBackups {

@@ -27,7 +27,6 @@ package final class StorageMachines: @unchecked Sendable {
     /// placement. The bitmap has one bit per partition.
     var whenConfirmed: (_ node: UInt64, _ partitions: [UInt8]) -> Void = { _, _ in }
     /// Clients on other machines, which also receive placement changes.
-    private var followers: [any PlacementSubscriber] = []
     /// The partitions of the next placement that each node has confirmed.
     private var confirmed: [UInt64: [UInt8]] = [:]
     /// The number of partitions, from the first, that all new owners are known to have confirmed.
@@ -40,9 +39,6 @@ package final class StorageMachines: @unchecked Sendable {
     var limits = StorageLimits()
     /// The number of faults and other events of each kind.
     var counts: [String: Int] = [:]
-    /// The nodes that a gateway with the same number calls directly, and those gateways' processes.
-    var colocated: [UInt64] = []
-    var gateways: [UInt64: Process] = [:]
     fileprivate(set) var runningNodes: [UInt64: StorageNode] = [:]
     private let disk: DiskSettings
     private let isEncrypted: Bool
@@ -99,7 +95,6 @@ package final class StorageMachines: @unchecked Sendable {
             (hosts[node], runningNodes[node]) = (nil, nil)
             disks[node]?.processEnded()
             tiers?.processEnded(node)
-            endGateway(of: node)
         }
         machine.boot { process in
             let host = StorageHost(node, on: process.makeLane("storage", mayBlock: false))
@@ -237,15 +232,6 @@ package final class StorageMachines: @unchecked Sendable {
 
     // MARK: Placement
 
-    package func add(_ follower: any PlacementSubscriber) {
-        followers.append(follower)
-        follower.follow(view)
-    }
-
-    package func remove(_ follower: any PlacementSubscriber) {
-        followers.removeAll { $0 === follower }
-    }
-
     /// Starts a placement change to these nodes, as the control group does, and abandons an
     /// unfinished change. The old table applies until the new owners have confirmed all partitions.
     package func place(on nodes: [UInt64]) {
@@ -293,11 +279,6 @@ package final class StorageMachines: @unchecked Sendable {
 
     package var isPlaced: Bool { view.next == nil }
 
-    /// A cluster of two takes no writes from the loss of a node until the placement has changed.
-    package var hasLostQuorum: Bool {
-        view.current.members.count == 2 && view.current.members.contains { lost.contains($0.node) }
-    }
-
     /// Whether the node has confirmed the partition in a change that is still unfinished.
     func hasConfirmed(_ partition: Int, by node: UInt64) -> Bool {
         !isPlaced && (confirmed[node]?[partition / 8] ?? 0) & 1 << UInt8(partition % 8) != 0
@@ -344,9 +325,6 @@ package final class StorageMachines: @unchecked Sendable {
         for node in hosts.keys.sorted() {
             simulator.schedule(after: newsDelay) { [self] in tell(node) }
         }
-        for follower in followers {
-            simulator.schedule(after: newsDelay) { [self] in follower.follow(view) }
-        }
     }
 
     private func tell(_ node: UInt64) {
@@ -362,11 +340,6 @@ package final class StorageMachines: @unchecked Sendable {
         random.duration(
             in: .zero...(.milliseconds(random.chance(limits.lateNewsProbability) ? 2_000 : 50)))
     }
-}
-
-/// A receiver of placement changes.
-package protocol PlacementSubscriber: AnyObject {
-    func follow(_ view: PlacementView)
 }
 
 /// Reports which chunks files refer to. Each query is answered exactly once, with nil if the result

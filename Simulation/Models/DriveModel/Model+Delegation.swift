@@ -1,5 +1,5 @@
 internal import Drive
-internal import Schema
+package import Schema
 
 // The model's delegated grants, and operations on whole folders.
 extension Model {
@@ -61,6 +61,16 @@ extension Model {
         guard actor.user != owner, delegators[actor.user] != standing else { return }
         delegators[actor.user] = standing
         isDelegationCheckDue = true
+    }
+
+    /// Stands for a disabled account, which has no rights.
+    package static let nobody = Actor(user: .max)
+
+    package mutating func apply(_ set: SetDelegator, time: UInt64) {
+        let standing = Actor(user: set.user, groups: set.row.groups, domain: set.row.domain)
+        delegators[set.user] = set.row.isActive ? standing : Self.nobody
+        (self.time, actor, isDelegationCheckDue) = (time, Actor(user: 0), true)
+        endDelegations()
     }
 
     /// Ends or shortens grants, in the order of their keys, until all are backed.

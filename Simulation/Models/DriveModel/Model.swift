@@ -144,7 +144,7 @@ package struct Model {
     /// The time of the first sweep of that check, while the check is unfinished.
     var uploadCheckStart: UInt64?
     /// The groups and the domain with which each user has last shared something.
-    var delegators: [UInt64: Actor] = [:]
+    package internal(set) var delegators: [UInt64: Actor] = [:]
     var isDelegationCheckDue = false
     var endedSharesNoticed: UInt64?
     /// Whether the last sweep has left due work to the next.
@@ -208,7 +208,8 @@ package struct Model {
         return answer
     }
 
-    private mutating func run(_ transaction: DriveTransaction, time: UInt64, answered: DriveAnswer)
+    /// Leaves out the ending of the grants that the transaction has left without a backing.
+    package mutating func run(_ transaction: DriveTransaction, time: UInt64, answered: DriveAnswer)
         -> DriveAnswer
     {
         let before = self
@@ -377,9 +378,8 @@ package struct Model {
         // `NoticeJobTests` covers this operation.
         case .recordReads, .recordTakeout, .setPolicy, .setRetention:
             throw Refusal(code: .malformed)
-        case .changeNotices: throw Refusal(code: .malformed)
-        // The names of incoming shares change no item and no access.
-        case .changeIncomingShares:
+        // These operations change no item and no access.
+        case .changeIncomingShares, .changeNotices:
             return made.count < answered.count ? answered[made.count] : DriveResult()
         case .seeNotices:
             if actor.user != owner { throw Refusal(code: .noDrive) }

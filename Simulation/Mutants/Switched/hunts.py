@@ -190,11 +190,12 @@ def hunt_surveyed(simulator, name, runs, seconds):
 
 
 def hunt_blind(simulator, name, first_seed, seconds, warn):
-    """Hunts a mutant without any knowledge of it: all hunts take turns, and get equal time."""
+    """Hunts a mutant without any knowledge of it: the hunts take turns, and `servers` gets half the time."""
     seeds = Seeds(first_seed)
+    shares = {"run --scenario servers": max(len(simulator.hunts) - 1, 1)}
     verdict = Verdict("unreached", 0, 0)
     while verdict.seconds < seconds:
-        chosen = seeds.take(min(simulator.hunts, key=lambda hunt: seeds.seconds[hunt]))
+        chosen = seeds.take(min(simulator.hunts, key=lambda hunt: seeds.seconds[hunt] / shares.get(hunt, 1)))
         run = simulator.run(*chosen, name, 3 * HANG_SECONDS)
         seeds.count(run)
         verdict.seconds += run.seconds

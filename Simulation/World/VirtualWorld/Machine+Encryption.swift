@@ -1,5 +1,5 @@
 internal import Crypto
-internal import Encryption
+package import Encryption
 internal import Glibc
 internal import World
 
@@ -14,9 +14,7 @@ extension Machine {
 
     static func encrypting(_ disk: VirtualDisk, _ draws: SeededGenerator) -> any FileSystem {
         let random = VirtualRandom(draws)
-        let secret = (0..<DataKey.byteCount).map { _ in UInt8(truncatingIfNeeded: random.next()) }
-        let key = DataKey(SecretBytes(copying: RawSpan(_elements: secret.span)))
-        return EncryptedFileSystem(disk, keys: DataKeys(current: key), random: random)
+        return EncryptedFileSystem(disk, keys: DataKeys(current: random.dataKey()), random: random)
     }
 
     /// The decrypted content of a file, or nil if it is missing or unreadable. This takes no time,
@@ -59,6 +57,13 @@ extension Machine {
             .filter { $0.count { $0 != 0 } >= 10 }
         let found = Array(all)
         return stride(from: 0, to: found.count, by: found.count / 4 + 1).map { found[$0] }
+    }
+}
+
+extension VirtualRandom {
+    package func dataKey() -> DataKey {
+        let secret = (0..<DataKey.byteCount).map { _ in UInt8(truncatingIfNeeded: next()) }
+        return DataKey(SecretBytes(copying: RawSpan(_elements: secret.span)))
     }
 }
 

@@ -9,7 +9,7 @@ package final class Machine: @unchecked Sendable {
     package let simulator: Simulator
     package let disk: VirtualDisk
     /// The disk as processes see it: through the real encryption, if the machine is encrypted.
-    package let files: any FileSystem
+    package var files: any FileSystem
     package let clock: MachineClock
     fileprivate let random: VirtualRandom
     package private(set) var process: Process?

@@ -73,6 +73,11 @@ package final class NodeServices: Sendable {
             loops: [
                 supervisor.start { await alerts.run() }, supervisor.start { await access.run() },
                 supervisor.start { await self.usage.run() },
+                supervisor.start { [files] in
+                    await supervisor.run("auditing downloads", every: .seconds(30)) {
+                        try files.checkAuditedReads()
+                    }
+                },
             ],
             backupLoops: [
                 supervisor.start { await self.backups.run() },

@@ -66,7 +66,7 @@ package struct Files: Sendable {
     let fanOut: FeedFanOut
     package var clock: any Clock
     /// The cluster's epoch, which changes when the cluster is restored from a backup.
-    package let epoch: UInt64
+    package var epoch: UInt64
     package var settings: Settings
 
     package init(

@@ -30,9 +30,6 @@ package final class Authenticator: Sendable {
         }
         /// Sends requests to the identity provider.
         package var providerTransport: ProviderTransport = { _, _, _ in throw CancellationError() }
-        /// Answers the cluster's own queries about accounts, settings and keys in place of the
-        /// control group. The simulator uses it for clusters that consist of shards only.
-        package var directory: (any ControlClient)?
 
         package init() {}
     }
@@ -62,7 +59,7 @@ package final class Authenticator: Sendable {
         self.groups = groups
         self.clock = clock
         self.options = options
-        directory = UserDirectory(groups, substitute: options.directory, clock: clock)
+        directory = UserDirectory(groups, clock: clock)
         checker = PasswordChecker(admission.passwordChecks, options.hashCost, random, on: lane)
         providerClient = ProviderClient(
             options.providerTransport, clock: clock, on: admission.passwordChecks.lane)

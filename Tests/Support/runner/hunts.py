@@ -6,11 +6,10 @@ import time
 from .part import FAILED, PASSED, RELEASE, tail
 
 SIMULATOR = RELEASE / "cairn-sim"
-VARIANTS = ["shards --locks", "shards --holds", "shards --parts"]
 # The number of fixed seeds, where it isn't ten.
-SEED_COUNTS = {"raft": 100, "stores": 100, "devices": 100}
+SEED_COUNTS = {"raft": 100, "stores": 100, "shards": 40, "devices": 100}
 # The multiples of the time for new seeds. The bugs of sync have shown once in a thousand seeds.
-NEW_SEED_WEIGHTS = {"devices": 10}
+NEW_SEED_WEIGHTS = {"devices": 10, "run --scenario servers": 10}
 
 
 def all_hunts(part):
@@ -18,7 +17,7 @@ def all_hunts(part):
     if code != 0:
         part.add(FAILED, "cairn-sim hunts", tail(output))
         return []
-    return output.splitlines() + VARIANTS
+    return output.splitlines()
 
 
 def run_seeds(part, hunt, first, count):

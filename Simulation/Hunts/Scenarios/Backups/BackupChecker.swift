@@ -6,6 +6,7 @@ internal import KeyValue
 internal import Raft
 internal import Replication
 internal import Schema
+internal import Servers
 internal import VirtualWorld
 internal import World
 
@@ -21,7 +22,6 @@ internal import World
 /// 5. No drive has received a delivery that its source has not sent.
 /// 6. It contains every group that existed when its cut was chosen.
 /// 7. It lists every chunk to which a restored state refers.
-/// 8. It has the bytes of every file in a restored state, where the run has files.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class BackupChecker: @unchecked Sendable {
@@ -108,14 +108,12 @@ final class BackupChecker: @unchecked Sendable {
 
     // MARK: Taking
 
-    var isRunning: Bool { attempt != nil }
-
     /// Takes a full backup. If `choice` is odd and an earlier backup exists, takes only the log.
     ///
     /// Few backups get through the faults. So some requests wait for the running one, and follow
     /// it closely enough to continue its log and to reuse its blocks.
     func take(_ choice: Int) {
-        if queue.count < (cluster.files == nil ? 3 : 1) { queue.append(choice) }
+        if queue.count < 3 { queue.append(choice) }
         beginNext()
     }
 
@@ -162,7 +160,7 @@ final class BackupChecker: @unchecked Sendable {
     private func carryOut(_ effects: BackupRun.Effects, _ attempt: RunningBackup) throws {
         for blob in effects.blobs { _ = try attempt.archive.put(blob) }
         if let failure = effects.failure { return giveUp("\(failure)") }
-        if let manifest = effects.manifest { return try copyChunks(for: manifest, attempt) }
+        if let manifest = effects.manifest { return try finish(manifest, attempt) }
         for ask in effects.asks {
             if case .mark(_, let time) = ask, time > 0, attempt.groups.isEmpty {
                 attempt.groups = cluster.groupNumbers
@@ -171,35 +169,11 @@ final class BackupChecker: @unchecked Sendable {
         }
     }
 
-    private func copyChunks(for manifest: BackupManifest, _ attempt: RunningBackup) throws {
-        guard let files = cluster.files else {
-            // This run stores no file contents, so record all chunks as absent.
-            var manifest = manifest
-            try attempt.archive.note(
-                absent: attempt.archive.chunks(of: manifest).sorted(), in: &manifest)
-            return try finish(manifest, attempt)
-        }
-        let backup = ChunkBackup(
-            from: SimulatedChunkSource(files: files), to: attempt.archive, isVerified: true)
-        Task(executorPreference: lane) { [self] in
-            var manifest = manifest
-            do {
-                let copied = try await backup.copy(for: &manifest)
-                guard self.attempt === attempt else { return }
-                guard copied.lost.isEmpty else { return giveUp("chunks can't be read") }
-                counts["chunk copied to a backup", default: 0] += copied.count
-                try finish(manifest, attempt)
-            } catch {
-                guard self.attempt === attempt else { return }
-                if error is SimulatedChunkSource.NoAnswer {
-                    return giveUp("no gateway sends chunks")
-                }
-                note("the chunks of a backup", error)
-            }
-        }
-    }
-
     private func finish(_ manifest: BackupManifest, _ attempt: RunningBackup) throws {
+        // This run stores no file contents, so record all chunks as absent.
+        var manifest = manifest
+        try attempt.archive.note(
+            absent: attempt.archive.chunks(of: manifest).sorted(), in: &manifest)
         // Publishing is the critical moment for invariant 1 (a completed backup stays intact), so
         // crash more often.
         vault.disk.settings.crashProbability = 0.1
@@ -436,7 +410,6 @@ final class BackupChecker: @unchecked Sendable {
                 }
                 return flaw == nil
             }
-            try checkForGaps(in: manifest, ReadOnlyStateMachineView(of: group, in: store), at: time)
         }
         for (group, restored) in try result.get().sorted(by: { $0.key < $1.key }) {
             let (index, digest) = (restored.index, restored.digest)
@@ -455,23 +428,6 @@ final class BackupChecker: @unchecked Sendable {
             if known != digest { flaw = flaw ?? "\(name), is not what its replicas were" }
         }
         if cluster.hasDrives { try compareDrives(store, at: time) }
-    }
-
-    /// Checks invariant 8: the backup has the bytes of every file in a restored state.
-    private func checkForGaps(
-        in manifest: BackupManifest, _ state: ReadOnlyStateMachineView, at time: UInt64
-    ) throws {
-        guard let files = cluster.files else { return }
-        // A full disk purges the chunks of deleted files at once.
-        guard time == manifest.time || files.counts["storage full"] == nil else { return }
-        for id in try archive.absentChunks(of: manifest).sorted() {
-            let query = ReferencesQuery(chunks: id.array, isOfFiles: true)
-            let answer = try Drive().answer(ShardQuery(question: .references(query)), from: state)
-            guard case .references(let found) = answer, found.areReferenced == [0] else {
-                flaw = flaw ?? "the backup lacks chunk \(id) of a file, and hasn't said so"
-                return
-            }
-        }
     }
 
     /// Checks invariant 5: no restored drive has received a message that the sending drive has not

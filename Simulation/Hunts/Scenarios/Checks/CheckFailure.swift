@@ -36,8 +36,6 @@ package struct CheckFailure: Equatable, Sendable, CustomStringConvertible {
         case backup
         /// Replicas differ at an index or at rest, or their state doesn't match their digest.
         case digest
-        /// Devices that sync a folder have lost a file, changed one needlessly, or don't converge.
-        case sync
         /// An encrypted disk shows a part of its content.
         case plaintext
     }

@@ -84,14 +84,6 @@ package enum CoveragePoint: Int, CaseIterable, Sendable {
     case digestCompared
     case allDownAtOnce
     case formatVersionRose
-    // Events of folder sync.
-    case syncConverged
-    case syncConflictedCopy
-    case syncMergedText
-    case syncChangeRefused
-    case syncCommitLookedUp
-    case syncFeedTooOld
-    case syncRewound
 }
 
 package typealias CoverageCounters = VirtualWorld.CoverageCounters<CoveragePoint>

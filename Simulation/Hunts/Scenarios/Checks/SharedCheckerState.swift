@@ -3,6 +3,7 @@ internal import KeyValue
 internal import Raft
 internal import Replication
 internal import Schema
+internal import Servers
 internal import VirtualWorld
 internal import World
 
@@ -56,9 +57,6 @@ final class SharedCheckerState: @unchecked Sendable {
 
     // MARK: Time
 
-    /// How soon a healthy group has to clean up expired data, in nanoseconds on the group's clock.
-    static let sweepPatience: UInt64 = 5_000_000_000
-
     /// Records that a replica of the group has applied an entry with this timestamp.
     func check(_ date: UInt64, _ context: DateContext, at index: UInt64, in group: UInt64) {
         let flaw = dates?.flaw(of: date, context, at: index, in: group, now: simulator.time)
@@ -66,6 +64,10 @@ final class SharedCheckerState: @unchecked Sendable {
     }
 
     func passed(_ time: UInt64, in group: UInt64) {
+        // Its stored answer would expire with the next command that has a date.
+        if time < 86_400_000_000_000 {
+            note(CheckFailure(.onceOnly, "group \(group) applies a command without a date"))
+        }
         clocks[group, default: GroupClock()].note(time, at: simulator.time)
     }
 

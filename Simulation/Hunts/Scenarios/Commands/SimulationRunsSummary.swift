@@ -62,7 +62,9 @@ package struct SimulationRunsSummary: Sendable {
     package var text: String {
         let files = fileCount == 0 ? "" : ", \(fileCount) files"
         let faults = faults.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
-        if Array(seedCounts.keys) == [Scenario.servers.rawValue] { return textOfServers(faults) }
+        if seedCounts.keys.allSatisfy({ Scenario(rawValue: $0)?.hasServers == true }) {
+            return textOfServers(faults)
+        }
         let reached = CoveragePoint.allCases.filter { coverage[$0] > 0 }
             .map { "\($0) \(coverage[$0])" }
         let missing = coverage.missing.map { "\($0)" }

@@ -2,6 +2,7 @@ internal import Control
 internal import ControlModel
 internal import KeyValue
 internal import Schema
+internal import Servers
 
 /// Replays the commands that the control group executed on a simple model.
 ///
@@ -66,7 +67,7 @@ final class ControlChecker: @unchecked Sendable {
 
     /// Finds tokens and audit records that should have been swept by this time of the group.
     func sweepFlaw(at time: UInt64) -> String? {
-        guard let due = model?.sweepDue, due + SharedCheckerState.sweepPatience < time else {
+        guard let due = model?.sweepDue, due + ShardChecker.sweepPatience < time else {
             return nil
         }
         return "at \(time), there still is what was due to be swept at \(due)"

@@ -4,6 +4,7 @@ internal import DriveModel
 internal import Replication
 internal import Requests
 internal import Schema
+internal import Servers
 internal import VirtualWorld
 internal import World
 
@@ -48,6 +49,7 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
     private let operationCountMax: Int
     private let number: Int
     private let mayExpire: Bool
+    private let rewindTime: UInt64
     private var random: SeededGenerator
     private var workload: Workload
     private let requests: RequestTransport
@@ -80,7 +82,7 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
     init(_ number: Int, of plan: Plan, cluster: SimulatedCluster) {
         self.number = number
         name = "user \(number)"
-        self.cluster = cluster
+        (self.cluster, rewindTime) = (cluster, plan.rewindTime)
         operationCountMax = plan.clients[number - 1]
         mayExpire = plan.mayExpireSessions
         random = cluster.simulator.draws(for: name)
@@ -145,7 +147,7 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
             return command(
                 .createDrive(
                     CreateDrive(
-                        drive: drive, owner: shards.owner(of: drive), rewindTime: shards.rewindTime,
+                        drive: drive, owner: shards.owner(of: drive), rewindTime: rewindTime,
                         byteCountMax: 24_000)), drive)
         }
         switch Int.random(in: 0..<100, using: &random) {

@@ -1,6 +1,8 @@
 internal import Drive
 internal import DriveModel
 internal import RandomDraws
+internal import Schema
+internal import Servers
 
 extension Limits {
     /// The limits of a run's drives. They depend only on the plan, so all replicas have the same.
@@ -13,13 +15,20 @@ extension Limits {
         if plan.seed % 3 == 0 { postponeExpiry() }
         drawSweepBudgets(&draws)
         drawBookkeeping(&draws)
-        guard plan.hasFiles else { return }
-        // Only gateways follow cursors. `DriveWorkload` needs each answer in a single page.
-        drawPageSizes(&draws)
-        // These two limits together must be less than the storage nodes' delay between marking and
-        // deleting a chunk (`condemnedTime`).
-        checkTimeMax = 3_000_000_000
-        clockSkewMax = 1_000_000_000
+    }
+}
+
+extension ShardChecker {
+    convenience init(_ plan: Plan) {
+        let homes: [(UInt32, UInt64)] =
+            plan.hasMoves
+            ? (0..<Self.slotCount).map { ($0, 1) } : plan.groupNumbers.map { (UInt32($0), $0) }
+        let drives = homes.flatMap { slot, _ in
+            (1...(plan.hasMoves ? 1 : 2)).map { HashSlots.firstDrive(of: slot) | $0 }
+        }
+        self.init(
+            Limits(for: plan), homes: Dictionary(uniqueKeysWithValues: homes), drives: drives,
+            maySetBack: plan.hasSetbacks)
     }
 }
 

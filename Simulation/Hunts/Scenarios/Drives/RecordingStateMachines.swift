@@ -5,18 +5,18 @@ internal import DriveModel
 internal import KeyValue
 internal import Replication
 internal import Schema
+internal import Servers
 
 /// The state machines of a cluster. Reports each executed command to the checkers.
 struct RecordingStateMachines: StateMachine {
     private let record: SharedCheckerState
-    private let drive: Drive
     private let machines: StateMachineFactory
 
-    init(_ record: SharedCheckerState, watch: DriveChangeNotifier? = nil) {
+    init(_ record: SharedCheckerState) {
         self.record = record
-        drive = Drive(limits: record.shards.limits)
         machines = StateMachineFactory(
-            control: Control(limits: record.control.limits), drive: drive, watch: watch)
+            control: Control(limits: record.control.limits),
+            drive: Drive(limits: record.shards.limits), watch: nil)
     }
 
     func apply(
@@ -42,48 +42,22 @@ struct RecordingStateMachines: StateMachine {
         _ bytes: [UInt8], index: UInt64, time: UInt64,
         toDrivesOf state: inout MutableStateMachineView
     ) throws(StoreError) -> [UInt8] {
-        guard let command = decoded(DriveCommand.self, bytes) else {
-            return try machines.apply(bytes[...], index: index, time: time, to: &state)
+        let answer = try record.shards.check(bytes, index: index, time: time, in: &state) {
+            (state) throws(StoreError) in
+            try machines.apply(bytes[...], index: index, time: time, to: &state)
         }
-        var sweptDrive: UInt64?
-        if case .sweep = command.body, index > record.shards.indexes[state.group] ?? 0,
-            case .due(let next) = try drive.answer(
-                ShardQuery(question: .due(DueQuery())), from: state),
-            let due = next.due, due <= time
+        if case .transaction(let transaction)? = decoded(DriveCommand.self, bytes)?.body,
+            !transaction.onlyReservesSpace
         {
-            sweptDrive = next.drive
-        }
-        let answer = try machines.apply(bytes[...], index: index, time: time, to: &state)
-        if case .transaction(let transaction) = command.body, !transaction.onlyReservesSpace {
             // A command that is refused for a moved slot or a missing drive doesn't count as
             // executed, because gateways retry it.
             let refused = decoded(DriveAnswer.self, answer)?.refused
             let isDone = refused?.isAboutSlot != true && refused?.code != .noDrive
-            if let flaw = record.ledger.executed(bytes, at: index, isDone: isDone),
-                !beginsUploadAgain(transaction, at: index, of: state.group)
-            {
+            if let flaw = record.ledger.executed(bytes, at: index, isDone: isDone) {
                 record.note(CheckFailure(flaw.checker, "\(flaw.reason): \(transaction)"))
             }
         }
-        var swept: ShardChecker.Sweep?
-        if let sweptDrive { swept = (sweptDrive, try StoredDrive(sweptDrive, in: state)) }
-        record.shards.executed(
-            command, bytes, swept: swept, of: state.group, at: index, time: time, answer)
         return answer
-    }
-
-    /// Whether the command begins an upload for a sync commit that doesn't exist now. One request
-    /// may do that twice, with equal commands, if its first upload ends in between.
-    private func beginsUploadAgain(
-        _ transaction: DriveTransaction, at index: UInt64, of group: UInt64
-    ) -> Bool {
-        guard case .beginUpload(let begin) = transaction.operations.first?.action,
-            begin.label?.hasPrefix("sync/") == true
-        else { return false }
-        // The model has applied the command already if another replica was first.
-        guard index > record.shards.indexes[group] ?? 0 else { return true }
-        let uploads = record.shards.model(of: transaction.drive)?.uploads.values
-        return uploads?.contains { $0.label == begin.label } != true
     }
 
     func answer(_ query: [UInt8], from state: ReadOnlyStateMachineView) throws(StoreError)

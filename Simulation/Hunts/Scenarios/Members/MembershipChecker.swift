@@ -5,6 +5,7 @@ internal import KeyValue
 internal import Raft
 internal import Replication
 internal import Schema
+internal import Servers
 internal import VirtualWorld
 internal import World
 

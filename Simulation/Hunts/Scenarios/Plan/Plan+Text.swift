@@ -1,6 +1,5 @@
-internal import World
-
 internal import Servers
+internal import World
 
 /// A plan as text, with one setting per line. Only differences from a calm run are written.
 ///
@@ -17,11 +16,6 @@ internal import Servers
 ///     moves true                      and slots move between them
 ///     self-managed true               and the nodes manage their groups themselves
 ///     automatic-shards true           and shards follow the nodes
-///     files true                      callers work on files, with storage nodes
-///     sync true                       and they are three devices that sync a folder
-///     accounts true                   users log in, and credentials are revoked
-///     sharing true                    callers are teams that share files
-///     trees true                      the teams also use their files by path
 ///     encrypted true                  the nodes' disks are encrypted
 ///     keys 1
 ///     value-bytes 400                 the minimum size of a value
@@ -57,12 +51,6 @@ extension Plan {
         add("moves", \.hasMoves)
         add("self-managed", \.isSelfManaged)
         add("automatic-shards", \.hasAutomaticShards)
-        add("files", \.hasFiles)
-        add("parts", \.hasParts)
-        add("sync", \.hasSync)
-        add("sharing", \.hasSharing)
-        add("trees", \.hasTrees)
-        add("search", \.hasSearch)
         add("encrypted", \.isEncrypted)
         add("keys", \.keyCount)
         add("value-bytes", \.valueByteCount)
@@ -153,6 +141,13 @@ extension Plan {
                 }
                 features.insert(feature)
             }
+            if let modelled = Feature.modelled.first(where: features.contains),
+                let other = features.subtracting(Feature.besideModelled + [modelled]).map(
+                    \.rawValue
+                ).min()
+            {
+                throw PlanParseError("`\(modelled)` can't be combined with `\(other)`")
+            }
         case "seed": seed = try argument { UInt64($0) }
         case "nodes": nodeCount = try count(1...9)
         case "witnesses": witnessCount = try count(0...8)
@@ -163,12 +158,6 @@ extension Plan {
         case "moves": hasMoves = try argument { Bool($0) }
         case "self-managed": isSelfManaged = try argument { Bool($0) }
         case "automatic-shards": hasAutomaticShards = try argument { Bool($0) }
-        case "sync": hasSync = try argument { Bool($0) }
-        case "sharing": hasSharing = try argument { Bool($0) }
-        case "trees": hasTrees = try argument { Bool($0) }
-        case "search": hasSearch = try argument { Bool($0) }
-        case "files": hasFiles = try argument { Bool($0) }
-        case "parts": hasParts = try argument { Bool($0) }
         case "encrypted": isEncrypted = try argument { Bool($0) }
         case "keys": keyCount = try count(1...1000)
         case "value-bytes": valueByteCount = try count(0...400)

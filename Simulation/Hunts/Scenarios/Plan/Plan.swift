@@ -31,19 +31,6 @@ package struct Plan: Equatable, Sendable {
     package var isSelfManaged = false
     /// Whether shards are added and removed automatically. Requires `isSelfManaged`.
     package var hasAutomaticShards = false
-    /// `StoryUser`s work with files, and there are storage nodes with their own faults.
-    package var hasFiles = false
-    /// Whether most steps of stories are multipart uploads and copies. Requires `hasFiles`.
-    package var hasParts = false
-    /// Whether three devices sync a folder, in place of other callers. Requires `hasFiles`.
-    package var hasSync = false
-    /// Whether each caller is a team of users who share files. Requires `hasDrives`.
-    package var hasSharing = false
-    /// Whether the teams also walk and change their trees by path. Requires `hasSharing`.
-    package var hasTrees = false
-    /// Whether gateways index the files, and the team searches them. Requires `hasSharing`, and one
-    /// team.
-    package var hasSearch = false
     /// Whether the disks of all nodes are encrypted.
     package var isEncrypted = false
     /// The number of keys in each group.
@@ -91,8 +78,7 @@ package struct Plan: Equatable, Sendable {
     /// with group rollbacks or self-managed memberships keep more time. Plans that interrupt
     /// snapshots only end earlier, because a member needs time to fall behind.
     package var brief: Plan {
-        // Teams take a fixed number of steps, and waiting between them costs little.
-        if hasSharing || hasServers { return self }
+        if hasServers { return self }
         var plan = self
         if faults.contains(where: { $0.kind == .interruptSnapshot }) {
             (plan.healAt, plan.stopAt, plan.endAt) = (.seconds(6), .seconds(7), .seconds(19))

@@ -41,7 +41,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             "Whole servers with users and an operator, under partitions, crashes and other faults."
         case .calm: "Nothing goes wrong."
         case .files:
-            "People upload, read and copy files, while storage nodes fail and data moves."
+            "Whole servers, whose users upload, read and copy files in every way."
         case .crashes:
             "Machines lose power, also in the middle of a write or soon after a process was killed."
         case .network: "Messages are lost, doubled and late; nodes are cut off."
@@ -73,9 +73,9 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .upgrades:
             "Nodes are upgraded to a next release one by one, with a share of all other troubles."
         case .traps: "Entries crash the state machine, and the operator skips them; machines crash."
-        case .sync: "Three devices sync a folder while their users work, with all other troubles."
+        case .sync: "Whole servers, with sync devices and hostile sync clients."
         case .sharing:
-            "Teams share, list, search and follow small files, mostly with all other troubles."
+            "Whole servers, whose users share, list, search and follow small files."
         case .alone: "The only node's store or its second copy goes bad, and the node crashes."
         case .dates:
             "The clocks of one or three nodes are hours or years off, until they are corrected."
@@ -87,8 +87,7 @@ package enum Scenario: String, CaseIterable, Sendable {
     private var isMixed: Bool {
         self == .swarm || self == .groups || self == .members || self == .quorum
             || self == .drives || self == .moves || self == .reconcilers || self == .backups
-            || self == .upgrades || self == .files || self == .sync
-            || self == .sharing
+            || self == .upgrades
     }
 
     private var mayUseLeases: Bool {
@@ -102,9 +101,12 @@ package enum Scenario: String, CaseIterable, Sendable {
         }
     }
 
+    /// Whether the scenario runs whole servers.
+    package var hasServers: Bool { [.servers, .files, .sync, .sharing].contains(self) }
+
     /// The plan for a seed.
-    package func plan(seed: UInt64) -> Plan {
-        guard self != .servers else { return ServerPlans().plan(seed: seed) }
+    package func plan(seed: UInt64, _ servers: ServerPlans = ServerPlans()) -> Plan {
+        guard !hasServers else { return servers.plan(seed: seed, of: self) }
         var plan = drawPlan(seed: seed)
         plan.isEncrypted = Machine.encrypts(seed: seed)
         return plan
@@ -126,38 +128,6 @@ package enum Scenario: String, CaseIterable, Sendable {
         if self == .drives {
             plan.hasDrives = true
             plan.groupCount = Int.random(in: 1...2, using: &random)
-        }
-        if self == .files {
-            plan.hasDrives = true
-            plan.hasFiles = true
-            plan.hasParts = seed % 4 == 3
-            plan.hasMoves = random.chance(0.5)
-            plan.groupCount = plan.hasMoves ? 3 : Int.random(in: 1...2, using: &random)
-            plan.add([.kill], every: .seconds(4), &random)
-            if seed % 3 == 0 { plan.add([.backup], every: .seconds(4), &random) }
-            // For half of the seeds, add gateways without replicas, which forward all requests.
-            if !plan.hasMoves, seed % 2 == 0 { plan.spareCount = 2 }
-        }
-        if self == .sync {
-            if random.chance(0.15) { return .syncWithSetback(seed: seed) }
-            plan.hasDrives = true
-            plan.hasFiles = true
-            plan.hasSync = true
-            plan.hasMoves = random.chance(0.3)
-            plan.groupCount = plan.hasMoves ? 2 : 1
-            plan.clients = [100]
-            plan.add([.kill], every: .seconds(4), &random)
-        }
-        if self == .sharing {
-            plan.hasDrives = true
-            plan.hasSharing = true
-            plan.clients = [200, 200]
-            plan.groupCount = Int.random(in: 1...2, using: &random)
-            // Gateways without replicas hear of changes from the shards' leaders.
-            if random.chance(0.3) { plan.spareCount = 1 }
-            // Some seeds have no faults, so that a late answer to a long poll is a flaw.
-            if seed % 3 == 0 { return plan }
-            plan.add([.kill], every: .seconds(4), &random)
         }
         if self == .backups {
             plan.hasDrives = random.chance(0.7)
@@ -218,9 +188,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             var loss = Fault(at: .seconds(3), .lose)
             loss.amount = Int.random(in: 0...999, using: &random)
             plan.faults.append(loss)
-        } else if self != .reconcilers, !plan.hasSync, !plan.hasSharing, self != .files,
-            draws(.members)
-        {
+        } else if self != .reconcilers, draws(.members) {
             plan.spareCount = 2
             let interval = random.duration(in: .milliseconds(300)...(.seconds(3)))
             plan.add([.reshape, .reshape, .transfer, .stop], every: interval, &random)

@@ -7,12 +7,11 @@ package struct NamedSimulationPlan: Sendable {
     package let path: String?
     package var plan: Plan
     private var isBrief = false
-    fileprivate var flags = ""
+    private var flags = ""
 
-    package init(_ scenario: Scenario, seed: UInt64) {
+    package init(_ scenario: Scenario, seed: UInt64, _ servers: ServerPlans = ServerPlans()) {
         self.scenario = scenario.rawValue
-        path = nil
-        plan = scenario.plan(seed: seed)
+        (path, plan, flags) = (nil, scenario.plan(seed: seed, servers), servers.flags)
     }
 
     package init(_ file: ScenarioCatalog.File) {
@@ -90,18 +89,12 @@ package struct ScenarioCatalog: Sendable {
     package func plan(_ seed: UInt64, of scenario: String?) throws(ScenarioCatalogError)
         -> NamedSimulationPlan
     {
-        if scenario == Scenario.servers.rawValue {
-            var named = NamedSimulationPlan(
-                scenario: "servers", path: nil, plan: servers.plan(seed: seed))
-            named.flags = servers.flags
-            return named
-        }
         guard let scenario else {
             let all = Scenario.allCases
             return NamedSimulationPlan(all[Int(seed % UInt64(all.count))], seed: seed)
         }
         if let scenario = Scenario(rawValue: scenario) {
-            return NamedSimulationPlan(scenario, seed: seed)
+            return NamedSimulationPlan(scenario, seed: seed, servers)
         }
         guard let file = (files.first { $0.name == scenario }) else {
             throw .unknown(scenario)

@@ -1,7 +1,7 @@
 internal import Servers
 internal import VirtualWorld
 
-/// Draws the plans of the scenario `servers`. What isn't given here, each seed draws.
+/// Draws the plans of whole servers. What isn't given here, each seed draws.
 package struct ServerPlans: Equatable, Sendable {
     package enum Faults: String, CaseIterable, Sendable {
         case none, partitions, messages, crashes, disks, clocks
@@ -27,7 +27,7 @@ package struct ServerPlans: Equatable, Sendable {
         (faults.map { " --faults \($0)" } ?? "") + (nodeCount.map { " --nodes \($0)" } ?? "")
     }
 
-    func plan(seed: UInt64) -> Plan {
+    func plan(seed: UInt64, of scenario: Scenario) -> Plan {
         var random = SeededGenerator(seed: seed, for: "plan")
         var plan = Plan(seed: seed)
         plan.hasServers = true
@@ -37,11 +37,19 @@ package struct ServerPlans: Equatable, Sendable {
         let costly: Set<Feature> = [.sync, .regions, .keys, .jobs, .editing]
         plan.features = Set(
             Feature.allCases.filter {
-                $0 != .probes
+                $0 != .probes && !Feature.modelled.contains($0)
                     && random.chance(common.contains($0) ? 0.75 : costly.contains($0) ? 0.25 : 0.5)
             })
         plan.isEncrypted = Machine.encrypts(seed: seed)
         (plan.healAt, plan.stopAt) = (.seconds(25), .seconds(30))
+        let pinned: [Scenario: [Feature]] = [
+            .files: [.stories], .sync: [.commits, .sync], .sharing: [.collaboration],
+        ]
+        if let features = pinned[scenario] {
+            plan.features = Set(
+                features + Feature.besideModelled.filter { _ in random.chance(0.15) })
+            (plan.healAt, plan.stopAt) = (.seconds(12), .seconds(20))
+        }
         for family in faults.map({ [$0] }) ?? Faults.allCases.filter({ _ in random.chance(0.4) }) {
             let kinds = plan.nodeCount == 1 && family == .partitions ? [] : family.kinds
             plan.add(kinds, every: random.duration(in: .seconds(2) ... .seconds(8)), &random)
@@ -50,6 +58,7 @@ package struct ServerPlans: Equatable, Sendable {
             guard family == .messages else { continue }
             plan.network.lossProbability = random.chance(0.5) ? 0.02 : 0
             plan.network.lateProbability = random.chance(0.5) ? 0.05 : 0
+            plan.network.doubleProbability = random.chance(0.5) ? 0.05 : 0
             plan.network.breakProbability = 0.002
         }
         return plan

@@ -3,7 +3,7 @@ internal import KeyValue
 internal import Replication
 internal import Schema
 
-/// Notes the kinds of commands that the real state machines accept.
+/// Notes the kinds of commands that the real state machines accept, and feeds the drives' models.
 struct CommandCounter: StateMachine {
     let base: any StateMachine
     let cluster: ServerCluster
@@ -12,13 +12,24 @@ struct CommandCounter: StateMachine {
         _ operation: ArraySlice<UInt8>, index: UInt64, time: UInt64,
         to state: inout MutableStateMachineView
     ) throws(StoreError) -> [UInt8] {
-        let answer = try base.apply(operation, index: index, time: time, to: &state)
+        func apply(to state: inout MutableStateMachineView) throws(StoreError) -> [UInt8] {
+            try base.apply(operation, index: index, time: time, to: &state)
+        }
+        let answer =
+            try cluster.hasModels && StateMachineFactory.hasDrives(state.group)
+            ? cluster.shards.check(Array(operation), index: index, time: time, in: &state, apply)
+            : apply(to: &state)
+        if let flaw = cluster.shards.flaw { cluster.fail(.data, flaw) }
         if state.group == StateMachineFactory.control {
             note("control", try? ControlCommand(decoding: Array(operation)).body) {
                 (try? ControlAnswer(decoding: answer))?.refused == nil
             }
         } else if StateMachineFactory.hasDrives(state.group) {
-            note("drive", try? DriveCommand(decoding: Array(operation)).body) {
+            let body = try? DriveCommand(decoding: Array(operation)).body
+            if case .setRetention(let set) = body, set.evicted != nil {
+                cluster.hasEvicted = cluster.hasFullDisks
+            }
+            note("drive", body) {
                 (try? DriveAnswer(decoding: answer))?.refused == nil
             }
         }

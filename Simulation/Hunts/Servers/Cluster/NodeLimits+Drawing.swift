@@ -13,24 +13,39 @@ internal import VirtualWorld
 
 extension NodeLimits {
     /// Draws limits that a few small files and a minute of work reach.
-    init(drawing random: inout SeededGenerator) {
+    init(for features: Set<Feature>, drawing random: inout SeededGenerator) {
         self.init()
+        precondition(
+            maintenance.condemnedTime > .nanoseconds(drive.checkTimeMax + drive.clockSkewMax),
+            "by default, chunks are deleted while a save may rely on its check")
+        drive.runGap = random.pick(0, drive.runGap)
+        (drive.uploadTime, drive.sweptItemCount) = (30_000_000_000, random.pick(2, 500))
+        if let feature = Feature.modelled.first(where: features.contains) {
+            drive = Limits(for: feature, hasDevices: features.contains(.sync), &random)
+        }
         passwordCost = .negligible
         files.smallByteCountMax = 300
         files.chunkByteCount = 4_000
         files.uploads.averageChunkByteCountMin = 1
         (files.answerTime, files.chunkTime) = (.seconds(3), .seconds(4))
+        if features.contains(.commits) { files.drawForSync(&random) }
+        if features.contains(.collaboration) {
+            files.tree.namedShareCountPerCommand = 3
+            if random.chance(0.3) { files.listedShareCountMax = 2 }
+            if random.chance(0.5) { files.accountCountPerPage = 2 }
+        }
         storageNode = StorageNode.Settings(drawing: &random)
         storageNode.listCountMax = 1_000
-        let storage = StorageLimits()
+        var storage = StorageLimits()
+        if random.chance(0.5) { storage.shrink(using: &random) }
         (maintenance, storageClient) = (storage.maintenance, storage.client)
+        // Each confirmation makes the control group decode the placement.
+        maintenance.limits.confirmedCountMax = 1_000
         maintenance.deletedTime = .seconds(random.pick(2, 20))
         maintenance.limits.codedByteCountMin = 1_000
         garbageIntervalMax = .seconds(random.pick(2, 5))
         // Together these must be shorter than `condemnedTime`.
         (drive.checkTimeMax, drive.clockSkewMax) = (3_000_000_000, 1_000_000_000)
-        drive.uploadTime = 30_000_000_000
-        drive.sweptItemCount = random.pick(2, 500)
         drive.rewind.batchCount = random.pick(2, 1_000)
         drive.exportedRowCount = random.pick(10, 2_000)
         (drive.jobs.leaseTime, drive.jobs.retryTime) = (3_000_000_000, 200_000_000)

@@ -48,12 +48,17 @@ final class SharedArchive: @unchecked Sendable {
     }
 
     var contents: BackupArchive { BackupArchive(FolderBackupStore(machine.files)) }
-    var disk: VirtualDisk { machine.disk }
+    /// How often a call to the archive fails.
+    var errorRate = 0.0
     var isLocked: Bool { holder.map { $0.endedAt == nil } ?? false }
     private let machine: Machine
     private var holder: Process?
 
     init(_ simulator: Simulator) {
         machine = Machine(name: "archive", simulator: simulator)
+        var random = simulator.draws(for: "errors of the archive")
+        machine.disk.injectedError = { [unowned self] _ in
+            random.chance(errorRate) ? .inputOutput : nil
+        }
     }
 }

@@ -1,7 +1,9 @@
 internal import Accounts
 internal import Assembly
 internal import Backup
+internal import Chunks
 internal import Cluster
+internal import Crypto
 internal import Identity
 internal import Journal
 internal import KeyValue
@@ -29,15 +31,23 @@ package final class ServerCluster: @unchecked Sendable {
     package internal(set) var commandKinds: Set<String> = []
     /// Whether disks fail or fill up, so that a node may have to exit.
     package var hasDiskErrors = false
-    /// Whether a disk has been full, so that deleted data may have been dropped early.
     package var hasFullDisks = false
+    /// Whether a node has dropped deleted data early, which only a full disk allows.
+    var hasEvicted = false
     /// Whether nodes have handlers for the jobs of files.
     var hasJobHandlers = false
     /// When the faults ended.
     var healed: Instant?
     /// Whether a date has been wrong, so that the run can't tell when data expires.
     package var hasWrongClocks = false
+    /// Whether the plan has no faults.
+    package var isCalm = false
     let limits: NodeLimits
+    /// The models of the drives, which follow each command while `hasModels` is set.
+    let shards: ShardChecker
+    var hasModels: Bool
+    /// How many replicas a chunk has when it is acknowledged.
+    let replicaCountMin: Int
     let bucket = Bucket()
     let archive: SharedArchive
     /// Users and the operator work on a machine that never fails, and reaches all nodes.
@@ -47,14 +57,19 @@ package final class ServerCluster: @unchecked Sendable {
     private let isEncrypted: Bool
     private var adminToken: AccountSecret?
 
-    init(_ simulator: Simulator, nodeCount: Int, isEncrypted: Bool) {
+    init(_ simulator: Simulator, nodeCount: Int, features: Set<Feature>, isEncrypted: Bool) {
         self.simulator = simulator
         self.isEncrypted = isEncrypted
         network = VirtualNetwork(simulator: simulator)
         archive = SharedArchive(simulator)
         random = simulator.draws(for: "users")
         var draws = simulator.draws(for: "limits")
-        limits = NodeLimits(drawing: &draws)
+        limits = NodeLimits(for: features, drawing: &draws)
+        shards = ShardChecker(limits.drive, maySetBack: features.contains(.commits))
+        hasModels = !features.isDisjoint(with: Feature.modelled)
+        // Fragments and cold objects replace the replicas within seconds.
+        replicaCountMin =
+            features.isDisjoint(with: [.fragments, .coldStore]) ? min(2, nodeCount) : 0
         let process = Machine(name: "office", simulator: simulator).boot { _ in }
         (lane, world) = (process.makeLane("users", mayBlock: true), process.world(on: network))
         for _ in 0..<nodeCount { _ = addServer() }
@@ -81,7 +96,17 @@ package final class ServerCluster: @unchecked Sendable {
         simulator.annotate("violation: \(text)")
     }
 
-    func count(_ what: String) { counts[what, default: 0] += 1 }
+    func replicaCount(of chunk: [UInt8]) -> Int {
+        servers.count { $0.inventory?.contains(Digest(array: chunk)) == true }
+    }
+
+    func replicasFlaw(of chunks: [[UInt8]]) -> String? {
+        chunks.first { replicaCount(of: $0) < replicaCountMin }.map {
+            "is acknowledged, and its chunk \(Digest(array: $0)) has too few replicas"
+        }
+    }
+
+    func count(_ what: String, _ count: Int = 1) { counts[what, default: 0] += count }
     func sleep(_ duration: Duration) async { await lane.sleep(duration) }
 
     // MARK: Making nodes
@@ -122,6 +147,10 @@ package final class ServerCluster: @unchecked Sendable {
             try await startUnreachable(record, founding: Replicas.firstGroups, on: platform)
                 .found(id.bytes16, as: identity, secret: secret)
         }
+        let open = OpenSlots(first: 0, slotCount: HashSlots.count)
+        shards.executed(
+            DriveCommand(body: .openSlots(open)), [], swept: nil,
+            of: StateMachineFactory.firstShard, at: 1, time: 0, encoded(DriveAnswer()))
         adminToken = AccountSecret(account: account, secret: FixedBytes(array: secret))
         record.hasStarted = true
         server.record = record
@@ -163,7 +192,8 @@ package final class ServerCluster: @unchecked Sendable {
 
     /// As `cairn admin backup restore`, or the promotion of a standby. All other machines are gone.
     func restore(
-        _ manifest: BackupManifest, from archive: BackupArchive, on server: SimulatedServer
+        _ manifest: BackupManifest, at time: UInt64, from archive: BackupArchive,
+        on server: SimulatedServer
     ) async throws -> LostFiles {
         for old in servers { old.retire() }
         servers.append(server)
@@ -176,7 +206,7 @@ package final class ServerCluster: @unchecked Sendable {
             var restore = ClusterRestore(nodeName: server.name, addresses: server.addresses)
             restore.limits = limits
             let restored = try await restore.restore(
-                archive, manifest, at: manifest.time, as: id, identity, secret: secret,
+                archive, manifest, at: time, as: id, identity, secret: secret,
                 into: applier,
                 store, server.chunkDisk(in: platform.world.files), clock: platform.clock
             ) { PlainSigner(clock: platform.clock).sign(server.key, for: $0) }
@@ -241,4 +271,11 @@ extension ServerCluster: ControlClient {
             }
         }
     }
+}
+
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+package final class MutableBox<Value>: @unchecked Sendable {
+    package var value: Value
+
+    package init(_ value: Value) { self.value = value }
 }

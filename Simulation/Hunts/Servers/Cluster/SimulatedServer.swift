@@ -1,4 +1,5 @@
 internal import Assembly
+internal import Chunks
 internal import Cluster
 internal import Crypto
 internal import Encryption
@@ -39,6 +40,8 @@ package final class SimulatedServer: @unchecked Sendable {
         }
     }
     private(set) var running: Running?
+    /// The chunks of the latest process.
+    private(set) var inventory: ChunkInventory?
     /// Whether the machine is permanently gone.
     private(set) var isRetired = false
     private var platform: VirtualPlatform?
@@ -48,7 +51,7 @@ package final class SimulatedServer: @unchecked Sendable {
     private var random: SeededGenerator
     private let salts: VirtualRandom
     /// Stands for the keyring. Nil if the disk is plain.
-    private var keys: DataKeys?
+    private var keys: DataKeys? { (machine.files as? EncryptedFileSystem)?.keys }
 
     var name: String { machine.name }
     private var simulator: Simulator { machine.simulator }
@@ -58,19 +61,16 @@ package final class SimulatedServer: @unchecked Sendable {
     init(_ name: String, in cluster: ServerCluster, isEncrypted: Bool) {
         let simulator = cluster.simulator
         self.cluster = cluster
-        machine = Machine(name: name, simulator: simulator)
+        machine = Machine(name: name, simulator: simulator, isEncrypted: isEncrypted)
         (rows, chunkIndex) = (InMemoryDisk(in: simulator), InMemoryDisk(in: simulator))
         random = simulator.draws(for: "fate of \(name)")
         key = VirtualRandom(simulator.draws(for: "key of \(name)")).bytes(count: 32)
         salts = VirtualRandom(simulator.draws(for: "salts of \(name)"))
-        if isEncrypted { keys = DataKeys(current: drawKey()) }
         machine.whenDown = { [unowned self] in ended() }
     }
 
     /// The disk as a process that starts now sees it.
-    var files: any FileSystem {
-        keys.map { EncryptedFileSystem(machine.disk, keys: $0, random: salts) } ?? machine.files
-    }
+    var files: any FileSystem { machine.files }
 
     func chunkDisk(in files: any FileSystem) throws -> StorageNode.Disk {
         var disk = StorageNode.Disk(files) { [chunkIndex] in MemoryStore(on: chunkIndex) }
@@ -80,16 +80,15 @@ package final class SimulatedServer: @unchecked Sendable {
 
     // MARK: Keys
 
-    private func drawKey() -> DataKey {
-        let secret = salts.bytes(count: DataKey.byteCount)
-        return DataKey(SecretBytes(copying: RawSpan(_elements: secret.span)))
+    private func use(_ keys: DataKeys) {
+        machine.files = EncryptedFileSystem(machine.disk, keys: keys, random: salts)
     }
 
     /// As `cairn key renew`, and a restart.
     func renewKey() {
         guard let old = keys, running != nil else { return }
         simulator.note("the operator renews the data key of \(name)")
-        keys = DataKeys(current: drawKey(), older: old.all)
+        use(DataKeys(current: salts.dataKey(), older: old.all))
         cluster.count("key renewals")
         stop(for: .milliseconds(100))
     }
@@ -103,7 +102,7 @@ package final class SimulatedServer: @unchecked Sendable {
         if let path = try outdatedFiles(in: files).first {
             cluster.fail(.data, "\(name) has finished its conversion without \(path)")
         }
-        keys = DataKeys(current: current)
+        use(DataKeys(current: current))
         return true
     }
 
@@ -140,20 +139,17 @@ package final class SimulatedServer: @unchecked Sendable {
     private func perform<Value: Sendable>(
         _ body: @escaping @Sendable (VirtualPlatform) async throws -> Value
     ) async throws -> Value {
-        try await withCheckedThrowingContinuation { continuation in
-            guard let platform else { return continuation.resume(throwing: Down()) }
-            callCount += 1
-            calls.append((callCount, { continuation.resume(throwing: Down()) }))
-            Task.detached(executorPreference: platform.lane) { [self, number = callCount] in
-                let result: Result<Value, any Error>
-                do { result = .success(try await body(platform)) } catch {
-                    result = .failure(error)
-                }
-                guard let index = calls.firstIndex(where: { $0.number == number }) else { return }
-                calls.remove(at: index)
-                continuation.resume(with: result)
-            }
+        guard let platform else { throw Down() }
+        let (answers, answer) = AsyncThrowingStream.makeStream(of: Value.self)
+        callCount += 1
+        calls.append((callCount, { answer.finish(throwing: Down()) }))
+        let task = Task.detached(executorPreference: platform.lane) { [self, number = callCount] in
+            do { answer.yield(try await body(platform)) } catch { answer.finish(throwing: error) }
+            calls.removeAll { $0.number == number }
         }
+        for try await value in answers { return value }
+        task.cancel()
+        throw CancellationError()
     }
 
     private func boot() {
@@ -188,6 +184,7 @@ package final class SimulatedServer: @unchecked Sendable {
             monitor: platform, whenReady: {},
             whenRemoved: { [self] in simulator.schedule(after: .zero) { [self] in retire() } },
             whenFailed: { [self] in exit(platform, "\($0)") })
+        inventory = node.storage.disk.inventory
         let services = try NodeServices(node, log: log)
         let handlers = (cluster.hasJobHandlers ? SimulatedHandler.kinds : []).map {
             SimulatedHandler(
@@ -239,6 +236,18 @@ package final class SimulatedServer: @unchecked Sendable {
             simulator.schedule(after: .zero) { [self] in
                 if self.platform === platform { kill(for: time) }
             }
+        }
+    }
+
+    /// Cuts the power, and copies the disks. The result cuts it again, and puts the copy back.
+    func takeSnapshot() -> () -> Void {
+        crash(for: .milliseconds(100))
+        let images = (machine.disk.image, rows.image, chunkIndex.image)
+        return { [self] in
+            crash(for: .milliseconds(100))
+            machine.disk.restore(images.0)
+            rows.restore(images.1)
+            chunkIndex.restore(images.2)
         }
     }
 

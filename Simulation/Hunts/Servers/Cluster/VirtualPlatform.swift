@@ -24,10 +24,7 @@ final class VirtualPlatform: NodePlatform, NodeMonitor, LogSink, @unchecked Send
     init(_ server: SimulatedServer, _ process: Process) {
         self.server = server
         self.process = process
-        let plain = process.world(on: server.cluster.network)
-        world = World(
-            clock: plain.clock, files: server.files, messages: plain.messages, random: plain.random,
-            makeLane: plain.makeLane)
+        world = process.world(on: server.cluster.network)
         lane = process.makeLane("tasks", mayBlock: true)
     }
 

@@ -30,6 +30,7 @@ final class Person: @unchecked Sendable {
     var isActive = Fact.yes
     var isInGroup = Fact.no
     var isDeleted = false
+    var drive: DriveID { id.drive }
     var password: String { "correct horse \(name)" }
 
     init(_ name: String, _ id: AccountID) { (self.name, self.id) = (name, id) }
@@ -84,6 +85,8 @@ struct KnownFile {
     /// The content of each version that was acknowledged.
     var contents: [UInt64: Content]
     var changed: Instant
+    /// The versions that are kept forever.
+    var kept: Set<UInt64> = []
 
     var content: Content? { contents[version] }
 }
@@ -118,6 +121,7 @@ final class KnownDrive: @unchecked Sendable {
     var managers: Set<String> = []
     /// A team's drive is closed while the team is deleted.
     var isOpen = Fact.yes
+    var isMembersOnly = Fact.no
     /// When the administrator began to delete the team.
     var lastOpen = Instant(nanoseconds: 0)
     var holds = ["first": Fact.no, "second": .no]
@@ -151,6 +155,11 @@ final class KnownDrive: @unchecked Sendable {
         _ person: Person, to folder: KnownFolder?, writing: Bool = false, atRest: Bool = false
     ) -> Bool {
         guard person.isActive != .no, isOpen != .no else { return false }
+        if isMembersOnly == .yes,
+            self.grants(to: person, on: root, isInGroup: person.isInGroup != .no).isEmpty
+        {
+            return person === keeper
+        }
         let grants = (folder.map { [$0] } ?? folders).flatMap(\.lineage).flatMap { folder in
             self.grants(to: person, on: folder, isInGroup: person.isInGroup != .no).filter {
                 grant in

@@ -21,7 +21,8 @@ extension Office {
             case 2 where features.contains(.accounts):
                 await chance(0.5) ? logOut(drive.keeper) : revokeToken(of: drive.keeper)
             case 9 where features.contains(.accounts): try? await revokePassword()
-            case 3 where features.contains(.accounts): await changeQuota(of: drive)
+            case 3 where features.contains(.accounts):
+                await changeQuota(of: drive, to: (1 << 30) + cluster.random.next() % 1_000)
             case 4 where drive.isTeam: await closeOrOpen(drive)
             case 4 where features.contains(.accounts): await disableOrEnable(drive)
             case 5...6 where features.contains(.holds):
@@ -143,8 +144,7 @@ extension Office {
         cluster.leaders[StateMachineFactory.control]?.kill(for: .seconds(1))
     }
 
-    private func changeQuota(of drive: KnownDrive) async {
-        let quota = (1 << 30) + cluster.random.next() % 1_000
+    func changeQuota(of drive: KnownDrive, to quota: UInt64) async {
         drive.quota = nil
         let isDone: Void? = try? await send(as: admin, writes: true) {
             var change = AccountChange()

@@ -17,12 +17,13 @@ extension Office {
 
     private func act(in drive: KnownDrive) async {
         let live = pick(drive.files.indices.filter { drive.files[$0].state == .live })
-        switch (pick(0..<14) ?? 0, live) {
+        switch (pick(0..<15) ?? 0, live) {
         case (0...1, let index?): await overwrite(index, in: drive)
         case (2, let index?): await trash(index, in: drive)
         case (3, _): await chance(0.15) ? emptyTrash(of: drive) : restore(in: drive)
         case (4, let index?): await delete(index, in: drive)
         case (5, let index?): await move(index, in: drive)
+        case (14, let index?): await keepVersion(index, in: drive)
         case (6, _): await copy(to: drive)
         case (13, _): await chance(0.5) ? moveFolder(in: drive) : uploadSlowly(to: drive)
         case (7...9, _) where features.contains(.sharing): await changeAccess(to: drive)
@@ -149,6 +150,27 @@ extension Office {
         }
     }
 
+    private func keepVersion(_ index: Int, in drive: KnownDrive) async {
+        let version = drive.files[index].version
+        let isKept: Void? = await change(index, in: drive, "keeps") {
+            try await $0.keepVersion(version, of: $1, forever: true, for: $2)
+        }
+        guard isKept != nil else { return }
+        drive.files[index].kept.insert(version)
+        await overwrite(index, in: drive)
+    }
+
+    /// Brings back what only the trash or the retention has kept, for `checkEverything` to read.
+    func recoverDeletedFiles() async {
+        for drive in drives where drive.isUsable {
+            for _ in 0..<2 { await restore(in: drive) }
+            if features.contains(.rewinds) { await markOrRewind(drive) }
+            guard let index = pick(drive.files.indices.filter { drive.files[$0].state == .live })
+            else { continue }
+            await chance(0.5) ? trash(index, in: drive) : delete(index, in: drive)
+        }
+    }
+
     private func trash(_ index: Int, in drive: KnownDrive) async {
         let began = now
         guard await change(index, in: drive, "trashes", { try await $0.trash($1, for: $2) }) != nil
@@ -215,7 +237,8 @@ extension Office {
             let file = pick(source.files.filter { $0.state == .live }),
             let content = file.content, let folder = pick(drive.folders)
         else { return }
-        let name = newName()
+        // A copy keeps the media type.
+        let name = String(newName().prefix { $0 != "." } + file.name.drop { $0 != "." })
         source.isBusy = true
         defer { source.isBusy = source === drive }
         let copy = await change(drive, "copies \(file.name) to \(name)") {

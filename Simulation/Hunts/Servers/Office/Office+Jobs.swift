@@ -14,8 +14,7 @@ extension Office {
         let command = JobCommand(drive: drive.rawValue, kind: kind, step: step)
         let isDone = try? await pickServer()?.call {
             try await $0.node.replicas.client.command(
-                drive: drive.rawValue, .job(command),
-                until: $0.node.platform.clock.now() + .seconds(3)
+                drive: drive.rawValue, .job(command), until: $0.deadline
             ).refused == nil
         }
         return isDone == true

@@ -16,13 +16,21 @@ extension Office {
         }
         var settings = [
             ("shard.auto", SettingValue(flag: false)),
-            ("rewind.time", seconds(pick([0, 100]) ?? 0)),
-            ("trash.time", value(trashTime)), ("versions.time", seconds(pick([5, 3_600]) ?? 0)),
+            ("requests.per-minute-account", SettingValue(number: 0)),
             ("usage.interval", seconds(20)), ("tier.interval", seconds(3)),
             ("backup.interval", seconds(3)), ("backup.full-interval", seconds(10)),
             ("backup.lease-time", seconds(4)), ("backup.verify-interval", seconds(15)),
             ("backup.keep-last", SettingValue(number: 2)),
         ]
+        // The models take these times from the drives' limits.
+        if !cluster.hasModels {
+            settings += [
+                ("trash.time", value(trashTime)),
+                ("versions.time", seconds(doVersionsLast ? 3_600 : 5)),
+            ]
+        }
+        settings.append(
+            ("rewind.time", cluster.hasModels ? value(rewindTime) : seconds(pick([0, 100]) ?? 0)))
         if doTeamsExpire { settings.append(("teams.restore-time", seconds(3))) }
         if features.contains(.fragments) { settings.append(("tier.warm-after", seconds(2))) }
         if features.contains(.coldStore) { settings.append(("tier.cold-after", seconds(6))) }
@@ -79,6 +87,8 @@ extension Office {
         await wait { try await unsettledAccount() }
     }
 
+    /// Whether the operator restarts nodes or moves data, which requests notice as they do faults.
+    var hasMoves: Bool { !features.isDisjoint(with: [.membership, .shards, .keys]) }
     var hasBackups: Bool { !features.isDisjoint(with: [.backups, .standby]) }
 
     /// Changes nodes and shards. A command that fails is left to a later turn.
@@ -149,7 +159,7 @@ extension Office {
         {
             try await cluster.command(
                 .addShard(AddShard(members: [ShardMember(node: node.node, role: .voter)])))
-        } else if let drive = pick(drives + [syncedDrive].compactMap(\.self)),
+        } else if let drive = pick(drives + otherDrives),
             let shard = pick(shards)
         {
             note("the operator moves the drive \(drive.name) to shard \(shard.shard)")

@@ -11,14 +11,15 @@ extension Office {
             await cluster.sleep(cluster.random.duration(in: .zero...pause / 3))
             endExpiredGrants()
             guard let drive = pick(drives), let file = pick(drive.files),
-                let person = chance(0.3) ? drive.keeper : pick(people)
+                let person = chance(0.3) ? drive.keeper : pick(people + people + [admin])
             else { continue }
-            switch pick(0..<8) ?? 0 {
+            switch pick(0..<9) ?? 0 {
             case 0: await readThroughLink(file, in: drive)
             case 1: await tryRevokedToken(of: person)
             case 2: await tryToWrite(to: file.id, in: file.folder, of: drive, as: person)
             case 3 where features.contains(.holds): await audit(drive, pick(drive.held))
             case 4: await tryToList(pick(drive.folders) ?? drive.root, in: drive, as: person)
+            case 6: await tryToManage(file, in: drive, as: person)
             case 5: await tryToFind(file, in: drive, as: person)
             default: await read(file, in: drive, as: person)
             }
@@ -63,13 +64,62 @@ extension Office {
         }
     }
 
-    private func tryToList(_ folder: KnownFolder, in drive: KnownDrive, as person: Person) async {
-        guard !drive.mayAdmit(person, to: folder, atRest: isAtRest) else { return }
+    /// Sends one of several requests, all of which must be refused unless a right is granted meanwhile.
+    private func trespass(
+        _ text: String, as person: Person, writes: Bool,
+        _ requests: [String: @Sendable (Files, Caller) async throws -> Void]
+    ) async {
         let grants = grantCount
-        guard (try? await send(as: person) { try await $0.files.list(folder.id, for: $1) }) != nil,
+        guard let verb = pick(requests.keys.sorted()), let request = requests[verb],
+            (try? await send(as: person, writes: writes) { try await request($0.files, $1) })
+                != nil,
             grants == grantCount
         else { return }
-        cluster.fail(.access, "\(person.name) lists \(folder.id) without a right")
+        cluster.fail(.access, "\(person.name) \(verb) \(text) without a right")
+    }
+
+    private func tryToList(_ folder: KnownFolder, in drive: KnownDrive, as person: Person) async {
+        guard !drive.mayAdmit(person, to: folder, atRest: isAtRest), case let id = folder.id else {
+            return
+        }
+        await trespass(
+            "\(id)", as: person, writes: false,
+            [
+                "lists": { _ = try await $0.list(id, for: $1) },
+                "syncs": { _ = try await $0.subtree(of: id, for: $1) },
+                "downloads": { _ = try await $0.tree(of: [id], for: $1) },
+                "reads the comments of": { _ = try await $0.comments(on: id, for: $1) },
+            ])
+    }
+
+    /// No editor may do these things.
+    private func tryToManage(_ file: KnownFile, in drive: KnownDrive, as person: Person) async {
+        await occupy(drive) {
+            guard person !== drive.keeper, !drive.managers.contains(person.name) else { return }
+            let (id, root, team) = (file.id, drive.root.id, drive.name)
+            await trespass(
+                "\(file.name) in \(team)", as: person, writes: true,
+                [
+                    "deletes": { try await $0.delete(id, for: $1) },
+                    "deletes the first version of": {
+                        try await $0.deleteVersion(1, of: id, for: $1)
+                    },
+                    "rewinds": {
+                        _ = try await $0.rewind(
+                            root, to: $0.clock.wallTime(), isPreview: true, for: $1)
+                    },
+                    "adds a member above": {
+                        _ = try await $0.share(
+                            root, with: [KnownFolder.group], as: .viewer, for: $1)
+                    },
+                    "empties the trash of": {
+                        try await $0.emptyTrash(for: $0.manager(ofTeam: team, $1))
+                    },
+                    "lifts the policy of": {
+                        try await $0.changePolicy(ofTeam: team, [.isMembersOnly(nil)], for: $1)
+                    },
+                ])
+        }
     }
 
     func search(_ text: String, as person: Person) async throws(Refusal) -> [RankedResults.Result] {
@@ -114,15 +164,17 @@ extension Office {
                 }
         }
         let place = "\(file.name) in \(drive.name)"
+        let lasting = file.contents.keys.filter { doVersionsLast || file.kept.contains($0) }
+        let old = chance(0.3) ? pick(lasting.sorted()) : nil
         do {
             let (version, bytes) = try await send(as: person) { [id = file.id] in
-                try await $0.files.bytes(of: id, for: $1)
+                try await $0.files.bytes(of: id, version: old, for: $1)
             }
             if isForbidden, grants == grantCount {
                 cluster.fail(.access, "\(person.name) reads \(place) without a right")
             } else if let content = file.contents[version], content.bytes != bytes {
                 cluster.fail(.data, "version \(version) of \(place) has other bytes")
-            } else if isStillOwed, version != file.version {
+            } else if isStillOwed, version != old ?? file.version {
                 cluster.fail(.data, "\(place) is at version \(version), not \(file.version)")
             }
             cluster.count("reads")
@@ -138,14 +190,18 @@ extension Office {
         to id: ItemID, in folder: KnownFolder?, of drive: KnownDrive, as person: Person
     ) async {
         guard !drive.mayAdmit(person, to: folder, writing: true) else { return }
-        let grants = grantCount
         // A description changes nothing that the ledger knows.
-        let isDone = try? await send(as: person, writes: true) {
-            _ = try await $0.files.update(id, ItemUpdate(description: "mine"), for: $1)
-            return true
-        }
-        guard isDone == true, grants == grantCount else { return }
-        cluster.fail(.access, "\(person.name) changes \(id) in \(drive.name) without a right")
+        await trespass(
+            "\(id) in \(drive.name)", as: person, writes: true,
+            [
+                "changes": {
+                    _ = try await $0.update(id, ItemUpdate(description: "mine"), for: $1)
+                },
+                "publishes": {
+                    _ = try await $0.createLink(
+                        to: id, ShareSettings(access: .role(.viewer)), for: $1)
+                },
+            ])
     }
 
     private func readThroughLink(_ file: KnownFile, in drive: KnownDrive) async {
@@ -155,14 +211,11 @@ extension Office {
         let grants = grantCount
         let isForbidden =
             folder.grants[code]?.exists == .no || allowsLinks == .no || drive.isOpen == .no
-            || drive.keeper.isActive == .no
+            || drive.keeper.isActive == .no || drive.isMembersOnly == .yes
             || file.folder?.lineage.contains { $0 === folder } == false
         let read = try? await send { [id = file.id] running in
-            var credentials = Credentials(from: "10.0.1.1")
-            credentials.link = (code, nil)
-            let guest = try await running.services.authenticator.admit(
-                credentials, needing: AuthRequirement(.link, writes: false))
-            return try await running.services.files.bytes(of: id, for: guest)
+            try await running.services.files.bytes(
+                of: id, for: running.admit(link: code, writes: false))
         }
         guard read != nil, isForbidden, grants == grantCount else { return }
         cluster.fail(.access, "a link that doesn't cover \(file.name) in \(drive.name) reads it")

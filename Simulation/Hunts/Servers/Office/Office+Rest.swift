@@ -74,6 +74,16 @@ extension Office {
         return nil
     }
 
+    /// Memory that a node has admitted for a transfer, and not got back.
+    var heldMemory: String? {
+        cluster.members.compactMap { server in
+            let held = server.running?.services.admission.memory.usage.held ?? 0
+            let (treeCount, rest) = held.quotientAndRemainder(dividingBy: 64 << 10)
+            return rest == 0 && treeCount <= strandedTreeCount
+                ? nil : "the idle \(server.name) holds \(held) bytes"
+        }.first
+    }
+
     private func report(of server: SimulatedServer) async throws -> StorageReport {
         try await server.call { await $0.node.storage.report() }
     }
@@ -111,7 +121,7 @@ extension Office {
             try await running.node.replicas.client.query(
                 drive: drive.id.rawValue, by: Actor(user: drive.id.owner.rawValue),
                 .driveStat(DriveStatQuery()),
-                until: running.node.platform.clock.now() + .seconds(5))
+                until: running.deadline)
         }
         return if case .driveStat(let found) = stat { found.drive } else { nil }
     }
@@ -152,7 +162,7 @@ extension Office {
                 name: "teams.restore-time", value: SettingValue(number: 1_000_000_000))
             _ = try? await cluster.command(.putSetting(time))
         }
-        for drive in drives + [syncedDrive].compactMap(\.self) where !drive.isTeam {
+        for drive in drives + otherDrives where !drive.isTeam {
             await deleteAccount(of: drive)
         }
         await wait {
@@ -163,7 +173,9 @@ extension Office {
             }
             return try await unsettledAccount()
         }
-        try await cluster.command(.forgetAccount(ForgetAccount(account: people[1].id.rawValue)))
+        if let person = people.last {
+            try await cluster.command(.forgetAccount(ForgetAccount(account: person.id.rawValue)))
+        }
         cluster.count("cleanups")
     }
 }

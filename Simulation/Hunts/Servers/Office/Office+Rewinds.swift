@@ -25,7 +25,7 @@ extension Office {
     private func rewind(_ drive: KnownDrive, to mark: KnownDrive.Mark) async {
         let (root, keeper, began) = (drive.root.id, drive.keeper, now)
         let keeperChanged = keepersDrive(of: drive).accountChanged
-        var isPromised: Bool { now - mark.time < rewindTime - .seconds(2) && !cluster.hasFullDisks }
+        var isPromised: Bool { now - mark.time < rewindTime - .seconds(2) && !cluster.hasEvicted }
         note("\(keeper.name) rewinds the drive \(drive.name)")
         do throws(Refusal) {
             let preview = try await send(as: keeper, writes: true) { [date = mark.date] in

@@ -7,6 +7,13 @@ internal import World
 // How users give and take away rights.
 extension Office {
     func changeAccess(to drive: KnownDrive) async {
+        if drive.isTeam, chance(0.3), case let isOn = drive.isMembersOnly != .yes {
+            (grantCount, drive.isMembersOnly) = (grantCount + 1, .maybe)
+            let isDone: Void? = await change(drive, "sets members-only to \(isOn)") {
+                try await $0.files.changePolicy(ofTeam: drive.name, [.isMembersOnly(isOn)], for: $1)
+            }
+            if isDone != nil { drive.isMembersOnly = isOn ? .yes : .no }
+        }
         // Several changes in a row build the longer chains of rights.
         for _ in 0..<3 {
             guard

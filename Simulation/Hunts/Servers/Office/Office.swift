@@ -1,6 +1,7 @@
 internal import Accounts
 internal import Assembly
 internal import Cluster
+internal import Drive
 internal import Files
 internal import Identity
 internal import Schema
@@ -25,8 +26,13 @@ final class Office: @unchecked Sendable {
     let admin = Person(Replicas.administrator, AccountID(rawValue: 1))
     var people: [Person] = []
     var drives: [KnownDrive] = []
-    /// The drive of the user with the sync devices, whose files only they know.
-    var syncedDrive: KnownDrive?
+    /// The drives whose files only the sync devices or the models know.
+    var otherDrives: [KnownDrive] = []
+    /// How often the server has been rolled back.
+    var setBackCount = 0
+    /// The trees that a story has listed at one node and passed to another that died. The dead
+    /// node's task never ends, so it keeps the tree and its memory.
+    var strandedTreeCount = 0
     /// The region that holds the last person's drive.
     var region: UInt32?
     /// The subjects of the acknowledged jobs in the administrator's drive.
@@ -43,6 +49,8 @@ final class Office: @unchecked Sendable {
     let pause: Duration
     let trashTime: Duration
     let rewindTime: Duration
+    /// Whether old versions neither expire during the run, nor are thinned out.
+    var doVersionsLast: Bool { cluster.limits.drive.runGap == 0 }
     /// Whether a deleted team can be restored for only a few seconds.
     let doTeamsExpire: Bool
     private(set) var answerCount = 0
@@ -58,7 +66,8 @@ final class Office: @unchecked Sendable {
         pause = .milliseconds(cluster.random.pick(150, 400, 1_000))
         doTeamsExpire = cluster.random.chance(0.3)
         trashTime = .seconds(cluster.random.chance(0.5) ? 10 : 3_600)
-        rewindTime = .seconds(!isShort ? 3_600 : features.contains(.rewinds) ? 20 : 2)
+        rewindTime = .seconds(
+            !isShort ? 3_600 : features.contains(.rewinds) ? 20 : cluster.random.pick(0, 2))
     }
 
     var now: Instant { cluster.simulator.now }
@@ -75,6 +84,24 @@ final class Office: @unchecked Sendable {
         pick(cluster.members.filter { $0.running?.node.readiness.obstacle != Readiness.drained })
     }
 
+    /// Makes one attempt at a request, through any node.
+    func attempt<Value: Sendable>(
+        _ body: @escaping @Sendable (SimulatedServer.Running) async throws -> Value
+    ) async throws -> Value {
+        guard let server = pickServer(), server.running != nil else {
+            await cluster.sleep(.milliseconds(20))
+            throw SimulatedServer.Down()
+        }
+        defer { answerCount += 1 }
+        return try await server.call(body)
+    }
+
+    /// Fails the run if a request that `began` then is still retried long after the faults.
+    func checkPatience(since began: Instant, _ error: any Error) {
+        guard let healed = cluster.healed, now - max(healed, began) > Self.patience else { return }
+        cluster.fail(.rest, "a request keeps failing without faults: \(error)")
+    }
+
     /// Sends a request to random nodes until one of them gives an answer.
     func send<Value: Sendable>(
         _ body: @escaping @Sendable (SimulatedServer.Running) async throws -> Value
@@ -82,23 +109,13 @@ final class Office: @unchecked Sendable {
         var mayHaveHappened = false
         let began = now
         while true {
-            var reason = "no node is ready"
-            let server = pickServer()
-            do {
-                guard let server else { throw SimulatedServer.Down() }
-                let value = try await server.call(body)
-                answerCount += 1
-                return value
-            } catch {
+            do { return try await attempt(body) } catch {
                 if let error = ServiceError(error), !error.mayPass {
-                    answerCount += 1
                     throw Refusal(error: error, mayHaveHappened: mayHaveHappened)
                 }
-                (mayHaveHappened, reason) = (true, "\(server?.name ?? "") says \(error)")
+                checkPatience(since: began, error)
             }
-            if let healed = cluster.healed, now - max(healed, began) > Self.patience {
-                cluster.fail(.rest, "a request keeps failing without faults: \(reason)")
-            }
+            mayHaveHappened = true
             await cluster.sleep(
                 cluster.random.duration(in: .milliseconds(50) ... .milliseconds(600)))
         }
@@ -108,14 +125,9 @@ final class Office: @unchecked Sendable {
     func send<Value: Sendable>(
         with token: String, writes: Bool = false, _ body: @escaping Request<Value>
     ) async throws(Refusal) -> Value {
-        let key = "\(cluster.random.next())"
-        return try await send { running in
-            let authenticator = running.services.authenticator
-            var caller = try await running.admit(token, writes: writes)
-            if writes {
-                caller.request = authenticator.idempotencyKey(key, content: [], for: caller)
-            }
-            return try await body(running.services, caller)
+        let key = writes ? "\(cluster.random.next())" : nil
+        return try await send {
+            try await body($0.services, $0.admit(token, writes: writes, key: key))
         }
     }
 
@@ -215,7 +227,7 @@ final class Office: @unchecked Sendable {
         return person
     }
 
-    private func setPassword(of person: Person) async throws {
+    func setPassword(of person: Person) async throws {
         let password = try PasswordHash.make(person.password, cost: .negligible) {
             cluster.world.random.bytes(count: $0)
         }
@@ -223,8 +235,19 @@ final class Office: @unchecked Sendable {
             .setPassword(SetPassword(account: person.id.rawValue, password: password)))
     }
 
+    /// Creates a user whom the office leaves alone, until the cleanup.
+    func createOtherAccount(_ name: String, quota: UInt64) async throws -> Person {
+        let person = try await createAccount(name)
+        try await cluster.command(
+            .updateAccount(
+                UpdateAccount(
+                    account: person.id.rawValue, displayName: name.uppercased(), byteCountMax: quota
+                )))
+        otherDrives.append(KnownDrive(name, person.id.drive, keeper: person))
+        return person
+    }
+
     func createAccounts() async throws {
-        try await setPassword(of: admin)
         for name in ["ann", "bob", "cat"] {
             let person = try await createAccount(name, in: name == "cat" ? region : nil)
             people.append(person)
@@ -266,11 +289,31 @@ extension ServiceError {
 }
 
 extension SimulatedServer.Running {
-    func admit(_ token: String, writes: Bool) async throws -> Caller {
+    /// For one call to a group.
+    var deadline: Instant { node.platform.clock.now() + .seconds(3) }
+
+    func admit(_ token: String, writes: Bool = true, key: String? = nil) async throws -> Caller {
         var credentials = Credentials(from: "10.0.0.1")
         credentials.token = token
-        return try await services.authenticator.admit(
-            credentials, needing: AuthRequirement([.session, .apiToken], writes: writes))
+        return try await admit(credentials, [.session, .apiToken], writes, key)
+    }
+
+    func admit(link code: String, writes: Bool, key: String? = nil) async throws -> Caller {
+        var credentials = Credentials(from: "10.0.1.1")
+        credentials.link = (code, nil)
+        return try await admit(credentials, .link, writes, key)
+    }
+
+    private func admit(
+        _ credentials: Credentials, _ kinds: AuthRequirement.Accepted, _ writes: Bool,
+        _ key: String?
+    ) async throws -> Caller {
+        var caller = try await services.authenticator.admit(
+            credentials, needing: AuthRequirement(kinds, writes: writes))
+        caller.request = key.map {
+            services.authenticator.idempotencyKey($0, content: [], for: caller)
+        }
+        return caller
     }
 }
 

@@ -4,6 +4,7 @@ internal import Drive
 internal import Identity
 internal import Jobs
 internal import Schema
+internal import Supervisor
 internal import VirtualWorld
 internal import World
 
@@ -34,9 +35,9 @@ struct SimulatedHandler: JobHandler {
 
     func run(_ job: Job) async throws -> JobResult {
         let result = try await result(of: job)
-        await lane.sleep(
+        await lane.wait(
             cluster.random.duration(in: .zero...(.milliseconds(isFaulty(0.1) ? 5_000 : 200))))
-        if job.payload == Self.slow { await lane.sleep(.seconds(30)) }
+        if job.payload == Self.slow { await lane.wait(.seconds(30)) }
         if isFaulty(0.2) { throw Failure() }
         if isFaulty(0.1) { throw JobPaused("a service is down") }
         return result

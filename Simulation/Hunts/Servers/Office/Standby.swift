@@ -31,12 +31,10 @@ final class Standby: @unchecked Sendable {
             }
             try? await runFollower { [cluster] follower, lane in
                 while !office.isStopping {
-                    let rate = office.chance(0.3) ? 0.05 : 0
-                    cluster.archive.disk.injectedError = { _ in
-                        office.chance(rate) ? .inputOutput : nil
-                    }
+                    let rate = cluster.archive.errorRate
+                    cluster.archive.errorRate = office.chance(0.3) ? 0.05 : 0
                     _ = try? follower.follow { cluster.archive.contents }
-                    cluster.archive.disk.injectedError = nil
+                    cluster.archive.errorRate = rate
                     await lane.wait(.seconds(1))
                 }
             }
@@ -82,6 +80,12 @@ extension Office {
     func watchBackups() async {
         while !isStopping {
             await cluster.sleep(cluster.random.duration(in: .zero ... .seconds(4)))
+            cluster.archive.errorRate = 0
+            defer {
+                if cluster.healed == nil, !cluster.isCalm, chance(0.4) {
+                    cluster.archive.errorRate = 0.01
+                }
+            }
             guard !cluster.archive.isLocked else { continue }
             do { try pick(cluster.archive.contents.names()).map(verifyBackup) } catch {
                 cluster.fail(.data, "the archive can't be read: \(error)")
@@ -104,12 +108,19 @@ extension Office {
         }
         await wait { cluster.archive.isLocked ? "the archive stays locked" : nil }
         try archive.names().forEach(verifyBackup)
+        if try archive.names().count < 2 { cluster.fail(.data, "too many backups are pruned") }
         var manifest = try archive.newest().manifest
-        var cut: Instant?
+        var (time, cut): (UInt64?, Instant?) = (nil, nil)
         if !cluster.hasWrongClocks, chance(0.5) {
             let own = try standby.flatMap { try BackupMirror($0.copy).committed() }
             manifest = try own ?? pick(archive.list().backups)?.manifest ?? manifest
-            let age = cluster.world.clock.wallTime().nanosecondsSince1970 - Int64(manifest.time)
+            if standby == nil, !cluster.hasFullDisks, chance(0.5) {
+                time = .random(
+                    in: min(manifest.earliest, manifest.time)...manifest.time,
+                    using: &cluster.random)
+            }
+            let age =
+                cluster.world.clock.wallTime().nanosecondsSince1970 - Int64(time ?? manifest.time)
             cut = now + .nanoseconds(-age) + .seconds(-1)
         }
         if let standby, try cut == nil || BackupMirror(standby.copy).committed() == nil {
@@ -121,7 +132,7 @@ extension Office {
         }
         note("the operator \(standby == nil ? "restores a backup" : "promotes the standby")")
         let lost = try await cluster.restore(
-            manifest, from: standby?.copy ?? archive,
+            manifest, at: time ?? manifest.time, from: standby?.copy ?? archive,
             on: standby?.server ?? cluster.makeServer("restored"))
         if let version = lost.versions.first { cluster.fail(.data, "the backup lacks \(version)") }
         // A backup has the drives of one region, and disables the users of the others.
@@ -132,6 +143,7 @@ extension Office {
         for token in people.flatMap(\.revokedTokens) + people.compactMap(\.token) {
             await tryRevoked(token, "a token from before the restore")
         }
+        if cut == nil { await recoverDeletedFiles() }
         await checkEverything(before: cut)
         cluster.count(standby == nil ? "backups restored" : "promotions")
     }

@@ -1,5 +1,5 @@
 package import Storage
-internal import VirtualWorld
+package import VirtualWorld
 internal import World
 
 /// The settings of storage clients and of maintenance in one run.
@@ -37,7 +37,7 @@ package struct StorageLimits {
     }
 
     /// Makes each page or batch so small in half of the runs that a few chunks fill several.
-    mutating func shrink(using random: inout SeededGenerator) {
+    package mutating func shrink(using random: inout SeededGenerator) {
         func draw(_ limit: inout Int, _ range: ClosedRange<Int>) {
             if random.chance(0.5) { limit = Int.random(in: range, using: &random) }
         }

@@ -4,41 +4,18 @@ package import VirtualWorld
 package import World
 
 extension StorageMachines {
-    /// Lets the seed decide the sizes of pages and batches, and which gateways have a storage node
-    /// of their own. Call this before the simulation runs.
+    /// Lets the seed decide the sizes of pages and batches. Call this before the simulation runs.
     package func drawLimits() {
         var random = simulator.draws(for: "storage limits")
         limits.shrink(using: &random)
-        if random.chance(0.6) { colocated = numbers.filter { _ in random.chance(0.6) } }
     }
 
-    /// Checks the default grace period of garbage collection, which every run replaces with a short
-    /// one. A save may rely on its check of the chunks for `checkTime`.
-    package func checkDefaults(checkTime: Duration) {
-        guard StorageMaintenance.Settings().condemnedTime <= checkTime else { return }
-        ledger.fail("by default, chunks are deleted while a save may rely on its check")
-    }
-
-    /// Creates the storage client of a gateway. As in a real server, it may call the storage node
-    /// with its own number directly. The gateway's process then ends when that node does.
-    package func makeClient(
-        forGateway node: UInt64, in process: Process, on lane: any Lane
-    ) -> StorageClient {
-        let local = colocated.contains(node) ? runningNodes[node] : nil
-        if local != nil {
-            counts["gateway with a storage node", default: 0] += 1
-            gateways[node] = process
-        }
-        return StorageClient(
-            node, local: local, on: lane, over: faulty(network.connection(of: process), of: node),
+    package func makeClient(forGateway node: UInt64, in process: Process, on lane: any Lane)
+        -> StorageClient
+    {
+        StorageClient(
+            node, local: nil, on: lane, over: faulty(network.connection(of: process), of: node),
             byteCountMax: 16 << 20, limits: limits.client, peerName: { _ in nil })
-    }
-
-    func endGateway(of node: UInt64) {
-        guard let process = gateways.removeValue(forKey: node) else { return }
-        simulator.schedule(after: .zero) {
-            if process.endedAt == nil { process.machine.kill() }
-        }
     }
 
     func faulty(_ network: any MessageNetwork, of node: UInt64) -> any MessageNetwork {

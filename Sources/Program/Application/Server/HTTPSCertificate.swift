@@ -1,9 +1,11 @@
+internal import Assembly
 internal import CommandLine
 internal import Gateway
 internal import HTTP
 internal import Identity
 internal import Node
 internal import Platform
+internal import Supervisor
 internal import Telemetry
 internal import World
 
@@ -34,27 +36,37 @@ actor HTTPSCertificate {
 
     /// Runs until it is cancelled.
     func watch(_ service: HTTPService, of node: NodeServer) async {
-        repeat {
-            await refresh(service, of: node, isForced: false)
-        } while (try? await Task.sleep(for: Self.checkInterval)) != nil
+        await node.running.supervisor.run(
+            "reloading the HTTPS certificate", every: Self.checkInterval
+        ) {
+            if let failure = await refresh(service, of: node, isForced: false) { throw failure }
+        }
     }
 
-    func refresh(_ service: HTTPService, of node: NodeServer, isForced: Bool) async {
+    /// Returns the failure, which it has reported.
+    @discardableResult
+    func refresh(_ service: HTTPService, of node: NodeServer, isForced: Bool) async -> (any Error)?
+    {
         defer { node.report(state) }
         do {
             let isDue = isForced || state.isDue(at: SystemClock.shared.wallTime())
             let next = try Self.readFiles(settings) ?? (isDue ? Self.sign(settings, folder) : pem)
-            guard isForced || next != pem else { return state.failure = nil }
+            guard isForced || next != pem else {
+                state.failure = nil
+                return nil
+            }
             let certificate = try Certificate(
                 pemChain: Array(next.chain.utf8), pemKey: Array(next.key.utf8))
             state = try ServedCertificate(chain: next.chain, isOperators: state.isOperators)
             pem = next
             await service.replace(certificate: certificate)
             logger.info("certificate reloaded")
+            return nil
         } catch {
-            guard isForced || state.failure != "\(error)" else { return }
+            guard isForced || state.failure != "\(error)" else { return error }
             state.failure = "\(error)"
             logger.error("certificate not reloaded", ["reason": .text("\(error)")])
+            return error
         }
     }
 

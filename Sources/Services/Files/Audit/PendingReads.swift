@@ -21,6 +21,7 @@ final class PendingReads: Sendable {
         var reads: [DriveID: [RecordedRead]] = [:]
         var recent: Set<Key> = []
         var recentSince: Instant?
+        var failures: [DriveID: any Error] = [:]
     }
 
     /// The maximum number of pending reads in one drive.
@@ -30,6 +31,12 @@ final class PendingReads: Sendable {
     private let state = Mutex(State())
 
     var isEmpty: Bool { state.withLock { $0.reads.isEmpty } }
+
+    var failure: (any Error)? { state.withLock { $0.failures.values.first } }
+
+    func note(_ failure: (any Error)?, in drive: DriveID) {
+        state.withLock { $0.failures[drive] = failure }
+    }
 
     /// Returns true if the drive needs a task that sends its reads.
     func add(_ read: RecordedRead, in drive: DriveID, at now: Instant) throws -> Bool {
@@ -89,6 +96,11 @@ extension Files {
         }
     }
 
+    /// Throws why the reads of some drive can't be stored at present.
+    package func checkAuditedReads() throws {
+        if let failure = pendingReads.failure { throw failure }
+    }
+
     /// Waits until the pending reads are stored, for three seconds at most.
     package func flushAuditedReads() async {
         for _ in 0..<30 where !pendingReads.isEmpty {
@@ -112,9 +124,11 @@ extension Files {
 
     /// Sends a batch. Returns true if it is stored, or its drive has been deleted.
     private func isSettled(_ transaction: DriveTransaction) async -> Bool {
+        var failure: (any Error)?
         do { _ = try await changeOnce(transaction) } catch {
-            return (error as? DriveError)?.code == .noDrive
+            if (error as? DriveError)?.code != .noDrive { failure = error }
         }
-        return true
+        pendingReads.note(failure, in: DriveID(rawValue: transaction.drive))
+        return failure == nil
     }
 }

@@ -18,7 +18,6 @@ package final class UserDirectory: ControlClient {
     }
 
     private let groups: LocalClient
-    private let substitute: (any ControlClient)?
     private let clock: any Clock
     private let names = Mutex<[Key: CachedNames]>([:])
 
@@ -27,8 +26,7 @@ package final class UserDirectory: ControlClient {
     /// Limits how many pages of accounts a search by name scans.
     private static let searchedPageCountMax = 10
 
-    init(_ groups: LocalClient, substitute: (any ControlClient)?, clock: any Clock) {
-        self.substitute = substitute
+    init(_ groups: LocalClient, clock: any Clock) {
         self.groups = groups
         self.clock = clock
     }
@@ -37,18 +35,10 @@ package final class UserDirectory: ControlClient {
         try await ask(question, until: clock.now() + .seconds(10))
     }
 
-    /// Waits for the control group's read barrier, and for that of the drive's shard. A substitute
-    /// has no barrier.
-    func passBarriers(including drive: DriveID?) async -> ReadPoints? {
-        guard substitute == nil else { return nil }
-        return await groups.passBarriers(including: drive?.rawValue)
-    }
-
     func ask(
         _ question: ControlQueryQuestion, after point: ReadPoint? = nil, until deadline: Instant
     ) async throws -> ControlQueryAnswerAnswer {
-        if let substitute { return try await substitute.ask(question) }
-        return try await groups.query(control: question, by: 0, after: point, until: deadline)
+        try await groups.query(control: question, by: 0, after: point, until: deadline)
     }
 
     // MARK: Showing

@@ -64,17 +64,17 @@ extension Authenticator {
             case .drive(let drive) where cached != nil: drive
             default: nil
             }
-        let points = await directory.passBarriers(including: drive)
+        let points = await groups.passBarriers(including: drive?.rawValue)
         var found: (caller: Caller, expires: UInt64?)
-        if let cached, cached.version == points?.control?.version {
+        if let cached, cached.version == points.control?.version {
             found = (cached.caller, cached.expires)
             // The shard's barrier counts only with rights that are older than it. Otherwise a new
             // member of a group could see a file that was removed before they were added.
-            if let drive, let point = points?.shard {
+            if let drive, let point = points.shard {
                 found.caller.earlyBarrier = EarlyBarrier(point, of: drive)
             }
         } else {
-            guard let owner = try await owner(of: hash, in: credentials, after: points?.control)
+            guard let owner = try await owner(of: hash, in: credentials, after: points.control)
             else { return nil }
             found = owner
         }

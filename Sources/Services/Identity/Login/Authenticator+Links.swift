@@ -1,7 +1,7 @@
-internal import KeyValue
 internal import Accounts
 internal import Cluster
 internal import Control
+internal import KeyValue
 internal import Replication
 package import Schema
 internal import World
@@ -94,7 +94,7 @@ extension Authenticator {
     {
         let known = linkCreators.contents
         guard case .drive(let drive) = firstRead, PublicLinkSecret(text)?.drive == drive.rawValue,
-            let points = await directory.passBarriers(including: drive),
+            case let points = await groups.passBarriers(including: drive.rawValue),
             let control = points.control
         else {
             let (code, row) = try await link(text)

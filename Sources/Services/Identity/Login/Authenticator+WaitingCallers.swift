@@ -17,7 +17,7 @@ extension Authenticator {
     /// Checks with one read barrier which callers still have a valid token, and unchanged rights.
     /// The others must renew their credentials to learn what has changed.
     package func confirm(_ callers: [WaitingCaller]) async -> [Bool] {
-        guard let point = await directory.passBarriers(including: nil)?.control else {
+        guard let point = await groups.passBarriers().control else {
             return callers.map { _ in false }
         }
         let now = now
