@@ -221,3 +221,8 @@ extension Logger {
         }
     }
 }
+
+// The supervisor shows a loop's error in the log and in the status.
+extension Schema.Failure: CustomStringConvertible {
+    package var description: String { message }
+}

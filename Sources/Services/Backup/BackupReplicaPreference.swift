@@ -30,11 +30,12 @@ package struct BackupReplicaPreference<Member: Hashable & Sendable>: Sendable {
     /// lacks the earlier log, and another member's log may be damaged. Nil if the group has no
     /// members.
     package func log(
-        of group: UInt64, _ ask: (Member) async throws -> ExportedLog
+        of group: UInt64, in order: ([Member]) -> [Member] = { $0 },
+        _ ask: (Member) async throws -> ExportedLog
     ) async throws -> ExportedLog? {
         var log: ExportedLog?
         var failure: (any Error)?
-        for member in members[group] ?? [] where log?.isReleased ?? true {
+        for member in order(members[group] ?? []) where log?.isReleased ?? true {
             do { log = try await ask(member) } catch { failure = error }
         }
         if log == nil, let failure { throw failure }

@@ -14,6 +14,8 @@ package final class BackupConnection: ControlClient {
     private let timeout: Duration
     private let dialer: Dialer
     private let connections = Mutex<[Endpoint: ClusterClient]>([:])
+    /// The nodes whose last request has failed.
+    private let failed = Mutex<Set<Endpoint>>([])
 
     package init(
         _ addresses: [Endpoint], secret: AccountSecret?, timeout: Duration, via dialer: Dialer
@@ -39,8 +41,26 @@ package final class BackupConnection: ControlClient {
         try await ask(question) { try await client.read(StateMachineFactory.control, $0) }
     }
 
+    func ask(_ request: ClientRequestBody, of node: Endpoint) async throws -> ClientAnswerBody {
+        do {
+            let answer = try await connection(to: node).ask(request)
+            failed.withLock { _ = $0.remove(node) }
+            return answer
+        } catch {
+            failed.withLock { _ = $0.insert(node) }
+            throw error
+        }
+    }
+
+    /// Moves the nodes that have failed to the end. Each request to them would wait for its timeout.
+    func preferringResponsive(_ nodes: [Endpoint]) -> [Endpoint] {
+        failed.withLock { failed in
+            nodes.filter { !failed.contains($0) } + nodes.filter(failed.contains)
+        }
+    }
+
     /// A cached client for one node, suited to transferring megabytes over a slow network.
-    func connection(to endpoint: Endpoint) -> ClusterClient {
+    private func connection(to endpoint: Endpoint) -> ClusterClient {
         connections.withLock { connections in
             if let client = connections[endpoint] { return client }
             let client = ClusterClient(

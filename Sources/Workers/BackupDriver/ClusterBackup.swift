@@ -142,7 +142,9 @@ package struct ClusterBackup: Sendable {
     private func copyChunks(
         for manifest: inout BackupManifest
     ) async throws -> ChunkBackup.ChunkCopyResult {
-        let nodes = try await cluster.nodes().inRegion(region).filter { $0.row.state != .removed }
+        let nodes = try await cluster.nodes().inRegion(region).filter {
+            ![.drained, .removed].contains($0.row.state)
+        }
         let source = ClusterChunkSource(
             cluster: cluster, region: region, nodes: nodes.compactMap(\.row.addressForClients))
         var told = cluster.lane.clock.now()
@@ -191,8 +193,9 @@ package struct ClusterBackup: Sendable {
             return .page(page)
         case .log(let group, let first, let through):
             let question = ClientExportLog(group: group, first: first, through: through)
-            let found = try await members.log(of: group) { member in
-                let answer = try await cluster.connection(to: member).ask(.log(question))
+            let found = try await members.log(of: group, in: cluster.preferringResponsive) {
+                member in
+                let answer = try await cluster.ask(.log(question), of: member)
                 guard case .log(let log) = answer else { throw ClientError.malformed(member) }
                 return log
             }
@@ -208,7 +211,7 @@ package struct ClusterBackup: Sendable {
         _ members: BackupReplicaPreference<Endpoint>, _ group: UInt64, _ body: ClientRequestBody
     ) async throws -> ClientAnswerBody {
         guard let member = members.first(of: group) else { throw NoReplicaError(group: group) }
-        return try await cluster.connection(to: member).ask(body)
+        return try await cluster.ask(body, of: member)
     }
 
     private struct NoReplicaError: Error, CustomStringConvertible {

@@ -15,10 +15,10 @@ struct ClusterChunkSource: ChunkSource {
     func contents(of read: ClientReadChunks, turn: Int) async throws -> ChunkContents {
         var failure: any Error = ClientError.refused(
             .notDone(.notNow, "no node is reachable to read file content from"))
-        for attempt in nodes.indices {
-            let node = nodes[(turn + attempt) % nodes.count]
+        let rotated = nodes.indices.map { nodes[(turn + $0) % nodes.count] }
+        for node in cluster.preferringResponsive(rotated) {
             do {
-                let answer = try await cluster.connection(to: node).ask(.readChunks(read))
+                let answer = try await cluster.ask(.readChunks(read), of: node)
                 guard case .contents(let contents) = answer else {
                     throw ClientError.malformed(node)
                 }

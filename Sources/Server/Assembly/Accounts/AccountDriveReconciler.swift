@@ -138,9 +138,7 @@ actor AccountDriveReconciler {
     private struct AccountFailure: Error, CustomStringConvertible {
         let account: UInt64
         let cause: any Error
-        var description: String {
-            "account \(account): \((cause as? Schema.Failure)?.message ?? "\(cause)")"
-        }
+        var description: String { "account \(account): \(cause)" }
     }
 
     private func audit(before: UInt64?) async throws -> [AuditRowInfo] {

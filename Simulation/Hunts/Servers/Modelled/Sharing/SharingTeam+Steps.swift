@@ -90,7 +90,10 @@ extension SharingTeam {
             try await directory.allowLinks(false)
             try await createLink()
             try await directory.allowLinks(true)
-        case 1...2: try await directory.toggleStatus(of: user)
+        case 1...2:
+            try await directory.toggleStatus(of: user)
+            // A retry needs the token of the first attempt.
+            accepted = []
         case 3...4: try await directory.toggleDomain(of: user)
         default: try await directory.toggle(user, in: pick(directory.groups))
         }
