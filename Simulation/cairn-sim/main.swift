@@ -43,8 +43,7 @@ do throws(TextFileError) {
 /// Prints a catalog error about a scenario name or file, and exits.
 func refuse(_ error: ScenarioCatalogError) -> Never {
     Terminal.say("cairn-sim: \(error)\n")
-    if case .unknown = error { Terminal.exit(.wrongUsage) }
-    Terminal.exit(.failed)
+    Terminal.exit(.wrongUsage)
 }
 
 /// The scenario that the flags select. `--faults` and `--nodes` stand for whole servers.
@@ -130,6 +129,9 @@ func subject() -> NamedSimulationPlan {
         case .seed(let seed):
             let plan = try catalog(for: serverPlans()).plan(seed, of: scenario())
             return settings[SimulatorFlags.isBrief] ? plan.brief : plan
+        case .file where scenario() != nil:
+            Terminal.say("cairn-sim: a plan has its own nodes and faults; leave out these flags\n")
+            Terminal.exit(.wrongUsage)
         case .file(let path): return NamedSimulationPlan(try ScenarioCatalog.file(at: path))
         }
     } catch { refuse(error) }

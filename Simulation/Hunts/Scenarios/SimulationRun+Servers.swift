@@ -16,15 +16,19 @@ extension SimulationRun {
             plan.disk.syncErrorProbability + plan.disk.readErrorProbability
             + plan.disk.writeErrorProbability > 0
         run.run(healAfter: plan.healAt, stopAfter: plan.stopAt) {
+            let cuts = MutableBox<[() -> Void]>([])
             cluster.network.settings = plan.network
             for server in cluster.servers { server.machine.disk.settings = plan.disk }
             for fault in plan.faults where fault.at < plan.healAt {
                 simulator.schedule(after: fault.at) {
                     simulator.note("fault: \(fault.text)")
-                    fault.carryOut(on: cluster)
+                    fault.carryOut(on: cluster, cuts)
                 }
             }
-            simulator.schedule(after: plan.healAt) { cluster.heal() }
+            simulator.schedule(after: plan.healAt) {
+                cuts.value = []
+                cluster.heal()
+            }
         }
         var report = Report(plan: plan)
         report.flaw = cluster.flaw.map { CheckFailure(CheckFailure.Checker($0.promise), $0.text) }
@@ -64,7 +68,8 @@ extension Fault.Kind {
 }
 
 extension Fault {
-    fileprivate func carryOut(on cluster: ServerCluster) {
+    /// Each of `cuts` renews a fault of the network, unless that has ended.
+    fileprivate func carryOut(on cluster: ServerCluster, _ cuts: MutableBox<[() -> Void]>) {
         let servers = nodes.compactMap {
             $0 == Self.leader ? cluster.leader : cluster.servers.dropFirst($0 - 1).first
         }
@@ -80,7 +85,22 @@ extension Fault {
         case .kill: servers[0].kill(for: duration)
         case .stop: servers[0].stop(for: duration)
         case .blackout: for server in cluster.servers { server.crash(for: duration) }
+        case .partition, .isolate, .cut, .cutOneWay, .mute:
+            let end = cluster.simulator.now + duration
+            cuts.value.append {
+                var rest = self
+                rest.duration = end - min(end, cluster.simulator.now)
+                guard rest.duration > .zero else { return }
+                rest.strike(
+                    servers.map(\.machine), among: cluster.servers.map(\.machine), cluster.network)
+            }
+            cuts.value.last?()
+            // The end of this fault also mends the links that it shares with others.
+            cluster.simulator.schedule(after: duration + .nanoseconds(1)) {
+                for renew in cuts.value { renew() }
+            }
         default:
+            if kind == .heal { cuts.value = [] }
             if kind == .fill { (cluster.hasDiskErrors, cluster.hasFullDisks) = (true, true) }
             strike(servers.map(\.machine), among: cluster.servers.map(\.machine), cluster.network)
         }

@@ -64,7 +64,7 @@ package enum TextFileError: Error, Equatable, CustomStringConvertible {
                 + "(files named \(endings.map { "*" + $0 }.joined(separator: " or ")))"
         case .unwritable(let path): "\(path): can't be written; check the file's permissions"
         case .unreadable(let path):
-            "\(path): can't be read; it must be UTF-8 text that you have permission to read"
+            "\(path): can't be read; it must exist, and be UTF-8 text that you may read"
         }
     }
 }

@@ -52,7 +52,7 @@ package enum Feature: String, CaseIterable, Sendable {
 
 /// What every run checks from outside, as users and operators would see it.
 package enum Promise: String, CaseIterable, Sendable {
-    case data = "Acknowledged and held data is readable, also after a restore"
+    case data = "Acknowledged and held data is readable"
     case access = "Nobody reads or writes without a right"
     case rest = "Once the faults end, requests are answered and all work ends"
 }

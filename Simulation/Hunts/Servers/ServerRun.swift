@@ -50,6 +50,7 @@ package final class ServerRun: @unchecked Sendable {
             cluster.simulator.run(for: .milliseconds(100))
             if cluster.simulator.now > deadline { cluster.fail(.rest, "a request never ends") }
         }
+        office.note("the run is over")
         synced.take()?.hunt.world.end()
         for server in cluster.servers { server.end() }
     }
@@ -77,7 +78,12 @@ package final class ServerRun: @unchecked Sendable {
             users.append(try await SharingTeam(in: office).run)
         }
         try await office.setRewindTime()
-        office.note("the cluster is set up, and people begin to work")
+        // Most runs with shards have drives in two of them from the start.
+        for _ in 0..<6 where office.features.contains(.shards) && cluster.simulator.seed % 4 != 0 {
+            try? await office.moveDrive()
+            await cluster.sleep(.milliseconds(500))
+        }
+        office.note("the cluster is set up; the plan's times count from here")
     }
 
     /// The only server returns to a snapshot of its disks, and loses what it has acknowledged since.
@@ -123,8 +129,11 @@ package final class ServerRun: @unchecked Sendable {
         if features.contains(.accounts) { await office.makeLastChange() }
         await office.wait { try await office.unfinishedWork() }
         await office.wait { try await office.unsettledAccount() }
-        // Garbage collection gets the time to delete what it shouldn't.
+        // The background loops get the time to delete what they shouldn't, such as a closed team.
+        let team = office.drives.first { $0.isTeam && !office.doTeamsExpire }
+        if let team, team.isOpen == .yes, office.chance(0.5) { await office.closeOrOpen(team) }
         await cluster.sleep(.seconds(15))
+        if let team, team.isOpen == .no { await office.closeOrOpen(team) }
         office.isAtRest = true
         await office.recoverDeletedFiles()
         await office.checkEverything()
@@ -132,9 +141,7 @@ package final class ServerRun: @unchecked Sendable {
         await office.wait { office.heldMemory }
         if features.contains(.jobs) { try await office.checkJobs() }
         await office.wait { try await office.missingReplica() }
-        for server in cluster.members {
-            if let flaw = server.machine.plaintextFlaw { cluster.fail(.access, flaw) }
-        }
+        for server in cluster.members { try server.checkDisks() }
         cluster.hasModels = false
         if features.contains(.cleanup), !office.hasBackups || office.chance(0.5) {
             try await office.cleanUp()

@@ -28,10 +28,6 @@ package final class Simulator: @unchecked Sendable {
     /// Lets a replay look at the world after each event, without adding events of its own.
     package var afterEachEvent: (() -> Void)?
 
-    /// Periodic timers fire no sooner than this after they were armed, as on a system that saves
-    /// power. Clocks are unaffected, so a cluster at rest passes the same time with fewer events.
-    package var tickIntervalMin: Duration = .zero
-
     /// The simulated thread whose job is running.
     var runningLane: VirtualLane?
 

@@ -152,9 +152,6 @@ final class VirtualTimer: LaneTimer, @unchecked Sendable {
 
     private let state: State
 
-    /// Shorter timers batch the work of a request, and aren't subject to `tickIntervalMin`.
-    private static let tickNanosecondsMin: Int64 = 20_000_000
-
     init(lane: VirtualLane, fire: @escaping @Sendable () -> Void) {
         state = State(lane: lane)
         state.fire = fire
@@ -168,10 +165,7 @@ final class VirtualTimer: LaneTimer, @unchecked Sendable {
     func arm(after delay: Duration) {
         disarm()
         let simulator = state.lane.simulator
-        var delay = max(0, state.lane.machine.clock.virtualDuration(of: delay).wholeNanoseconds)
-        if delay >= Self.tickNanosecondsMin {
-            delay = max(delay, simulator.tickIntervalMin.wholeNanoseconds)
-        }
+        let delay = max(0, state.lane.machine.clock.virtualDuration(of: delay).wholeNanoseconds)
         simulator.schedule(
             .expire(state, arming: state.arming), at: simulator.time.adding(nanoseconds: delay))
     }

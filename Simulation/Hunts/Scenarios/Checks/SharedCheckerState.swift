@@ -32,7 +32,11 @@ final class SharedCheckerState: @unchecked Sendable {
     private let simulator: Simulator
     private var clocks: [UInt64: GroupClock] = [:]
 
+    /// A group's only replica doesn't wait for the date of a peer.
+    private let mayLackDate: Bool
+
     init(_ plan: Plan, _ simulator: Simulator) {
+        mayLackDate = plan.nodeCount == 1
         shards = ShardChecker(plan)
         dates = plan.hasWrongDates ? DateChecker() : nil
         self.simulator = simulator
@@ -65,7 +69,7 @@ final class SharedCheckerState: @unchecked Sendable {
 
     func passed(_ time: UInt64, in group: UInt64) {
         // Its stored answer would expire with the next command that has a date.
-        if time < 86_400_000_000_000 {
+        if !mayLackDate, time < 86_400_000_000_000 {
             note(CheckFailure(.onceOnly, "group \(group) applies a command without a date"))
         }
         clocks[group, default: GroupClock()].note(time, at: simulator.time)

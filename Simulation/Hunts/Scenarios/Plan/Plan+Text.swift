@@ -78,7 +78,10 @@ extension Plan {
         }
         func has(_ word: String) -> Bool { lines.contains { $0.first == word } }
         hasServers = !has("client")
-        if hasServers, !has("features") { features = [.probes, .sharing] }
+        guard lines.contains(where: { !$0.isEmpty }) else {
+            throw PlanParseError("the plan is empty")
+        }
+        if hasServers, !has("features") { features = [.sharing] }
         // The number of nodes is needed to check the faults.
         let ordered = lines.enumerated().sorted {
             ($0.element.first == "at" ? 1 : 0, $0.offset) < (
@@ -86,12 +89,21 @@ extension Plan {
             )
         }
         for (place, words) in ordered {
+            if let word = words.first, !["at", "die", "client"].contains(word),
+                lines[..<place].contains(where: { $0.first == word })
+            {
+                throw PlanParseError(line: place + 1, "`\(word)` is given twice")
+            }
             do throws(PlanParseError) { try take(words) } catch {
                 throw PlanParseError(line: place + 1, error.reason)
             }
         }
         sortFaults()
         if hasServers {
+            // A plan that `shrink` has written has a `stop`, and must run unchanged.
+            if !has("stop") || !has("features"), features.isDisjoint(with: Feature.modelled) {
+                features.insert(.probes)
+            }
             let last = faults.map { $0.at + ($0.isOpenEnded ? .seconds(5) : $0.duration) }.max()
             if !has("heal") { healAt = (last ?? .zero) + .seconds(1) }
             if !has("stop") { stopAt = healAt + .seconds(4) }
@@ -169,13 +181,14 @@ extension Plan {
                 let probability = Double(words[2]), 0...1 ~= probability
             else {
                 let names = dice.map(\.name).joined(separator: ", ")
-                throw PlanParseError("a die has a name and a probability; the names are \(names)")
+                throw PlanParseError(
+                    "a die has a name and a probability from 0 to 1; the names are \(names)")
             }
             self[keyPath: die.path] = probability
         case "at":
             let (fault, count) = (try Fault(words, ofServers: hasServers), nodeCount + spareCount)
-            guard fault.nodes.allSatisfy({ $0 <= count }) else {
-                throw PlanParseError("there are \(count) nodes, and this names another")
+            if let node = fault.nodes.first(where: { $0 > count }) {
+                throw PlanParseError("there are \(count) nodes, so there is no n\(node)")
             }
             faults.append(fault)
         default:
@@ -228,17 +241,18 @@ extension Fault {
         while rest.count >= 2 {
             switch (rest.removeFirst(), rest.removeFirst()) {
             case ("for", let text) where kind.shape.durations != nil:
-                duration = Duration(unitText: text) ?? .seconds(-1)
+                duration =
+                    Duration(unitText: text).flatMap { $0 > .zero ? $0 : nil } ?? .seconds(-1)
             case ("by", let text) where kind.shape.amounts != nil:
                 amount = Int(text) ?? .min
             case (let word, _): throw PlanParseError("`\(word)` is not for \(kind.rawValue)")
             }
         }
+        guard Set(nodes).count == nodes.count else { throw PlanParseError("a node is named twice") }
         let isWhole =
             rest.isEmpty
             && (kind == .partition
                 ? amount > 0 && amount < nodes.count : nodes.count == kind.shape.nodeCount)
-            && Set(nodes).count == nodes.count
             && (kind.shape.durations == nil || duration > .zero || ofServers && isOpenEnded)
             && (kind.shape.amounts.map { $0 ~= amount } ?? true)
         guard isWhole else {

@@ -47,8 +47,16 @@ package struct ServerPlans: Equatable, Sendable {
         ]
         if let features = pinned[scenario] {
             plan.features = Set(
-                features + Feature.besideModelled.filter { _ in random.chance(0.15) })
+                features
+                    + Feature.besideModelled.filter {
+                        random.chance([.shards, .backups].contains($0) ? 0.35 : 0.12)
+                    })
             (plan.healAt, plan.stopAt) = (.seconds(12), .seconds(20))
+        }
+        // Without faults and moves, a late answer to a long poll is a flaw.
+        if scenario == .sharing, faults == nil, seed % 3 == 0 {
+            plan.features = [.collaboration]
+            return plan
         }
         for family in faults.map({ [$0] }) ?? Faults.allCases.filter({ _ in random.chance(0.4) }) {
             let kinds = plan.nodeCount == 1 && family == .partitions ? [] : family.kinds

@@ -2,6 +2,7 @@ internal import Assembly
 internal import Chunks
 internal import Cluster
 internal import Crypto
+internal import Drive
 internal import Encryption
 internal import Identity
 internal import KeyValue
@@ -76,6 +77,17 @@ package final class SimulatedServer: @unchecked Sendable {
         var disk = StorageNode.Disk(files) { [chunkIndex] in MemoryStore(on: chunkIndex) }
         disk.retiredVolumes = try outdatedFiles(in: files)
         return disk
+    }
+
+    func checkDisks() throws {
+        if let flaw = machine.plaintextFlaw { cluster.fail(.access, flaw) }
+        for (group, leader) in cluster.leaders.sorted(by: { $0.key < $1.key })
+        where leader === self && StateMachineFactory.hasDrives(group) {
+            let state = ReadOnlyStateMachineView(of: group, in: MemoryStore(on: rows))
+            let problem = try ConsistencyChecker.problems(in: state, limits: cluster.limits.drive)
+                .first
+            if let problem { cluster.fail(.data, "group \(group) on \(name): \(problem)") }
+        }
     }
 
     // MARK: Keys
@@ -172,6 +184,11 @@ package final class SimulatedServer: @unchecked Sendable {
         // The start rewrites all files but the volumes, which the node retires while it runs.
         if let files = platform.world.files as? EncryptedFileSystem, !files.keys.older.isEmpty {
             try files.convertTree { $0.hasSuffix(".volume") ? nil : .xts }
+            if !cluster.isCalm, cluster.healed == nil, random.chance(0.4) {
+                simulator.schedule(after: .milliseconds(1)) { [self] in
+                    crash(for: .milliseconds(100))
+                }
+            }
         }
         let registry = MetricsRegistry()
         var options = Log.Options()

@@ -117,7 +117,7 @@ final class KnownDrive: @unchecked Sendable {
     /// The folders `a`, `b`, `c` and `c/d`. The folder `c` moves between the first two.
     var folders: [KnownFolder] = []
     var files: [KnownFile] = []
-    /// The other users who have ever been made managers.
+    /// The other users who may be managers.
     var managers: Set<String> = []
     /// A team's drive is closed while the team is deleted.
     var isOpen = Fact.yes

@@ -158,7 +158,7 @@ extension Office {
         if isDone != nil { drive.quota = quota }
     }
 
-    private func closeOrOpen(_ drive: KnownDrive) async {
+    func closeOrOpen(_ drive: KnownDrive) async {
         let wasMaybe = drive.isOpen == .maybe
         await occupy(drive) {
             if drive.isOpen == .yes { drive.lastOpen = now }

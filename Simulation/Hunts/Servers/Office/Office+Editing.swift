@@ -39,6 +39,8 @@ extension Office {
             return ledger.flaw(of: text)
                 ?? (editors.allSatisfy { $0.text == text } ? nil : "an editor has another text")
         }
+        // A long text has a chunk, and the cleanup deletes no administrator.
+        try await send(as: admin, writes: true) { try await $0.files.delete(file, for: $1) }
     }
 
     private func act(as editor: SimulatedEditor, on file: ItemID, _ ledger: EditLedger) {

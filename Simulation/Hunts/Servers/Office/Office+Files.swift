@@ -27,7 +27,7 @@ extension Office {
         case (6, _): await copy(to: drive)
         case (13, _): await chance(0.5) ? moveFolder(in: drive) : uploadSlowly(to: drive)
         case (7...9, _) where features.contains(.sharing): await changeAccess(to: drive)
-        case (12, _) where features.contains(.sharing) && chance(0.3): await hideFile(in: drive)
+        case (12, _) where features.contains(.sharing): try? await hideFile(in: drive)
         case (10...11, _) where features.contains(.rewinds): await markOrRewind(drive)
         default: await create(in: drive)
         }

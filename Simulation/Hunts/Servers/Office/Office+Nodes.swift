@@ -18,7 +18,8 @@ extension Office {
             ("shard.auto", SettingValue(flag: false)),
             ("requests.per-minute-account", SettingValue(number: 0)),
             ("usage.interval", seconds(20)), ("tier.interval", seconds(3)),
-            ("backup.interval", seconds(3)), ("backup.full-interval", seconds(10)),
+            ("backup.interval", seconds(pick([3, 3, 10]) ?? 0)),
+            ("backup.full-interval", seconds(10)),
             ("backup.lease-time", seconds(4)), ("backup.verify-interval", seconds(15)),
             ("backup.keep-last", SettingValue(number: 2)),
         ]
@@ -150,7 +151,7 @@ extension Office {
         }
     }
 
-    private func moveDrive() async throws {
+    func moveDrive() async throws {
         let shards = try await cluster.shards().filter {
             StateMachineFactory.hasDrives($0.shard) && $0.row.region == nil
         }

@@ -65,7 +65,7 @@ extension Office {
     }
 
     /// Sends one of several requests, all of which must be refused unless a right is granted meanwhile.
-    private func trespass(
+    func trespass(
         _ text: String, as person: Person, writes: Bool,
         _ requests: [String: @Sendable (Files, Caller) async throws -> Void]
     ) async {

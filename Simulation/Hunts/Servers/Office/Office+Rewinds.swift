@@ -31,7 +31,7 @@ extension Office {
             let preview = try await send(as: keeper, writes: true) { [date = mark.date] in
                 try await $0.files.rewind(root, to: date, isPreview: true, for: $1)
             }
-            try await wait(for: preview, in: drive, while: [.planning])
+            try await wait(for: preview, of: root, in: drive, while: [.planning])
             // Work that is saved after the preview must stay as it is.
             let live = drive.files.indices.filter { drive.files[$0].state == .live }
             var late = chance(0.5) ? pick(live) : nil
@@ -49,7 +49,7 @@ extension Office {
             let running = try await send(as: keeper, writes: true) {
                 try await $0.files.confirmRewind(preview.id, of: root, for: $1)
             }
-            try await wait(for: running, in: drive, while: [.planning, .ready, .running])
+            try await wait(for: running, of: root, in: drive, while: [.planning, .ready, .running])
             for index in drive.files.indices { drive.files[index].changed = now }
             guard isPromised else { return }
             drive.folders[2].parents = mark.parents
@@ -71,14 +71,15 @@ extension Office {
         }
     }
 
-    private func wait(
-        for started: FolderRewind, in drive: KnownDrive, while states: [FolderRewind.State]
+    func wait(
+        for started: FolderRewind, of folder: ItemID, in drive: KnownDrive,
+        while states: [FolderRewind.State]
     ) async throws(Refusal) {
         var rewind = started
         while states.contains(rewind.state) {
             await cluster.sleep(.milliseconds(200))
             rewind = try await send(as: drive.keeper) {
-                try await $0.files.rewindStatus(started.id, of: drive.root.id, for: $1)
+                try await $0.files.rewindStatus(started.id, of: folder, for: $1)
             }
         }
     }

@@ -42,42 +42,79 @@ extension Office {
         await tryFolders(of: drive)
     }
 
-    /// Hides a new folder from a user, whatever other rights that user has. Its file stays hidden
-    /// in the trash too.
-    func hideFile(in drive: KnownDrive) async {
+    /// Hides a file or its folder from an editor of the folder above. The file stays hidden whatever
+    /// its owner does with it, and the editor can't pass it on.
+    func hideFile(in drive: KnownDrive) async throws {
         // A team's manager can't be denied anything.
         guard
             let person = pick(
                 people.filter { $0 !== drive.keeper && !drive.managers.contains($0.name) })
         else { return }
-        let (name, content, parent) = (newName(), drawContent(), pick(drive.folders) ?? drive.root)
-        func perform<Value: Sendable>(_ body: @escaping Request<Value>) async throws -> Value {
-            try await send(as: drive.keeper, writes: true, body)
+        let (name, content) = (newName(), drawContent())
+        @discardableResult
+        func perform<Value: Sendable>(
+            _ body: @escaping @Sendable (Files, Caller) async throws -> Value
+        ) async throws -> Value {
+            try await send(as: drive.keeper, writes: true) { try await body($0.files, $1) }
         }
         note("\(drive.keeper.name) hides \(name) from \(person.name)")
-        do {
-            let folder = try await perform {
-                try await $0.files.createFolder("hidden \(name)", in: parent.id, for: $1).id
-            }
-            _ = try await perform {
-                try await $0.files.share(folder, with: [person.name], as: .denied, for: $1)
-            }
-            let file = try await perform {
-                try await $0.files.save(content, as: .name(name, in: folder), for: $1).id
-            }
-            for isTrashed in [false, true] {
-                let item = chance(0.5) ? file : folder
-                if isTrashed { _ = try await perform { try await $0.files.trash(item, for: $1) } }
-                let read = try? await send(as: person) {
-                    try await $0.files.bytes(of: file, for: $1)
-                }
-                if read != nil { cluster.fail(.access, "\(person.name) reads the hidden \(name)") }
-            }
-            _ = try await perform { try await $0.files.delete(folder, for: $1) }
-            cluster.count("denials")
-        } catch {
-            note("\(drive.keeper.name) is refused: \(error)")
+        let top = try await perform {
+            try await $0.createFolder("above \(name)", in: drive.root.id, for: $1).id
         }
+        let folder = try await perform { try await $0.createFolder("hidden", in: top, for: $1).id }
+        let file = try await perform {
+            try await $0.save(content, as: .name(name, in: folder), for: $1)
+        }
+        let (hidden, denied) = (
+            chance(0.5) ? file.id : folder, chance(0.5) ? person.name : "group:only-\(person.name)"
+        )
+        try await perform { try await $0.share(top, with: [denied], as: .editor, for: $1) }
+        try await perform { try await $0.share(hidden, with: [denied], as: .denied, for: $1) }
+        await trespass(
+            "the folder above the hidden \(name)", as: person, writes: true,
+            [
+                "shares": {
+                    _ = try await $0.share(
+                        top, with: [Replicas.administrator], as: .viewer, for: $1)
+                }
+            ])
+        var ids = [file.id]
+        switch pick(0..<4) {
+        case 0:
+            try await perform { [id = chance(0.5) ? file.id : folder] in
+                try await $0.trash(id, for: $1)
+            }
+        case 1:
+            // A sync client makes a conflicted copy.
+            let state = ConditionalChange.State(
+                kind: .file, parent: folder, name: "copy", mode: 0o644,
+                modified: cluster.world.clock.wallTime())
+            let copy = ConditionalChange(
+                .create(state, source: .version(of: file.id, file.version), restoring: nil),
+                isJoined: false)
+            ids += try await perform {
+                try await $0.commit(
+                    [copy], in: top, cursor: $0.subtree(of: top, for: $1).cursor, for: $1
+                ).compactMap { try $0.get()?.id }
+            }
+        case 2:
+            guard let date = file.item?.file?.saved else { break }
+            await cluster.sleep(.milliseconds(200))
+            try await perform { try await $0.delete(hidden, for: $1) }
+            await cluster.sleep(.seconds(1))
+            let rewind = try await perform { try await $0.rewind(top, to: date, for: $1) }
+            try await wait(for: rewind, of: top, in: drive, while: [.planning, .running])
+            ids.append(
+                try await perform { try await $0.item(top, path: ["hidden", name], for: $1).id })
+        default: break
+        }
+        for id in ids {
+            await trespass(
+                "the hidden \(name)", as: person, writes: false,
+                ["reads": { _ = try await $0.bytes(of: id, for: $1) }])
+        }
+        try await perform { try await $0.delete(top, for: $1) }
+        cluster.count("denials")
     }
 
     private func revoke(_ recipient: String, on folder: KnownFolder, of drive: KnownDrive) async {
@@ -93,6 +130,7 @@ extension Office {
             try await $0.files.revokeShare(share, for: $1)
         }
         guard revoked != nil else { return }
+        if folder === drive.root { drive.managers.remove(recipient) }
         folder.grants[recipient]?.exists = .no
         cluster.count("revocations")
         let isInTeam = drive.root.grants[KnownFolder.group]?.exists ?? .no != .no
@@ -151,6 +189,12 @@ extension Office {
             grant.share = shares.first?.id
             folder.grants[recipient] = grant
             cluster.count(grant.giver == nil ? "shares" : "shares by editors")
+            guard folder === drive.root else { return }
+            if role != .owner {
+                drive.managers.remove(recipient)
+            } else if chance(0.5) {
+                await share(folder, of: drive, with: recipient, by: giver)
+            }
         } catch {
             note("\(giver.name) is refused: \(error.error)")
             if grant.giver != nil, !error.mayHaveHappened { folder.grants[recipient] = nil }

@@ -251,6 +251,12 @@ final class Office: @unchecked Sendable {
         for name in ["ann", "bob", "cat"] {
             let person = try await createAccount(name, in: name == "cat" ? region : nil)
             people.append(person)
+            let group = try await send(as: admin, writes: true) {
+                try await $0.authenticator.createGroup("only-\(name)", for: $1)
+            }
+            try await send(as: admin, writes: true) {
+                try await $0.authenticator.addMember(person.id, to: group, for: $1)
+            }
             drives.append(KnownDrive(name, person.id.drive, keeper: person))
         }
         if features.contains(.teams) {

@@ -30,8 +30,21 @@ import Testing
         #expect(report.actions[action] != nil)
     }
 
+    @Test(arguments: [
+        (Scenario.files, [3, 7], ["multipart upload completed", "content copied"]),
+        (.sharing, [1, 2, 3, 4], ["hit in content checked", "folder tag checked"]),
+        (.sync, [4], ["rollbacks", "cursors refused as rewound"]),
+    ])
+    func `the models agree with whole servers`(scenario: Scenario, seeds: [Int], actions: [String])
+    {
+        let reports = seeds.map { SimulationRun.report(of: scenario.plan(seed: UInt64($0))) }
+        #expect(reports.compactMap(\.flaw) == [])
+        #expect(Set(actions).subtracting(reports.flatMap(\.actions.keys)) == [])
+    }
+
     @Test func `only the majority of partitioned servers serves, in every run alike`() throws {
-        let plan = try Plan("at 1s partition n1 | n2 n3 for 6s")
+        // The end of the shorter fault must not end the longer one.
+        let plan = try Plan("at 1s partition n1 | n2 n3 for 6s\nat 1.5s isolate n1 for 100ms")
         let report = SimulationRun.report(of: plan)
         #expect(report.flaw == nil)
         // The columns of the fifth second.

@@ -1,52 +1,54 @@
-internal import Replication
-internal import Raft
-internal import VirtualWorld
-internal import World
+import Replication
+import Raft
+import VirtualWorld
+import World
+
+@testable import Scenarios
 
 /// A cluster without requests and with any number of groups, to measure its work at rest.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
-package final class IdleCluster: @unchecked Sendable {
+final class IdleCluster: @unchecked Sendable {
     /// Statistics that the nodes report.
-    package struct IdleStatistics: Equatable, Sendable {
+    struct IdleStatistics: Equatable, Sendable {
         /// The number of groups that each node leads.
-        package fileprivate(set) var leaderCounts: [Int] = []
-        package fileprivate(set) var quietReplicaCount = 0
+        fileprivate(set) var leaderCounts: [Int] = []
+        fileprivate(set) var quietReplicaCount = 0
         /// The frames sent to peers since the nodes started, and the group messages in them.
-        package fileprivate(set) var roundCount = 0
-        package fileprivate(set) var messageCount = 0
+        fileprivate(set) var roundCount = 0
+        fileprivate(set) var messageCount = 0
     }
 
     private let simulator: Simulator
     private let cluster: SimulatedCluster
     private var collected = IdleStatistics()
 
-    package init(groupCount: Int, seed: UInt64) {
+    init(groupCount: Int, seed: UInt64) {
         var plan = Plan(seed: seed)
         plan.groupCount = groupCount
         simulator = Simulator(seed: seed)
         cluster = SimulatedCluster(plan, simulator: simulator)
     }
 
-    package func run(for duration: Duration) {
+    func run(for duration: Duration) {
         simulator.run(for: duration)
     }
 
-    package func crash(_ place: Int, for downtime: Duration) {
+    func crash(_ place: Int, for downtime: Duration) {
         cluster.crash(cluster.nodes[place], for: downtime)
     }
 
-    package func stop(_ place: Int, for downtime: Duration) {
+    func stop(_ place: Int, for downtime: Duration) {
         cluster.stop(cluster.nodes[place], for: downtime)
     }
 
     /// Each sync takes seconds from now on.
-    package func stallDisk(_ place: Int) {
+    func stallDisk(_ place: Int) {
         cluster.nodes[place].machine.disk.settings.stallProbability = 1
         cluster.nodes[place].machine.disk.settings.stallDuration = .seconds(4)...(.seconds(5))
     }
 
-    package func figures() -> IdleStatistics {
+    func figures() -> IdleStatistics {
         collected = IdleStatistics()
         for node in cluster.nodes {
             node.host?.enter { [self] host in
@@ -61,5 +63,5 @@ package final class IdleCluster: @unchecked Sendable {
         return collected
     }
 
-    package var flaws: [String] { cluster.flaws }
+    var flaws: [String] { cluster.flaws }
 }
