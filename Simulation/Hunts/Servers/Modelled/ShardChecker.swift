@@ -66,7 +66,7 @@ package final class ShardChecker: @unchecked Sendable {
     private var history: [UInt64: [Entry]] = [:]
     private let maySetBack: Bool
     /// The latest timestamp applied by any group, and its value at the last rollback of a group.
-    private var timeLatest: UInt64 = 0
+    private(set) var timeLatest: UInt64 = 0
     private var timeSetBack: UInt64 = 0
     package private(set) var flaw: String?
     /// The number of slots that have moved to another shard.

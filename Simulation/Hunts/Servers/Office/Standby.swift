@@ -138,6 +138,8 @@ extension Office {
         // A backup has the drives of one region, and disables the users of the others.
         for drive in drives where isInRegion(drive) {
             (drive.keeper.isActive, drive.held) = (.no, [])
+            // What such a user has passed on ends in the background.
+            await cluster.sleep(.seconds(5))
         }
         // The backup may be older than a revocation.
         for token in people.flatMap(\.revokedTokens) + people.compactMap(\.token) {

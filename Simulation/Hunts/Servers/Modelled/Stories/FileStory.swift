@@ -345,7 +345,7 @@ final class FileStory: @unchecked Sendable {
     var mayHaveExpired: Bool {
         let limits = user.shards.limits
         let lifetime = min(limits.uploadTime / 24 * 23, limits.versionAge, limits.trashTime)
-        return startTimes.contains { side, start in model(side)?.time ?? 0 >= start + lifetime }
+        return startTimes.values.contains { user.shards.timeLatest >= $0 + lifetime }
     }
 }
 
