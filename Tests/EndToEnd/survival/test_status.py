@@ -4,6 +4,7 @@ import contextlib
 import ctypes
 import json
 import os
+import re
 import ssl
 import subprocess
 import time
@@ -103,6 +104,7 @@ def test_the_operators_certificate_is_reloaded_and_watched(server, tmp_path):
     eventually(lambda: "the HTTPS certificate can't be replaced" in server.status().stdout)
     time.sleep(11)  # The node checks the files again meanwhile.
     assert server.status().returncode == 1 and served_certificate(cluster) == first
+    assert re.search(r'background_failures{task="reloading the HTTPS certificate"} [1-9]', cluster.metrics())
 
     use("second")
     eventually(lambda: served_certificate(cluster) == second and server.status().returncode == 0)

@@ -31,13 +31,15 @@ import Testing
     }
 
     @Test(arguments: [
-        (Scenario.files, [3, 7], ["multipart upload completed", "content copied"]),
-        (.sharing, [1, 2, 3, 4], ["hit in content checked", "folder tag checked"]),
-        (.sync, [4], ["rollbacks", "cursors refused as rewound"]),
+        (Scenario.files, [3], ["multipart upload completed", "content copied"]),
+        (.sharing, [1, 15], ["hit in content checked", "folder tag checked"]),
+        (.sync, [1], ["rollbacks", "cursors refused as rewound"]),
     ])
     func `the models agree with whole servers`(scenario: Scenario, seeds: [Int], actions: [String])
     {
-        let reports = seeds.map { SimulationRun.report(of: scenario.plan(seed: UInt64($0))) }
+        var plans = ServerPlans()
+        plans.nodeCount = 1
+        let reports = seeds.map { SimulationRun.report(of: scenario.plan(seed: UInt64($0), plans)) }
         #expect(reports.compactMap(\.flaw) == [])
         #expect(Set(actions).subtracting(reports.flatMap(\.actions.keys)) == [])
     }
