@@ -134,7 +134,11 @@ extension Model {
         guard let link = links[token], !link.isDisabled, link.expires ?? .max > time,
             link.password == nil || link.password == actor.link?.password
         else { return nil }
-        return isBacked(link, along: way(up: link.item)) && stands(link.widenedBy, at: link.item)
+        // Until a deleted item is swept, its grants back its links, which open nothing.
+        var model = self
+        if items[link.item] == nil { model.items.merge(deleted) { item, _ in item } }
+        return model.isBacked(link, along: model.way(up: link.item))
+            && model.stands(link.widenedBy, at: link.item)
             ? link : nil
     }
 

@@ -655,7 +655,7 @@ package struct Model {
             grants.append(grant)
         }
         guard grants.contains(where: { $0.role == .denied }) else { return [] }
-        for place in grants.indices { grants[place].told = nil }
+        for place in grants.indices where grants[place].role != .denied { grants[place].told = nil }
         return grants.filter {
             $0.role == .denied || $0.principal.kind == .user && $0.principal.number == actor.user
         }

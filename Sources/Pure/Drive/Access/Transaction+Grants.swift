@@ -177,7 +177,8 @@ extension Transaction {
         entry.hasAccess = grants.isEmpty ? nil : true
         let result = try add(item, entry)
         for var grant in grants {
-            grant.told = nil
+            // A denial tells nobody, but an update may turn it into a share.
+            if grant.role != .denied { grant.told = nil }
             try putGrant(grant, on: entry.item)
         }
         if !grants.isEmpty { drive.grantCount = (drive.grantCount ?? 0) + UInt64(grants.count) }

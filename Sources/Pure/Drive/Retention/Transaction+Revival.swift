@@ -111,9 +111,8 @@ extension Transaction {
         let denials = try rows(behind: prefix, countMax: .max)
         for pair in denials {
             let row = try decode(RetainedRow.self, pair.value, at: prefix + pair.key)
-            guard case .grant(var grant) = row.record.row else { throw damaged("a grant", prefix) }
+            guard case .grant(let grant) = row.record.row else { throw damaged("a grant", prefix) }
             try removeRetained(row, at: prefix + pair.key)
-            grant.told = nil
             try putGrant(grant, on: number)
             wantsDelegationCheck = true
             drive.grantCount = (drive.grantCount ?? 0) + 1
