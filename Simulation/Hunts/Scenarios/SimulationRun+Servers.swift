@@ -95,7 +95,7 @@ extension Fault {
                     servers.map(\.machine), among: cluster.servers.map(\.machine), cluster.network)
             }
             cuts.value.last?()
-            // The end of this fault also mends the links that it shares with others.
+            // The end of this fault also restores the links that other faults have cut.
             cluster.simulator.schedule(after: duration + .nanoseconds(1)) {
                 for renew in cuts.value { renew() }
             }

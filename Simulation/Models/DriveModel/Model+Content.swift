@@ -126,9 +126,6 @@ extension Model {
             append(version, to: &copy)
             copy.grants = item.grants.filter { $0.role == .denied && $0.expires ?? .max > time }
             copy.accessOf = item.accessOf ?? number
-            for place in copy.grants.indices where copy.grants[place].role != .denied {
-                copy.grants[place].told = nil
-            }
             var result = try add(copy)
             result.isConflict = true
             return result

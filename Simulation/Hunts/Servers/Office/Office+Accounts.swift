@@ -108,7 +108,7 @@ extension Office {
         if isRevoked != nil { person.revokedTokens.append(token) }
     }
 
-    /// A new user's password is changed or reset, while somebody else logs in with it.
+    /// A new user's password is changed or reset, while another client logs in with it.
     private func revokePassword() async throws {
         let visitor = try await createAccount("visitor\(cluster.random.next() % 1_000_000)")
         let (session, isReset) = (visitor.token ?? "", chance(0.5))
