@@ -9,7 +9,7 @@ internal import World
 /// observations.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
-final class SimulatedClient: @unchecked Sendable {
+final class SimulatedClient: SimulatedCaller, @unchecked Sendable {
     typealias ObservedRegisterOperation = ObservedOperation<RegisterOperation>
 
     /// A key of a group.
@@ -57,15 +57,7 @@ final class SimulatedClient: @unchecked Sendable {
 
     static let ballast = Array("ballast ".utf8)
 
-    let name: String
     private(set) var history: [Key: [ObservedRegisterOperation]] = [:]
-    private(set) var answeredCount = 0
-    private(set) var flaw: String?
-    var isStopping = false
-
-    private let cluster: SimulatedCluster
-    private var random: SeededGenerator
-    private let operationCountMax: Int
     /// Sessions may expire only in plans that allow it (`Plan.mayExpireSessions`).
     private let mayExpire: Bool
     private let keyCount: Int
@@ -80,45 +72,19 @@ final class SimulatedClient: @unchecked Sendable {
     /// The highest request number of each session.
     private var numberHighest: [UInt64: UInt64] = [:]
     private var operationCount = 0
-    private var valueCount = 0
     private var unaudited: [Key] = []
-    /// The longest wait while the cluster was healthy.
-    private(set) var longestWait: Duration = .zero
-    private var action: Action? {
-        didSet { cluster.callersWaiting += (action == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
-    }
-    private var calledAt: UInt64 = 0
+    private var action: Action? { pending as? Action }
     private var lastSeen: [Key: Int] = [:]
 
-    private var simulator: Simulator { cluster.simulator }
-
-    /// Creates the caller with this number, counted from 1.
+    /// Callers count from 1. Number 0 is the auditor, which reads all keys at the end of a run.
     init(_ number: Int, of plan: Plan, cluster: SimulatedCluster) {
-        self.number = number
-        name = "client \(number)"
-        self.cluster = cluster
-        operationCountMax = plan.clients[number - 1]
-        keyCount = plan.keyCount
-        valueByteCount = plan.valueByteCount
-        mayExpire = plan.mayExpireSessions
-        random = cluster.simulator.draws(for: name)
-        requests = RequestTransport(for: name, in: cluster)
+        let name = number == 0 ? "auditor" : "client \(number)"
+        (self.number, keyCount, valueByteCount) = (number, plan.keyCount, plan.valueByteCount)
+        mayExpire = number == 0 || plan.mayExpireSessions
+        // The auditor loses no requests, because retries would take too long with many groups.
+        requests = RequestTransport(for: name, in: cluster, lossProbability: number == 0 ? 0 : 0.02)
+        super.init(name, operationCountMax: ([0] + plan.clients)[number], in: cluster)
         requests.whenSent = { [unowned self] in note(sent: $0) }
-    }
-
-    /// Creates the auditor, which reads all keys at the end of a run.
-    init(auditing cluster: SimulatedCluster, keyCount: Int) {
-        number = 0
-        name = "auditor"
-        self.cluster = cluster
-        operationCountMax = 0
-        self.keyCount = keyCount
-        valueByteCount = 0
-        mayExpire = true
-        random = cluster.simulator.draws(for: name)
-        // The caller that reads all keys at the end loses no requests, because retries would take
-        // too long with many groups.
-        requests = RequestTransport(for: name, in: cluster, lossProbability: 0)
     }
 
     func audit() {
@@ -128,53 +94,32 @@ final class SimulatedClient: @unchecked Sendable {
         next()
     }
 
-    var isIdle: Bool { action == nil }
+    /// The auditor has many keys to read, and needn't pause for other callers.
+    override var drawnPause: Duration { unaudited.isEmpty ? super.drawnPause : .zero }
 
-    /// Whether two operations were answered, or all of them if the plan has fewer.
-    var hasBegun: Bool { answeredCount >= min(2, operationCountMax) }
-
-    /// Describes the pending request.
-    var pendingText: String { "\(name) waits for \(action.map { "\($0)" } ?? "nothing")" }
-
-    func begin() {
-        // The caller that reads all keys at the end has many to read, and needn't pause for other
-        // callers.
-        let delay =
-            unaudited.isEmpty ? random.duration(in: .zero...(.milliseconds(40))) : .zero
-        simulator.schedule(after: delay) { [self] in next() }
-    }
-
-    private func next() {
-        if let key = unaudited.popLast() {
-            calledAt = simulator.now.nanoseconds
-            action = .get(key: key)
-            return ask()
-        }
+    override func next() {
+        if let key = unaudited.popLast() { return ask(.get(key: key)) }
         guard !isStopping, flaw == nil, operationCount < operationCountMax else { return }
         guard !cluster.isPaused else { return begin() }
         guard let group = cluster.groupNumbers.randomElement(using: &random) else {
             return begin()
         }
-        calledAt = simulator.now.nanoseconds
         if random.chance(0.02) { renewSession(with: group) }
         if random.chance(0.03), let done = done[group]?.randomElement(using: &random) {
-            action = .again(done)
-        } else {
-            let key = Key(group: group, number: Int.random(in: 0..<keyCount, using: &random))
-            valueCount += 1
-            let value = number * 1_000_000 + valueCount
-            switch Int.random(in: 0..<10, using: &random) {
-            case 0..<4: action = .put(key: key, value)
-            case 4..<6: action = .compareAndSet(key: key, from: lastSeen[key] ?? 0, to: value)
-            default: action = .get(key: key)
-            }
-            operationCount += 1
+            return ask(.again(done))
         }
-        ask()
+        let key = Key(group: group, number: Int.random(in: 0..<keyCount, using: &random))
+        operationCount += 1
+        let value = number * 1_000_000 + operationCount
+        switch Int.random(in: 0..<10, using: &random) {
+        case 0..<4: ask(.put(key: key, value))
+        case 4..<6: ask(.compareAndSet(key: key, from: lastSeen[key] ?? 0, to: value))
+        default: ask(.get(key: key))
+        }
     }
 
-    private func ask() {
-        guard let action else { return }
+    private func ask(_ action: Action) {
+        noteCall(action)
         let question: GroupClient.Question =
             switch action {
             case .get(let key):
@@ -193,7 +138,8 @@ final class SimulatedClient: @unchecked Sendable {
     /// Half of the callers trace their requests.
     private var trace: RequestTrace? {
         guard number % 2 == 1 else { return nil }
-        return RequestTrace(high: UInt64(number), low: calledAt, span: UInt64(valueCount))
+        return RequestTrace(
+            high: UInt64(number), low: calledAt.nanoseconds, span: UInt64(operationCount))
     }
 
     private func note(sent body: ClientRequestBody) {
@@ -250,13 +196,7 @@ final class SimulatedClient: @unchecked Sendable {
             if failure.outcome == .unknown { close() }
         default: flaw = "\(name): \(answer) in answer to \(action)"
         }
-        simulator.annotate("\(name): \(action) \(answer)", calledAt: Instant(nanoseconds: calledAt))
-        self.action = nil
-        if let healedAt = cluster.healedAt {
-            let waitedFrom = max(Instant(nanoseconds: calledAt), healedAt)
-            longestWait = max(longestWait, simulator.now - waitedFrom)
-        }
-        begin()
+        noteAnswer("\(answer)")
     }
 
     /// Returns nil if this failure is allowed for the action.
@@ -277,11 +217,6 @@ final class SimulatedClient: @unchecked Sendable {
     }
 
     private func note(_ action: Action, _ bytes: [UInt8]) {
-        let now = simulator.now.nanoseconds
-        func see(_ key: Key, _ operation: RegisterOperation) {
-            history[key, default: []].append(
-                ObservedRegisterOperation(operation, calledAt: calledAt, answeredAt: now))
-        }
         switch action {
         case .again(let done):
             if bytes != done.answer { flaw = "\(name): \(action): another answer than the first" }
@@ -311,6 +246,13 @@ final class SimulatedClient: @unchecked Sendable {
         }
     }
 
+    private func see(_ key: Key, _ operation: RegisterOperation, isAnswered: Bool = true) {
+        history[key, default: []].append(
+            ObservedRegisterOperation(
+                operation, calledAt: calledAt.nanoseconds,
+                answeredAt: isAnswered ? simulator.now.nanoseconds : nil))
+    }
+
     private func remember(_ answer: [UInt8]) {
         guard let command else { return }
         done[command.group, default: []].append(AnsweredRequest(command: command, answer: answer))
@@ -325,14 +267,9 @@ final class SimulatedClient: @unchecked Sendable {
     /// Adds the unanswered operation to the history.
     func close() {
         switch action {
-        case .put(let key, let value):
-            history[key, default: []].append(
-                ObservedRegisterOperation(.write(value), calledAt: calledAt, answeredAt: nil))
+        case .put(let key, let value): see(key, .write(value), isAnswered: false)
         case .compareAndSet(let key, let from, let to):
-            history[key, default: []].append(
-                ObservedRegisterOperation(
-                    .compareAndSet(from: from, to: to, succeeded: nil), calledAt: calledAt,
-                    answeredAt: nil))
+            see(key, .compareAndSet(from: from, to: to, succeeded: nil), isAnswered: false)
         case .get, .again, nil: break
         }
     }

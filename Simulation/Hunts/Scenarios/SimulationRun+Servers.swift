@@ -16,19 +16,15 @@ extension SimulationRun {
             plan.disk.syncErrorProbability + plan.disk.readErrorProbability
             + plan.disk.writeErrorProbability > 0
         run.run(healAfter: plan.healAt, stopAfter: plan.stopAt) {
-            let cuts = MutableBox<[() -> Void]>([])
             cluster.network.settings = plan.network
             for server in cluster.servers { server.machine.disk.settings = plan.disk }
             for fault in plan.faults where fault.at < plan.healAt {
                 simulator.schedule(after: fault.at) {
                     simulator.note("fault: \(fault.text)")
-                    fault.carryOut(on: cluster, cuts)
+                    fault.carryOut(on: cluster)
                 }
             }
-            simulator.schedule(after: plan.healAt) {
-                cuts.value = []
-                cluster.heal()
-            }
+            simulator.schedule(after: plan.healAt) { cluster.heal() }
         }
         var report = Report(plan: plan)
         report.flaw = cluster.flaw.map { CheckFailure(CheckFailure.Checker($0.promise), $0.text) }
@@ -38,6 +34,7 @@ extension SimulationRun {
         }
         (report.digest, report.eventCount) = (simulator.trace.digest, simulator.eventCount)
         (report.nanoseconds, report.operationCount) = (simulator.now.nanoseconds, run.answerCount)
+        report.faults = cluster.unplannedFaults
         for fault in plan.faults { report.faults[fault.kind.rawValue, default: 0] += 1 }
         report.faults.merge(
             cluster.network.faults.filter { !$0.key.hasSuffix("cut") }, uniquingKeysWith: +)
@@ -68,8 +65,7 @@ extension Fault.Kind {
 }
 
 extension Fault {
-    /// Each of `cuts` renews a fault of the network, unless that has ended.
-    fileprivate func carryOut(on cluster: ServerCluster, _ cuts: MutableBox<[() -> Void]>) {
+    fileprivate func carryOut(on cluster: ServerCluster) {
         let servers = nodes.compactMap {
             $0 == Self.leader ? cluster.leader : cluster.servers.dropFirst($0 - 1).first
         }
@@ -85,22 +81,15 @@ extension Fault {
         case .kill: servers[0].kill(for: duration)
         case .stop: servers[0].stop(for: duration)
         case .blackout: for server in cluster.servers { server.crash(for: duration) }
-        case .partition, .isolate, .cut, .cutOneWay, .mute:
-            let end = cluster.simulator.now + duration
-            cuts.value.append {
-                var rest = self
-                rest.duration = end - min(end, cluster.simulator.now)
-                guard rest.duration > .zero else { return }
-                rest.strike(
-                    servers.map(\.machine), among: cluster.servers.map(\.machine), cluster.network)
+        case .partition where nodes.contains(Self.leader):
+            // The leader is on the side that names it as such, even if the other has its number.
+            let others = zip(nodes, servers).enumerated().filter {
+                $1.0 == Self.leader || $1.1 !== cluster.leader
             }
-            cuts.value.last?()
-            // The end of this fault also restores the links that other faults have cut.
-            cluster.simulator.schedule(after: duration + .nanoseconds(1)) {
-                for renew in cuts.value { renew() }
-            }
+            cluster.network.partition(
+                others.filter { $0.offset < amount }.map(\.element.1.machine),
+                from: others.filter { $0.offset >= amount }.map(\.element.1.machine), for: duration)
         default:
-            if kind == .heal { cuts.value = [] }
             if kind == .fill { (cluster.hasDiskErrors, cluster.hasFullDisks) = (true, true) }
             strike(servers.map(\.machine), among: cluster.servers.map(\.machine), cluster.network)
         }

@@ -45,7 +45,7 @@ package struct SimulationRun {
     private let simulator: Simulator
     private let cluster: SimulatedCluster
     private let clients: [SimulatedClient]
-    private let users: [any SimulatedCaller]
+    private let users: [SimulatedCaller]
     private let auditor: SimulatedClient
 
     /// How soon a caller has to be answered after healing. Nodes come back within 3 seconds, and
@@ -83,7 +83,7 @@ package struct SimulationRun {
         users =
             (plan.hasDrives ? workers.map { DriveWorkload($0, of: plan, cluster: cluster) } : [])
             + (plan.hasMoves ? [ControlGroupWorkload(plan, cluster: cluster)] : [])
-        auditor = SimulatedClient(auditing: cluster, keyCount: plan.keyCount)
+        auditor = SimulatedClient(0, of: plan, cluster: cluster)
     }
 
     /// Shows in the timeline when a checker first complains. The run itself only asks at its end.
@@ -95,7 +95,7 @@ package struct SimulationRun {
         }
     }
 
-    private var callers: [any SimulatedCaller] { clients + users }
+    private var callers: [SimulatedCaller] { clients + users }
 
     private func go() -> Report {
         for caller in callers { caller.begin() }
@@ -205,9 +205,10 @@ package struct SimulationRun {
     /// Checks, after enough healthy time, that no caller still waits or waited too long, and that
     /// some work was done.
     private var progressFlaw: CheckFailure? {
-        for client in callers + [auditor as any SimulatedCaller] where !client.isIdle {
+        for client in callers + [auditor] {
+            guard let pending = client.pending else { continue }
             return CheckFailure(
-                .progress, "\(client.pendingText) long after all faults were healed")
+                .progress, "\(client.name) waits for \(pending) long after all faults were healed")
         }
         for client in callers where client.longestWait > Self.patience {
             return CheckFailure(
@@ -328,22 +329,3 @@ package struct SimulationRun {
         return nil
     }
 }
-
-/// A client that works on a cluster during faults.
-protocol SimulatedCaller: AnyObject {
-    var name: String { get }
-    var isStopping: Bool { get set }
-    var isIdle: Bool { get }
-    /// Whether the caller has received enough answers to count as having made progress.
-    var hasBegun: Bool { get }
-    var answeredCount: Int { get }
-    /// The caller's longest wait while the cluster was healthy.
-    var longestWait: Duration { get }
-    /// Describes the pending request.
-    var pendingText: String { get }
-    /// Describes a wrong answer, if there was one.
-    var flaw: String? { get }
-    func begin()
-}
-
-extension SimulatedClient: SimulatedCaller {}

@@ -1,4 +1,6 @@
 internal import Cluster
+internal import Files
+internal import Identity
 internal import SyncDevices
 package import VirtualWorld
 internal import World
@@ -135,10 +137,15 @@ package final class ServerRun: @unchecked Sendable {
         await cluster.sleep(.seconds(15))
         if let team, team.isOpen == .no { await office.closeOrOpen(team) }
         office.isAtRest = true
-        await office.recoverDeletedFiles()
         await office.checkEverything()
+        await office.recoverDeletedFiles()
         try await syncing.value
-        await office.wait { office.heldMemory }
+        await office.wait(within: .seconds(6)) { office.heldMemory }
+        if cluster.hasModels, !cluster.hasWrongClocks,
+            let flaw = cluster.shards.overdueSweep(at: cluster.world.clock.wallTime().stored)
+        {
+            cluster.fail(.rest, flaw)
+        }
         if features.contains(.jobs) { try await office.checkJobs() }
         await office.wait { try await office.missingReplica() }
         for server in cluster.members { try server.checkDisks() }

@@ -19,7 +19,8 @@ package final class VirtualNetwork: @unchecked Sendable {
         let target: String
     }
 
-    private var cuts: Set<DirectedMachinePair> = []
+    /// When each cut ends.
+    private var cuts: [DirectedMachinePair: Instant] = [:]
     private var listeners: [Endpoint: VirtualListener] = [:]
     private var random: SeededGenerator
     private var lastPort: UInt16 = 49_151
@@ -37,29 +38,33 @@ package final class VirtualNetwork: @unchecked Sendable {
 
     // MARK: Cuts
 
-    package func cut(from source: String, to target: String) {
-        guard cuts.insert(DirectedMachinePair(source: source, target: target)).inserted else {
-            return
+    /// Without a duration, the cut lasts until it is healed. A shorter cut doesn't end a longer one.
+    package func cut(from source: String, to target: String, for duration: Duration? = nil) {
+        let pair = DirectedMachinePair(source: source, target: target)
+        let end = duration.map { simulator.time + $0 } ?? Instant(nanoseconds: .max)
+        if cuts.updateValue(max(end, cuts[pair] ?? end), forKey: pair) == nil {
+            count("cut")
+            simulator.note("network: \(source) no longer reaches \(target)")
         }
-        count("cut")
-        simulator.note("network: \(source) no longer reaches \(target)")
+        guard duration != nil else { return }
+        simulator.schedule(at: end) { [self] in
+            if cuts[pair] == end { heal(from: source, to: target) }
+        }
     }
 
     package func heal(from source: String, to target: String) {
-        guard cuts.remove(DirectedMachinePair(source: source, target: target)) != nil else {
-            return
-        }
+        let pair = DirectedMachinePair(source: source, target: target)
+        guard cuts.removeValue(forKey: pair) != nil else { return }
         simulator.note("network: \(source) reaches \(target) again")
     }
 
     package func healAll() {
-        cuts = []
+        cuts = [:]
         simulator.note("network: all faults are healed")
     }
 
     package func isCut(from source: Machine, to target: Machine) -> Bool {
-        !cuts.isEmpty
-            && cuts.contains(DirectedMachinePair(source: source.name, target: target.name))
+        !cuts.isEmpty && cuts[DirectedMachinePair(source: source.name, target: target.name)] != nil
     }
 
     // MARK: Listening and connecting

@@ -14,37 +14,19 @@ internal import World
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
-    let name = "founder"
-    private(set) var answeredCount = 0
-    private(set) var flaw: String?
-    private(set) var longestWait: Duration = .zero
-    var isStopping = false
-
-    private let cluster: SimulatedCluster
-    private let operationCountMax: Int
-    private var random: SeededGenerator
-    private var workload: Workload
+    private var workload = Workload(seed: 0)
     /// Commands to run first, in reverse order.
-    private var script: [ControlCommandBody]
+    private var script: [ControlCommandBody] = []
     private let requests: RequestTransport
-    private var calledAt: UInt64 = 0
-    /// The pending command.
-    private var command: ControlCommand? {
-        didSet { cluster.callersWaiting += (command == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
-    }
 
     /// The size limit of a generated operation, in bytes. Nodes accept slightly more.
     private static let byteCountMax = 900
     /// The limit on slot moves that are planned or in progress.
     private static let moveCountMax = 3
 
-    private var simulator: Simulator { cluster.simulator }
-
     init(_ plan: Plan, cluster: SimulatedCluster) {
-        self.cluster = cluster
-        operationCountMax = plan.clients.last ?? 0
-        random = cluster.simulator.draws(for: name)
-        requests = RequestTransport(for: name, in: cluster)
+        requests = RequestTransport(for: "founder", in: cluster)
+        super.init("founder", operationCountMax: plan.clients.last ?? 0, in: cluster)
         workload = Workload(seed: random.next())
         let members = [ShardMember(node: 1, role: .voter)]
         let shards = plan.groupNumbers.dropFirst()
@@ -74,25 +56,16 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
             .reversed()
     }
 
-    var isIdle: Bool { command == nil }
-    var hasBegun: Bool { answeredCount >= min(2, operationCountMax) }
-    var pendingText: String { "\(name) waits for \(command.map { "\($0)" } ?? "nothing")" }
+    override var drawnPause: Duration { random.duration(in: .zero...(.milliseconds(80))) }
 
-    func begin() {
-        simulator.schedule(after: random.duration(in: .zero...(.milliseconds(80)))) { [self] in
-            next()
-        }
-    }
-
-    private func next() {
+    override func next() {
         guard !isStopping, flaw == nil, answeredCount < operationCountMax else { return }
         guard !cluster.isPaused else { return begin() }
-        calledAt = simulator.now.nanoseconds
         let (body, actor) = draw()
         let command = ControlCommand(actor: actor, origin: "test", body: body)
         let bytes = encoded(command)
         guard bytes.count <= Self.byteCountMax else { return begin() }
-        self.command = command
+        noteCall("\(body)")
         requests.ask(.command(bytes), to: .group(StateMachineFactory.control)) { [self] in take($0)
         }
     }
@@ -150,20 +123,11 @@ final class ControlGroupWorkload: SimulatedCaller, @unchecked Sendable {
     }
 
     private func take(_ answer: ClientAnswerBody) {
-        guard let command, flaw == nil else { return }
-        var text = "\(answer)"
         if case .done(let done) = answer, let told = decoded(ControlAnswer.self, done.answer) {
-            text = told.refused.map { "\($0)" } ?? "done"
+            answeredCount += 1
+            noteAnswer(told.refused.map { "\($0)" } ?? "done")
         } else {
-            flaw = "\(name): \(command.body): \(answer)"
+            flaw = "\(name): \(pending, default: ""): \(answer)"
         }
-        simulator.note("\(name): \(command.body): \(text)")
-        self.command = nil
-        answeredCount += 1
-        if let healedAt = cluster.healedAt {
-            let waitedFrom = max(Instant(nanoseconds: calledAt), healedAt)
-            longestWait = max(longestWait, simulator.now - waitedFrom)
-        }
-        begin()
     }
 }

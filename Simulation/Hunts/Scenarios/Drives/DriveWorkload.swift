@@ -39,24 +39,14 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
         let step: UInt64
     }
 
-    let name: String
-    private(set) var answeredCount = 0
-    private(set) var flaw: String?
-    private(set) var longestWait: Duration = .zero
-    var isStopping = false
-
-    private let cluster: SimulatedCluster
-    private let operationCountMax: Int
     private let number: Int
     private let mayExpire: Bool
     private let rewindTime: UInt64
-    private var random: SeededGenerator
-    private var workload: Workload
+    private var workload = Workload(seed: 0)
     private let requests: RequestTransport
     /// The group that was asked last.
     private var group: UInt64 = 0
     private var operationCount = 0
-    private var calledAt: UInt64 = 0
     /// The sequence number of the last acknowledged command when the current attempt began. The
     /// answer must not be older.
     private var knownStep: UInt64 = 0
@@ -64,9 +54,9 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
     private var survey: ChunkReferenceCheckRun?
     /// Earlier paths by drive. They are requested again later, when they may resolve differently.
     private var pathsAsked: [UInt64: [String]] = [:]
-    private var action: Action? {
-        didSet { cluster.callersWaiting += (action == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
-    }
+    /// The last query, if it is asked again to wait for a changed answer.
+    private var repeated: Action?
+    private var action: Action? { pending as? Action }
 
     /// The probability of postponing the creation of a drive that doesn't exist yet.
     private static let waitProbability = 0.95
@@ -76,49 +66,27 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
     /// The size limit of a generated operation, in bytes. Nodes accept slightly more.
     private static let byteCountMax = 900
 
-    private var simulator: Simulator { cluster.simulator }
     private var shards: ShardChecker { cluster.record.shards }
 
     init(_ number: Int, of plan: Plan, cluster: SimulatedCluster) {
-        self.number = number
-        name = "user \(number)"
-        (self.cluster, rewindTime) = (cluster, plan.rewindTime)
-        operationCountMax = plan.clients[number - 1]
-        mayExpire = plan.mayExpireSessions
-        random = cluster.simulator.draws(for: name)
+        let (name, homes) = ("user \(number)", cluster.record.shards.homes)
+        (self.number, rewindTime) = (number, plan.rewindTime)
+        (mayExpire, hasMoves) = (plan.mayExpireSessions, plan.hasMoves)
+        requests = RequestTransport(for: name, in: cluster, slots: SlotMap { homes[$0] ?? 1 })
+        super.init(name, operationCountMax: plan.clients[number - 1], in: cluster)
         workload = Workload(seed: random.next())
-        hasMoves = plan.hasMoves
-        let homes = cluster.record.shards.homes
-        requests = RequestTransport(
-            for: name, in: cluster, slots: SlotMap { homes[$0] ?? 1 })
         requests.whenSent = { [unowned self] in note(sent: $0) }
     }
 
-    var isIdle: Bool { action == nil }
-    var hasBegun: Bool { answeredCount >= min(2, operationCountMax) }
-    var pendingText: String { "\(name) waits for \(action.map { "\($0)" } ?? "nothing")" }
-
-    func begin() {
-        simulator.schedule(after: random.duration(in: .zero...(.milliseconds(40)))) { [self] in
-            next()
-        }
-    }
-
-    func close() {}
-
     // MARK: What it does
 
-    private func next() {
+    override func next() {
         guard !isStopping, flaw == nil, operationCount < operationCountMax else { return }
+        if let repeated = repeated.take() { return ask(repeated) }
         guard !cluster.isPaused, let drive = drawDrive() else { return begin() }
-        calledAt = simulator.now.nanoseconds
-        if let question = survey?.questions.popLast() {
-            action = question
-        } else {
-            operationCount += 1
-            action = draw(on: drive, in: requests.shard(of: drive))
-        }
-        ask()
+        if let question = survey?.questions.popLast() { return ask(question) }
+        operationCount += 1
+        ask(draw(on: drive, in: requests.shard(of: drive)))
     }
 
     /// Some drives are created late, after others have shared items with their owners.
@@ -232,7 +200,8 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
 
     // MARK: Asking
 
-    private func ask() {
+    private func ask(_ action: Action) {
+        noteCall(action)
         switch action {
         case .query(let query, let known):
             let wait = known.map {
@@ -246,7 +215,6 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
             let bytes = encoded(ControlQuery(actor: 0, question: .slots(query)))
             ask(.read(bytes), .group(StateMachineFactory.control))
         case .command(let target, _, let bytes): ask(.command(bytes), target)
-        case nil: break
         }
     }
 
@@ -266,28 +234,19 @@ final class DriveWorkload: SimulatedCaller, @unchecked Sendable {
 
     private func take(_ answer: ClientAnswerBody) {
         guard let action, flaw == nil else { return }
-        self.action = nil
+        defer { noteAnswer("\(answer)") }
         switch answer {
-        case .done(let done): see(action, done.answer)
-        case .refused(let failure) where failure.reason == .sessionExpired && mayExpire:
-            return begin()
+        case .done(let done):
+            see(action, done.answer)
+            answeredCount += 1
+            if case .query(let query, nil) = action, random.chance(Self.patienceProbability) {
+                repeated = .query(query, unlike: done.answer)
+            }
+        case .refused(let failure) where failure.reason == .sessionExpired && mayExpire: break
         // The group was removed, and its drives have moved.
-        case .refused where isGone(action): return begin()
+        case .refused where isGone(action): break
         default: flaw = "\(name): \(action): \(answer)"
         }
-        answeredCount += 1
-        if case .query(let query, nil) = action, case .done(let done) = answer, flaw == nil,
-            random.chance(Self.patienceProbability)
-        {
-            self.action = .query(query, unlike: done.answer)
-            return ask()
-        }
-        simulator.annotate("\(name): \(action) \(answer)", calledAt: Instant(nanoseconds: calledAt))
-        if let healedAt = cluster.healedAt {
-            let waitedFrom = max(Instant(nanoseconds: calledAt), healedAt)
-            longestWait = max(longestWait, simulator.now - waitedFrom)
-        }
-        begin()
     }
 
     private func see(_ action: Action, _ bytes: [UInt8]) {

@@ -299,9 +299,10 @@ package struct Fault: Equatable, Sendable {
             network.partition(named.prefix(amount), from: named.dropFirst(amount), for: duration)
         case .heal: network.healAll()
         case .cut: network.partition([named[0]], from: [named[1]], for: duration)
-        case .cutOneWay: network.cut(named[0], named[1], for: duration)
+        case .cutOneWay: network.cut(from: named[0].name, to: named[1].name, for: duration)
         case .isolate: network.partition([named[0]], from: others, for: duration)
-        case .mute: for other in others { network.cut(named[0], other, for: duration) }
+        case .mute:
+            for other in others { network.cut(from: named[0].name, to: other.name, for: duration) }
         case .drift: named[0].clock.setDrift(amount)
         case .jump: named[0].clock.wallOffset += .milliseconds(amount)
         case .leap: named[0].clock.wallOffset += .seconds(60 * amount)
@@ -334,14 +335,9 @@ extension VirtualNetwork {
     ) {
         for machine in side {
             for other in others {
-                cut(machine, other, for: duration)
-                cut(other, machine, for: duration)
+                cut(from: machine.name, to: other.name, for: duration)
+                cut(from: other.name, to: machine.name, for: duration)
             }
         }
-    }
-
-    fileprivate func cut(_ source: Machine, _ target: Machine, for duration: Duration) {
-        cut(from: source.name, to: target.name)
-        simulator.schedule(after: duration) { self.heal(from: source.name, to: target.name) }
     }
 }

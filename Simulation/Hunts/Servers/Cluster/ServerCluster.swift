@@ -29,6 +29,8 @@ package final class ServerCluster: @unchecked Sendable {
     package private(set) var counts: [String: Int] = [:]
     /// The kinds of commands that a state machine has accepted.
     package internal(set) var commandKinds: Set<String> = []
+    /// The faults that were aimed at a moment of the workload, by their kinds.
+    package internal(set) var unplannedFaults: [String: Int] = [:]
     /// Whether disks fail or fill up, so that a node may have to exit.
     package var hasDiskErrors = false
     package var hasFullDisks = false

@@ -185,6 +185,7 @@ package final class SimulatedServer: @unchecked Sendable {
         if let files = platform.world.files as? EncryptedFileSystem, !files.keys.older.isEmpty {
             try files.convertTree { $0.hasSuffix(".volume") ? nil : .xts }
             if !cluster.isCalm, cluster.healed == nil, random.chance(0.4) {
+                cluster.unplannedFaults["crash", default: 0] += 1
                 simulator.schedule(after: .milliseconds(1)) { [self] in
                     crash(for: .milliseconds(100))
                 }

@@ -441,11 +441,7 @@ package final class ShardChecker: @unchecked Sendable {
         of rows: some StoreReader, _ group: UInt64, at time: UInt64
     ) throws(StoreError) -> String? {
         let served = drives.filter { slots[group]?[HashSlots.slot(of: $0)]?.state == .serving }
-        for drive in served {
-            if let due = models[drive]?.sweepDue, due + Self.sweepPatience < time {
-                return "at \(time), drive \(drive) still has what was due to be swept at \(due)"
-            }
-        }
+        if let flaw = overdueSweep(of: served, at: time) { return flaw }
         let machine = Drive(limits: limits)
         let next = try machine.answer(ShardQuery(question: .due(DueQuery())), from: rows)
         if case .due(let next) = next, let due = next.due, due <= time {
@@ -460,6 +456,16 @@ package final class ShardChecker: @unchecked Sendable {
         for (chunk, isReferenced) in zip(chunks, found.areReferenced)
         where isReferenced == 1 && !needed.contains(chunk) {
             return "chunk \(chunk[0]) is still referenced, and no drive has it"
+        }
+        return nil
+    }
+
+    /// Finds a drive, by default among all, whose model still has expired data.
+    func overdueSweep(of drives: [UInt64]? = nil, at time: UInt64) -> String? {
+        for drive in drives ?? models.keys.sorted() {
+            if let due = models[drive]?.sweepDue, due + Self.sweepPatience < time {
+                return "at \(time), drive \(drive) still has what was due to be swept at \(due)"
+            }
         }
         return nil
     }

@@ -141,7 +141,9 @@ extension Office {
         guard let giver = pick(givers), let drive = drives.first(where: { $0.keeper === giver })
         else { return }
         await disableOrEnable(drive)
+        guard !cluster.isCalm else { return }
         cluster.leaders[StateMachineFactory.control]?.kill(for: .seconds(1))
+        cluster.unplannedFaults["kill", default: 0] += 1
     }
 
     func changeQuota(of drive: KnownDrive, to quota: UInt64) async {

@@ -160,11 +160,13 @@ extension Office {
         await overwrite(index, in: drive)
     }
 
-    /// Brings back what only the trash or the retention has kept, for `checkEverything` to read.
+    /// Brings back what only the trash or the retention has kept, and reads it. Then leaves deleted
+    /// files for a backup to keep.
     func recoverDeletedFiles() async {
         for drive in drives where drive.isUsable {
             for _ in 0..<2 { await restore(in: drive) }
             if features.contains(.rewinds) { await markOrRewind(drive) }
+            for file in drive.files { await read(file, in: drive, as: drive.keeper) }
             guard let index = pick(drive.files.indices.filter { drive.files[$0].state == .live })
             else { continue }
             await chance(0.5) ? trash(index, in: drive) : delete(index, in: drive)

@@ -151,7 +151,7 @@ extension Office {
         drives.first { $0.keeper === drive.keeper } ?? drive
     }
 
-    private func read(_ file: KnownFile, in drive: KnownDrive, as person: Person) async {
+    func read(_ file: KnownFile, in drive: KnownDrive, as person: Person) async {
         let (grants, changes) = (grantCount, drives.map(\.changeCount))
         let isForbidden = !drive.mayAdmit(person, to: file.folder, atRest: isAtRest)
         let isOwed =

@@ -55,8 +55,9 @@ final class Office: @unchecked Sendable {
     let doTeamsExpire: Bool
     private(set) var answerCount = 0
 
-    /// How long a request may take in a cluster without faults.
-    static let patience = Duration.seconds(40)
+    /// How long a request may take in a cluster without faults. Moves and the office's changes of
+    /// accounts and teams make requests wait for background work.
+    var patience: Duration { .seconds(cluster.hasModels && !hasMoves ? 10 : 40) }
 
     init(_ cluster: ServerCluster, _ features: Set<Feature>) {
         self.cluster = cluster
@@ -98,7 +99,7 @@ final class Office: @unchecked Sendable {
 
     /// Fails the run if a request that `began` then is still retried long after the faults.
     func checkPatience(since began: Instant, _ error: any Error) {
-        guard let healed = cluster.healed, now - max(healed, began) > Self.patience else { return }
+        guard let healed = cluster.healed, now - max(healed, began) > patience else { return }
         cluster.fail(.rest, "a request keeps failing without faults: \(error)")
     }
 

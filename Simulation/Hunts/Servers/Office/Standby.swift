@@ -145,8 +145,8 @@ extension Office {
         for token in people.flatMap(\.revokedTokens) + people.compactMap(\.token) {
             await tryRevoked(token, "a token from before the restore")
         }
-        if cut == nil { await recoverDeletedFiles() }
         await checkEverything(before: cut)
+        if cut == nil { await recoverDeletedFiles() }
         cluster.count(standby == nil ? "backups restored" : "promotions")
     }
 }

@@ -24,10 +24,15 @@ import Testing
     func `a feature of whole servers does its work despite crashes`(feature: String, action: String)
         throws
     {
-        let plan = try Plan("features \(feature)\nat 3s crash leader for 2s\nat 9s blackout for 1s")
-        let report = SimulationRun.report(of: plan)
-        #expect(report.flaw == nil)
-        #expect(report.actions[action] != nil)
+        var plan = try Plan("features \(feature)\nat 3s crash leader for 2s\nat 9s blackout for 1s")
+        // The seed draws the actions, so a single run may not have this one.
+        let hasAction = (0..<4 as Range<UInt64>).contains { seed in
+            plan.seed = seed
+            let report = SimulationRun.report(of: plan)
+            #expect(report.flaw == nil)
+            return report.actions[action] != nil
+        }
+        #expect(hasAction)
     }
 
     @Test(arguments: [
