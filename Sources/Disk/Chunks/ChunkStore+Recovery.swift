@@ -107,9 +107,12 @@ extension ChunkStore {
                     }
                 }
             }
-            // Frees preallocated space that was never written.
-            let byteCount = min(end * RecordHeader.blockByteCount, try scan.file.byteCount())
-            try scan.file.truncate(byteCount: byteCount)
+            // Frees preallocated space that was never written. Truncating a torn encrypted file to
+            // its own size would enlarge it, which fails on a full disk.
+            let byteCount = end * RecordHeader.blockByteCount
+            if try byteCount < scan.file.byteCount() {
+                try scan.file.truncate(byteCount: byteCount)
+            }
         } catch let error as ChunkError {
             throw error
         } catch let error as FileError {

@@ -8,6 +8,10 @@ from .part import FAILED, PASSED, RELEASE, tail
 SIMULATOR = RELEASE / "cairn-sim"
 # The number of fixed seeds, where it isn't ten.
 SEED_COUNTS = {"raft": 100, "stores": 100, "shards": 40, "devices": 100}
+# Seeds that once found a bug. The hunts of `run` have plans for that.
+REGRESSIONS = {
+    "stores": [57153333281],
+}
 # The multiples of the time for new seeds. The bugs of sync have shown once in a thousand seeds.
 NEW_SEED_WEIGHTS = {"devices": 10, "run --scenario servers": 10}
 
@@ -40,6 +44,8 @@ def run_fixed_seeds(part):
     for hunt in all_hunts(part):
         if not hunt.startswith("run"):
             run(hunt, SEED_COUNTS.get(hunt, 10))
+        for seed in REGRESSIONS.get(hunt, []):
+            record(part, f"{hunt} {seed}", run_seeds(part, hunt, seed, 1)[1])
     # These seeds take all scenarios in turn, after the plans that once failed.
     first, second = (
         set(re.findall(r"^\d+ [a-z-]+ [0-9a-f]+$", run("run --brief --digests", count), re.M)) for count in (200, 50))
