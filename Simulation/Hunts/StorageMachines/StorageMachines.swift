@@ -22,7 +22,7 @@ package final class StorageMachines: @unchecked Sendable {
     private var random: SeededGenerator
     private var hosts: [UInt64: StorageHost] = [:]
     /// The chunks that each node has, or had when it went down.
-    fileprivate var inventories: [UInt64: ChunkInventory] = [:]
+    fileprivate(set) var inventories: [UInt64: ChunkInventory] = [:]
     /// Called when a node confirms that it has the chunks of partitions that it owns in the next
     /// placement. The bitmap has one bit per partition.
     var whenConfirmed: (_ node: UInt64, _ partitions: [UInt8]) -> Void = { _, _ in }

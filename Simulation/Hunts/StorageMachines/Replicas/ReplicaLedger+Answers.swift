@@ -1,3 +1,4 @@
+internal import Chunks
 internal import Crypto
 internal import Placement
 internal import Schema
@@ -54,6 +55,11 @@ extension ReplicaLedger {
     /// An owner that doesn't answer never makes a chunk count as missing.
     func checkNotStored(_ id: Digest, by call: Call) {
         guard hasQuorums(id, call, { $0.live.wasAlways(since: call.began) }) else { return }
+        // A failing disk may have kept a damage mark out of the index, which the ledger follows.
+        for (node, inventory) in machines.inventories
+        where machines.disks[node]?.hasSeenErrors == true && inventory.isDamaged(id) {
+            return
+        }
         fail("chunk \(id) counts as not stored, and is on \(holders(of: id, \.live))")
     }
 

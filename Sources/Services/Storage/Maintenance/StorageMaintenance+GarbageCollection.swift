@@ -106,7 +106,8 @@ extension StorageMaintenance {
             await condemnGarbage(among: page.map(\.0), view)
             last = end
         }
-        let strays = garbage.strays.sorted()
+        // This node can't fetch a chunk whose only replica is damaged, so it never lists it.
+        let strays = garbage.strays.union(unreadable).sorted()
         await condemnGarbage(among: strays, view)
         garbage.strays.subtract(strays)
     }
