@@ -88,7 +88,8 @@ extension Transaction {
     }
 
     /// A hash that changes if the actor's rights below the folder may have changed without an entry
-    /// in the feed: a grant has expired, or the account has joined or left a group.
+    /// in the feed: a grant has expired, or the account has joined or left a group. It also covers the
+    /// grants that reach into the folder from outside, whose entries `skippingOtherChanges` skips.
     func rightsHash(in folder: VisiblePlace) throws(Failure) -> UInt64 {
         guard !isOwner else { return 0 }
         var bytes = [UInt8(truncatingIfNeeded: folder.role.rawValue)]
@@ -97,7 +98,16 @@ extension Transaction {
         var seenCount = 0
         try scan(prefix) { (rest, value) throws(Failure) in
             let grant = try decode(GrantRow.self, value, at: prefix + rest)
-            if isOver(grant.expires), isActor(grant.principal) { bytes += rest }
+            var reader = KeyReader(rest)
+            if isActor(grant.principal), let item = reader.ordered() {
+                if isOver(grant.expires) {
+                    bytes += rest
+                } else if try self.bytes(at: keys.copied(item)) != nil || folder.walk.contains(item)
+                {
+                    bytes += rest + [UInt8(truncatingIfNeeded: grant.role.rawValue)]
+                    bytes.append(grant.givesAccess ? 1 : 0)
+                }
+            }
             seenCount += 1
             return seenCount < limits.searchedGrantCountMax
         }
