@@ -14,7 +14,7 @@ extension DriveSimulation {
         guard let command = try? DriveCommand(body: .transaction(transaction)).encoded(),
             var answer = try apply(.transaction(transaction), to: drive)
         else { return }
-        let chunksBefore = model.chunks
+        let (before, chunksBefore) = (model, model.chunks)
         let expected = model.apply(transaction, time: time, answered: answer)
         models[drive] = model
         // The model doesn't predict the details of a refusal.
@@ -25,7 +25,7 @@ extension DriveSimulation {
         guard answer.refused == nil else { return }
         count("accepted transactions")
         try compareRows(of: drive, after: transaction)
-        try checkOutcome(answer, of: transaction, model)
+        try checkOutcome(answer, of: transaction, on: before)
         // A backup copies the chunks that the commands in its log list.
         let listed = Self.ids(in: Drive.chunks(in: command[...]))
         let unlisted = model.chunks.subtracting(chunksBefore).subtracting(listed)
@@ -42,12 +42,15 @@ extension DriveSimulation {
 
     /// Checks the item that comes with a result. A retry shows the item as it was at first.
     private func checkOutcome(
-        _ answer: DriveAnswer, of transaction: DriveTransaction, _ model: Model
+        _ answer: DriveAnswer, of transaction: DriveTransaction, on before: Model
     ) throws {
         guard transaction.request == nil, let result = answer.results.last,
             let outcome = result.outcome.flatMap({ decoded(DriveQueryAnswer.self, $0) }),
             case .stat(let told) = outcome.answer
         else { return }
+        // Delegated grants end only after the transaction's operations.
+        var model = before
+        _ = model.run(transaction, time: time, answered: answer)
         let stat = StatQuery(item: result.item, wantsCollaborators: told.collaborators != nil)
         let query = DriveQuery(
             drive: transaction.drive, actor: transaction.actor, time: time, question: .stat(stat))

@@ -180,7 +180,8 @@ extension SimulatedOperator {
 
     /// Lets the lost nodes elect a leader among themselves, so that they commit entries which the
     /// recovered groups don't have. One of them then becomes a member again, and has to discard
-    /// its state.
+    /// its state. It joins once the others have left: with their quorum, it would answer callers from
+    /// the history that was given up.
     private func rejoin(_ loss: QuorumLoss, beside others: [SimulatedCluster.Node]) {
         let separation = Duration.milliseconds(1_500)
         for node in loss.lost {
@@ -189,18 +190,21 @@ extension SimulatedOperator {
         }
         simulator.schedule(after: separation) { [self] in
             for group in cluster.groupNumbers {
-                remove(group, from: Array(loss.lost[1...]))
-                reshape(0, to: others + [loss.lost[0]])
+                remove(group, from: Array(loss.lost[1...])) { [self] in
+                    let choice = cluster.groupNumbers.filter { !busy.contains($0) }.firstIndex(of: group)
+                    reshape(choice ?? 0, to: others + [loss.lost[0]])
+                }
             }
         }
     }
 
-    private func remove(_ group: UInt64, from nodes: [SimulatedCluster.Node]) {
+    private func remove(_ group: UInt64, from nodes: [SimulatedCluster.Node], then next: @escaping @Sendable () -> Void = {}) {
         insistOfAll("leave group \(group)", at: nodes) {
             $0.removeGroup(group, evenIfMember: true, whenDone: $1)
         } isDone: {
             $0 == nil
         } then: {
+            next()
         }
     }
 }

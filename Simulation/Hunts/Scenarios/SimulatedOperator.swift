@@ -19,7 +19,7 @@ final class SimulatedOperator: @unchecked Sendable {
     /// The groups that were recovered after the loss of their quorum.
     var recoveredGroups: Set<UInt64> = []
     /// Groups whose members are being changed.
-    private var busy: Set<UInt64> = []
+    var busy: Set<UInt64> = []
 
     var simulator: Simulator { cluster.simulator }
 

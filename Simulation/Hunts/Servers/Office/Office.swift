@@ -190,6 +190,8 @@ final class Office: @unchecked Sendable {
         } catch {
             note("\(person.name) is refused: \(error.error)")
             if error.mayHaveHappened { forget() }
+            // A simulated upload expires after seconds, which a clock may skip.
+            if cluster.hasWrongClocks, error.error.code == DriveErrorCode.noUpload.name { return nil }
             if mustSucceed, drive.isUsable, !error.mayHaveHappened,
                 keeperChanges == drives.first(where: { $0.keeper === person })?.accountChanged
             {

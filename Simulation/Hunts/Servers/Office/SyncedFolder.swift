@@ -91,6 +91,8 @@ final class SyncedFolder: @unchecked Sendable {
         injected = nil
         let drive = KnownDrive(owner.name, folder.drive, keeper: owner)
         let quota = faults.contains(.fullQuota) ? 100 : Self.quota
+        // After a rollback the account may have another quota than its drive, for a moment.
+        await office.changeQuota(of: drive, to: quota)
         await office.wait {
             guard try await office.row(of: drive)?.byteCountMax != quota else { return nil }
             await office.changeQuota(of: drive, to: quota)

@@ -206,6 +206,13 @@ extension SharingTeam {
         guard let found = try await notices(of: visitor.account), fingerprint == before else {
             return
         }
+        do { try await check(found, of: visitor) } catch {
+            // Security alerts come from a background job, which the models don't know.
+            if try await notices(of: visitor.account)?.last == found.last { throw error }
+        }
+    }
+
+    private func check(_ found: NoticesAnswer, of visitor: Visitor) async throws {
         let drive = DriveID(rawValue: SharingDirectory.drive(of: visitor.account))
         var ids: [UInt64: String] = [:]
         try await checkPages("the notifications", as: visitor) {
