@@ -25,10 +25,9 @@ enum Optimization: String {
 
 /// The modules that tests import with `@testable`. It makes them larger, so prefer `package`.
 let testable = [
-    "Assembly", "Chaos", "Chunks", "Cluster", "Crypto", "DAV", "Drive", "Files", "HTTP", "Identity",
-    "Node",
-    "Replication", "Scanner", "Scenarios", "Storage", "StorageMachines", "TextMerge",
-    "Thumbnails", "VirtualWorld",
+    "Application", "Assembly", "Chaos", "Chunks", "Cluster", "Crypto", "DAV", "Drive", "Files",
+    "HTTP", "Identity", "Node", "Replication", "Scanner", "Scenarios", "Storage", "StorageMachines",
+    "TextMerge", "Thumbnails", "VirtualWorld",
 ]
 
 func settings(of name: String, _ optimization: Optimization, flags: [String] = []) -> [SwiftSetting]
@@ -117,7 +116,7 @@ let package = Package(
             "Application", in: "Program", optimize: .none,
             uses: [
                 "Accounts", "Admin", "Archives", "Assembly", "Backup", "Coding", "CommandLine",
-                "Commands", "Encryption", "Gateway", "HTTP", "Identity", "JSON", "Mount",
+                "Commands", "Control", "Encryption", "Gateway", "HTTP", "Identity", "JSON", "Mount",
                 "NativeClient", "Node", "OfficeText", "Platform", "Replication", "Schema",
                 "Storage", "Supervisor", "SyncClient", "Telemetry", "World",
             ]),
@@ -199,8 +198,8 @@ let package = Package(
             uses: [
                 "Accounts", "Archives", "Assembly", "Backup", "Chunks", "Cluster", "Coding",
                 "Control", "Crypto", "Encryption", "Journal", "JSON", "KeyValue", "NativeClient",
-                "Placement", "Platform", "Raft", "Replication", "RocksDB", "Schema", "Storage",
-                "Supervisor", "Telemetry", "World",
+                "Outbound", "Placement", "Platform", "Raft", "Replication", "RocksDB", "Schema",
+                "Storage", "Supervisor", "Telemetry", "TextIndex", "Usage", "World",
             ]),
 
         // A protocol only translates. It can't import the state machines or their schema.
@@ -325,7 +324,9 @@ let package = Package(
         module("APIModel", in: "Pure", uses: ["Coding", "Crypto", "JSON", "World"]),
         module("Chunking", in: "Pure", uses: ["Crypto"]),
         module("Control", in: "Pure", optimize: .size, uses: ["KeyValue", "Placement", "Schema"]),
-        module("Drive", in: "Pure", uses: ["Crypto", "KeyValue", "Names", "Schema", "TextMerge"]),
+        module(
+            "Drive", in: "Pure",
+            uses: ["Crypto", "KeyValue", "Names", "Schema", "TextMerge", "World"]),
         module("IgnoreRules", in: "Pure"),
         module("Names", in: "Pure"),
         module("Placement", in: "Pure"),
@@ -507,10 +508,10 @@ let package = Package(
         tests(
             of: "cairn", in: "Process",
             uses: [
-                "Accounts", "APIModel", "Assembly", "Backup", "Chunking", "Client", "CommandLine",
-                "Control", "Crypto", "JSON", "NativeClient", "Node", "Platform", "RealNodes",
-                "Reconcile", "Replication", "Schema", "Sync", "SyncClient", "TestCertificates",
-                "World",
+                "Accounts", "APIModel", "Application", "Assembly", "Backup", "Chunking", "Client",
+                "CommandLine", "Control", "Crypto", "JSON", "NativeClient", "Node", "Platform",
+                "RealNodes", "Reconcile", "Replication", "Schema", "Sync", "SyncClient",
+                "TestCertificates", "World",
             ]),
         tests(of: "Cases", in: "Unit/Simulation", uses: ["Scripts"]),
         tests(of: "Chaos", in: "Unit/Simulation", uses: ["World"]),

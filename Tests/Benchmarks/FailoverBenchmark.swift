@@ -51,7 +51,7 @@ private final class ServerProcesses {
         try start(0)
         try await waitUntilReady(0)
         for node in 1..<count {
-            let words = ["token", "create", "--json", "--admin-token", token.text]
+            let words = ["admin", "join-token", "create", "--json", "--admin-token", token.text]
             let made = try Run("cairn", words + ["--address", addresses[0].description])
             let joins = try Self.word("cairn-join-", in: made)
             try self.start(node, ["--join", addresses[0].description, "--token", joins])

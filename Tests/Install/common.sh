@@ -78,7 +78,7 @@ with zipfile.ZipFile("letter.docx", "w") as docx:
 END
 }
 
-id_of() { cairn info "$1" --json | jq -r .file_id; }
+id_of() { cairn file show "$1" --json | jq -r .file_id; }
 
 check_features() {
     [ -e photo.jpg ] || make_samples

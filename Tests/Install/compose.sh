@@ -57,7 +57,7 @@ check_features
 eventually 60 last_backup
 doctor | tee output
 for check in address certificate proxy clock previews backups disk; do grep -Eq "^$check +ok" output; done
-token=$(cairn api-token create phone --json | jq -r .token)
+token=$(cairn token create phone --json | jq -r .token)
 curl --fail --silent --cacert root.pem --user "anna:$token" --upload-file photo.jpg https://$DOMAIN/dav/phone.jpg
 passed "with the right one: a trusted certificate, previews, search, backups, and a photo by WebDAV"
 

@@ -126,9 +126,9 @@ passed "a missing address, an unknown value and a missing Secret are named"
 follow kubernetes install | tee output
 eventually 120 has_nodes 3
 says 'previews +ok' follow kubernetes doctor
-[ "$(admin node describe cairn-2 --json | jq -r .zone)" = attic ]
+[ "$(admin node show cairn-2 --json | jq -r .zone)" = attic ]
 log_in "$(link_in < output | sed "s|https://$DOMAIN|$(any_pod)|")"
-token=$(cairn api-token create writer --json | jq -r .token)
+token=$(cairn token create writer --json | jq -r .token)
 refused no kubectl auth can-i get secret/another --as system:serviceaccount:default:cairn
 check_features
 cairn mkdir /written
@@ -157,7 +157,7 @@ passed "a rolling restart, which keeps the keys private"
 follow kubernetes replace
 eventually 600 says 'joins as a new node' kubectl logs cairn-0
 eventually 300 has_nodes 3
-[ "$(admin node describe cairn-0 --json | jq .node)" = 6 ]
+[ "$(admin node show cairn-0 --json | jq .node)" = 6 ]
 await_writes
 passed "the first pod loses its volume, and joins the same cluster as a new node"
 

@@ -56,7 +56,7 @@ class User:
     def __init__(self, node, name, *flags):
         self.name, self.password, self.token = name, f"trial {os.urandom(8).hex()}", None
         self.connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=60)
-        first = node.admin("user", "add", name, *flags)["password"]
+        first = node.admin("user", "create", name, *flags)["password"]
         self.token = self.ask("POST", "login", {"name": name, "password": first, "new_password": self.password})["token"]
 
     def ask(self, method, path, body=None, link=None):

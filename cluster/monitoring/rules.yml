@@ -17,7 +17,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: No group has a leader
-          action: Start the nodes that are down; `cairn admin status` names them. If a majority is permanently lost, run `cairn admin recover-quorum`.
+          action: Start the nodes that are down; `cairn admin status` names them. If a majority is permanently lost, run `cairn admin quorum recover`.
       - alert: CairnLeaderless
         expr: cairn_raft_groups_leaderless > 0
         for: 1m
@@ -57,7 +57,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} knows {{ $value }} chunks without a readable replica"
-          action: Some files cannot be downloaded. `cairn admin storage status` says whether nodes are down or a backup is needed, and `cairn admin storage lost` lists the files.
+          action: Some files cannot be downloaded. `cairn admin storage status` says whether nodes are down or a backup is needed, and `cairn admin storage lost-file list` lists the files.
 
   - name: cairn-high
     rules:
@@ -89,7 +89,7 @@ groups:
         labels: { severity: high }
         annotations:
           summary: "Security alert: {{ $labels.kind }}"
-          action: See `cairn admin alerts`. If an account was taken over, run `cairn admin user contain NAME`.
+          action: See `cairn admin alert list`. If an account was taken over, run `cairn admin user contain NAME`.
       - alert: CairnNotReady
         expr: cairn_node_ready == 0 unless cairn_node_drained == 1
         for: 5m

@@ -117,7 +117,7 @@ internal import World
     }
 
     func join(_ node: ServerNode) async throws {
-        let made = try await tool(["token", "create", "--ttl", "10m", "--json"])
+        let made = try await tool(["admin", "join-token", "create", "--ttl", "10m", "--json"])
         guard let start = made.firstRange(of: "cairn-join-") else {
             throw ChaosFailure("token: \(made)")
         }
@@ -181,7 +181,7 @@ internal import World
 
     /// The node that leads the Raft group of the key-value store, if it is known.
     func leader() async -> ServerNode? {
-        guard let groups = try? await tool(["admin", "group", "list", "--json"]),
+        guard let groups = try? await tool(["admin", "raft", "list", "--json"]),
             let map = groups.firstRange(of: #""group":4294967296,"leader":"#),
             let number = Int(groups[map.upperBound...].prefix { $0.isNumber })
         else { return nil }
@@ -233,7 +233,8 @@ internal import World
         chunksEmptied = SystemClock.shared.now()
         try await command(["find", node.data + "/chunks", "-mindepth", "1", "-delete"])
         try await tool([
-            "disk", "remove", node.data + "/chunks", "--dead", "--yes", "--data", node.data,
+            "admin", "disk", "remove", node.data + "/chunks", "--dead", "--yes", "--data",
+            node.data,
         ])
         count("disk with chunks emptied")
     }

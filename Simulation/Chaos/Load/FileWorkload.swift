@@ -42,7 +42,9 @@ final class FileWorkload: Sendable {
         let nobody = try APIClient(Login(gateway: gateway, token: "", name: nil, authority: nil))
         var tokens: [String] = []
         for number in 1...personCount {
-            let made = try await trial.tool(["admin", "user", "add", "person-\(number)", "--json"])
+            let made = try await trial.tool([
+                "admin", "user", "create", "person-\(number)", "--json",
+            ])
             let parts = made.split(separator: "\"password\":\"")
             guard parts.count == 2 else { throw ChaosFailure("no password for a user: \(made)") }
             let login = API.LogIn {

@@ -67,7 +67,7 @@ extension ChaosScenario {
 
     private func isFull(_ node: ServerNode) async throws -> Bool {
         let look = try await trial.tool(
-            ["admin", "node", "describe", "\(node.number)", "--json"])
+            ["admin", "node", "show", "\(node.number)", "--json"])
         return look.contains(#""disk":"full""#)
     }
 

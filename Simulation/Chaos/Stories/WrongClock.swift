@@ -41,12 +41,12 @@ extension ChaosScenario {
     private func lead(_ number: Int) async throws {
         for group in ["0", "1", "4294967296"] {
             try await trial.tool([
-                "admin", "group", "transfer-leader", group, "--to", "\(number)",
+                "admin", "raft", "transfer-leader", group, "--to", "\(number)",
             ])
         }
         trial.note("node \(number) leads")
         // Tokens are issued and checked by the date that the nodes agree on.
-        try await trial.tool(["token", "create", "--ttl", "10m"])
+        try await trial.tool(["admin", "join-token", "create", "--ttl", "10m"])
         try await Task.sleep(for: .seconds(4))
     }
 }

@@ -1,6 +1,5 @@
 internal import Drive
 internal import DriveModel
-internal import KeyValue
 internal import RandomDraws
 internal import Schema
 

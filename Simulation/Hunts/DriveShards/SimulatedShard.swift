@@ -1,5 +1,4 @@
 internal import Drive
-internal import KeyValue
 internal import RandomDraws
 internal import Schema
 

@@ -2,7 +2,6 @@ internal import KeyValue
 internal import Raft
 internal import Replication
 internal import VirtualWorld
-internal import World
 
 /// Bugs that are injected into the state machine, and the operator who deals with halted groups.
 ///

@@ -2,7 +2,6 @@ internal import Raft
 internal import Replication
 internal import Schema
 internal import VirtualWorld
-internal import World
 
 // Faults that aim at moments of a snapshot transfer which random timing seldom hits.
 extension SimulatedCluster {

@@ -191,14 +191,18 @@ extension SimulatedOperator {
         simulator.schedule(after: separation) { [self] in
             for group in cluster.groupNumbers {
                 remove(group, from: Array(loss.lost[1...])) { [self] in
-                    let choice = cluster.groupNumbers.filter { !busy.contains($0) }.firstIndex(of: group)
+                    let choice = cluster.groupNumbers.filter { !busy.contains($0) }.firstIndex(
+                        of: group)
                     reshape(choice ?? 0, to: others + [loss.lost[0]])
                 }
             }
         }
     }
 
-    private func remove(_ group: UInt64, from nodes: [SimulatedCluster.Node], then next: @escaping @Sendable () -> Void = {}) {
+    private func remove(
+        _ group: UInt64, from nodes: [SimulatedCluster.Node],
+        then next: @escaping @Sendable () -> Void = {}
+    ) {
         insistOfAll("leave group \(group)", at: nodes) {
             $0.removeGroup(group, evenIfMember: true, whenDone: $1)
         } isDone: {

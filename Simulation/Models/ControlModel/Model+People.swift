@@ -61,6 +61,8 @@ extension Model {
         account.row.isAdministrator = update.isAdministrator ?? account.row.isAdministrator
         account.row.byteCountMax = update.byteCountMax ?? account.row.byteCountMax
         if update.hasDefaultQuota == true { account.row.byteCountMax = nil }
+        if let rate = update.requestsPerMinute { account.row.requestsPerMinute = rate }
+        if update.hasDefaultRate == true { account.row.requestsPerMinute = nil }
         return try put(account, update.account, .accountUpdated)
     }
 

@@ -72,7 +72,7 @@ extension Model {
 
     private var settingsAnswer: SettingsAnswer {
         SettingsAnswer(
-            settings: Setting.all.map { setting in
+            settings: SettingDefinition.all.map { setting in
                 let row = settings[setting.name]
                 return SettingInfo(
                     name: setting.name, value: row?.value ?? setting.defaultValue,
@@ -256,7 +256,7 @@ extension Model {
         var policy = DrivePolicy()
         for kind in PolicyKind.allCases {
             guard let value = settings[kind.settingName]?.value,
-                value != Setting.named(kind.settingName)?.defaultValue
+                value != SettingDefinition.named(kind.settingName)?.defaultValue
             else { continue }
             policy[kind] = value.number ?? 0
         }

@@ -286,7 +286,7 @@ package struct Model {
     }
 
     private mutating func put(_ put: PutSetting) throws(Refusal) -> ControlAnswer {
-        guard let setting = Setting.all.first(where: { $0.name == put.name }) else {
+        guard let setting = SettingDefinition.all.first(where: { $0.name == put.name }) else {
             throw Refusal(.noSetting)
         }
         try check(put.revision, settings[put.name]?.revision ?? 0)
@@ -294,12 +294,12 @@ package struct Model {
         let fields = [value.number != nil, value.flag != nil, value.text != nil]
         let isGood =
             switch setting.kind {
-            case .count(let bounds, _), .byteCount(let bounds, _), .duration(let bounds, _):
+            case .count(let bounds), .byteCount(let bounds), .duration(let bounds):
                 fields == [true, false, false] && bounds.contains(value.number ?? 0)
             case .flag: fields == [false, true, false]
-            case .text(let max, _):
+            case .text(let max):
                 fields == [false, false, true] && (value.text ?? "").utf8.count <= max
-            case .choice(let words, _): words.contains { value == SettingValue(text: $0) }
+            case .choice(let words): words.contains { value == SettingValue(text: $0) }
             }
         if !isGood { throw Refusal(.settingMalformed) }
         settings[put.name] = SettingRow(
@@ -308,7 +308,7 @@ package struct Model {
     }
 
     private mutating func reset(_ reset: ResetSetting) throws(Refusal) -> ControlAnswer {
-        guard Setting.all.contains(where: { $0.name == reset.name }) else {
+        guard SettingDefinition.all.contains(where: { $0.name == reset.name }) else {
             throw Refusal(.noSetting)
         }
         try check(reset.revision, settings[reset.name]?.revision ?? 0)
@@ -318,7 +318,7 @@ package struct Model {
 
     package func number(_ setting: String) -> UInt64 {
         if let set = settings[setting]?.value.number { return set }
-        return Setting.all.first { $0.name == setting }?.defaultValue.number ?? 0
+        return SettingDefinition.all.first { $0.name == setting }?.defaultValue.number ?? 0
     }
 
     private mutating func sweep() -> ControlAnswer {

@@ -42,11 +42,11 @@ package struct Workload {
             ])
         case 1: return .raiseVersion(RaiseVersion(version: Self.version(draws.below(5) - 1)))
         case 2:
-            let setting = draws.pick(Setting.all)
+            let setting = draws.pick(SettingDefinition.all)
             return .resetSetting(
                 ResetSetting(name: setting.name, revision: revision(model.settings[setting.name])))
         case 3:
-            let setting = draws.pick(Setting.all)
+            let setting = draws.pick(SettingDefinition.all)
             let value = draws.pick([
                 SettingValue(number: 1), SettingValue(number: 120_000_000_000),
                 SettingValue(flag: true), SettingValue(text: "x"), SettingValue(),

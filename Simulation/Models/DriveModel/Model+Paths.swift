@@ -1,4 +1,3 @@
-internal import Drive
 internal import Schema
 
 // The model's paths, and its moves and copies over other items.

@@ -11,7 +11,7 @@ extension WallTime {
     /// The same as `httpText`, without an allocation.
     package var httpShortText: ShortText {
         let (days, time) = max(0, secondsSince1970).quotientAndRemainder(dividingBy: 86_400)
-        let (year, month, day) = Self.date(ofDay: days)
+        let date = CalendarDate(daysSince1970: Int(days))
         var text = ShortText()
         func append(_ separator: Unicode.Scalar, _ number: Int64, digitCount: Int = 2) {
             text.append(separator)
@@ -19,10 +19,10 @@ extension WallTime {
         }
         for index in 0..<3 { text.append(Self.dayNames[3 * Int(days % 7) + index]) }
         text.append(",")
-        append(" ", day)
+        append(" ", Int64(date.day))
         text.append(" ")
-        for index in 0..<3 { text.append(Self.monthNames[3 * Int(month - 1) + index]) }
-        append(" ", year, digitCount: 4)
+        for index in 0..<3 { text.append(Self.monthNames[3 * (date.month - 1) + index]) }
+        append(" ", Int64(date.year), digitCount: 4)
         append(" ", time / 3600)
         append(":", time / 60 % 60)
         append(":", time % 60)

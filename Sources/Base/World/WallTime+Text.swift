@@ -29,35 +29,20 @@ extension WallTime {
 
     private var wholeSeconds: ShortText {
         let seconds = max(0, nanosecondsSince1970) / 1_000_000_000
-        let (year, month, day) = Self.date(ofDay: seconds / 86_400)
+        let date = CalendarDate(daysSince1970: Int(seconds / 86_400))
         let time = seconds % 86_400
         var text = ShortText()
         func append(_ separator: Unicode.Scalar, _ number: Int64) {
             text.append(separator)
             text.append(decimal: UInt64(number), digitCount: 2)
         }
-        text.append(decimal: UInt64(year), digitCount: 4)
-        append("-", month)
-        append("-", day)
+        text.append(decimal: UInt64(date.year), digitCount: 4)
+        append("-", Int64(date.month))
+        append("-", Int64(date.day))
         append("T", time / 3600)
         append(":", time / 60 % 60)
         append(":", time % 60)
         return text
-    }
-
-    /// Converts days since 1970 to year, month and day (Howard Hinnant's `civil_from_days`).
-    static func date(ofDay day: Int64) -> (Int64, Int64, Int64) {
-        let days = day + 719_468
-        let (era, dayOfEra) = days.quotientAndRemainder(dividingBy: 146_097)
-        let yearOfEra =
-            (dayOfEra - dayOfEra / 1460 + dayOfEra / 36_524 - dayOfEra / 146_096) / 365
-        let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-        let part = (5 * dayOfYear + 2) / 153
-        let month = part < 10 ? part + 3 : part - 9
-        return (
-            yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month,
-            dayOfYear - (153 * part + 2) / 5 + 1
-        )
     }
 
     /// Parses a date from 1970 on, with `Z` or an offset from UTC. Digits beyond nanoseconds
@@ -101,13 +86,10 @@ extension WallTime {
             offset = (hours * 60 + minutes) * (bytes[place] == 43 ? 60 : -60)
         default: return nil
         }
-        let shifted = month > 2 ? year : year - 1
-        let (era, yearOfEra) = shifted.quotientAndRemainder(dividingBy: 400)
-        let dayOfYear = (153 * (month > 2 ? month - 3 : month + 9) + 2) / 5 + day - 1
-        let dayOfEra = yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear
-        let days = era * 146_097 + dayOfEra - 719_468
+        let date = CalendarDate(year: Int(year), month: Int(month), day: Int(day))
+        let days = Int64(date.daysSince1970)
         // Reject a day that the month doesn't have, such as February 30.
-        guard Self.date(ofDay: days).2 == day else { return nil }
+        guard CalendarDate(daysSince1970: Int(days)) == date else { return nil }
         let seconds = days * 86_400 + hour * 3600 + minute * 60 + second - offset
         // 64-bit nanoseconds overflow in the year 2262.
         guard 0..<Int64.max / 1_000_000_000 ~= seconds else { return nil }

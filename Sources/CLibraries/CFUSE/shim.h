@@ -28,7 +28,7 @@ static inline int cairn_fuse_serve(struct fuse_session *session, unsigned thread
     return result;
 }
 
-// The request that `cairn keep` sends to a mount. Mode 0 changes nothing. The answer is in the
+// The request that `cairn mount keep` sends to a mount. Mode 0 changes nothing. The answer is in the
 // other fields.
 struct cairn_keep {
     int32_t mode;

@@ -111,7 +111,7 @@ extension APIClient {
             throw Refused(
                 status: 404, code: "no_share",
                 description:
-                    "\(user) shares nothing named \"\(name)\" with you; see `cairn shared`, "
+                    "\(user) shares nothing named \"\(name)\" with you; see `cairn share list`, "
                     + "or begin the path with a slash if it is in your own drive")
         }
         guard found.count == 1 else {

@@ -4,12 +4,13 @@ package import CommandLine
 internal import JSON
 internal import World
 
-/// `cairn api-token`: manages the user's own API tokens and sessions.
+/// `cairn token`: manages the user's own API tokens and sessions.
 package struct APITokenCommands {
     private static let name = Key(required: "name", .string, help: "What the token is for.")
     private static let id = Key(
-        required: "id", .string, help: "An ID or a name from `cairn api-token list`.")
-    static let isReadOnly = Key(flag: "read-only", help: "Allow no changes.")
+        required: "id", .string, help: "An ID or a name from `cairn token list`.")
+    private static let isForS3 = Key(flag: "s3", help: "Create an access key for S3 clients.")
+    private static let isReadOnly = Key(flag: "read-only", help: "Allow no changes.")
     private static let isAdministrative = Key(
         flag: "admin",
         help: "Also read what an administrator or auditor may. Such a token lasts 90 days.")
@@ -18,37 +19,46 @@ package struct APITokenCommands {
         [LoginCommand.password, LoginCommand.code])
 
     static let command = Command<CommandAction>(
-        group: "api-token", summary: "Manage your API tokens and sessions.",
+        group: "token", summary: "Manage your API tokens, S3 access keys and sessions.",
         commands: [
             Command(
-                "create", summary: "Create an API token for a script or an app.",
+                "create", summary: "Create an API token, or an access key for S3.",
                 discussion:
                     "The token is printed once. Without --admin, it opens only files, and is "
                     + "valid until it is revoked. No token can change credentials or the cluster.",
                 examples: [
                     Example(
-                        "cairn api-token create backup --read-only",
-                        "Prints a token for CAIRN_TOKEN.")
+                        "cairn token create backup --read-only",
+                        "Prints a token for CAIRN_TOKEN."),
+                    Example(
+                        "cairn token create restic --s3",
+                        "Prints the variables that S3 clients read. The key works only there."),
                 ], arguments: [name],
                 sections: [
-                    HelpSection("Options", [isReadOnly, isAdministrative]), confirmation,
+                    HelpSection("Options", [isReadOnly, isAdministrative, isForS3]), confirmation,
                     FileCommands.connection,
+                ],
+                rules: [
+                    KeyConstraint(
+                        [isAdministrative, isForS3], sentence: "give at most one of them"
+                    ) {
+                        !($0[isAdministrative] && $0[isForS3])
+                    }
                 ],
                 action: CommandAction { try APITokenCommands($0).create() }),
             Command(
-                "list", summary: "List your API tokens and sessions.",
+                "list", summary: "List your API tokens, access keys and sessions.",
+                examples: ["cairn token list"],
                 sections: [FileCommands.connection],
-                action: CommandAction {
-                    let commands = try APITokenCommands($0)
-                    commands.list(try commands.tokens())
-                }),
+                action: CommandAction { try APITokenCommands($0).list() }),
             Command(
-                "revoke", summary: "Revoke an API token, or end a session.", arguments: [id],
+                "revoke", summary: "Revoke a token or an access key, or end a session.",
+                examples: ["cairn token revoke backup"], arguments: [id],
                 sections: [confirmation, FileCommands.connection],
                 action: CommandAction { try APITokenCommands($0).revoke() }),
         ])
 
-    let settings: Settings
+    private let settings: Settings
     private let client: APIClient
 
     package init(_ settings: Settings) throws {
@@ -56,7 +66,18 @@ package struct APITokenCommands {
         client = try APIClient(FileCommands.login(settings))
     }
 
+    private func createAccessKey() throws {
+        let key = try call(
+            API.CreateAccessKey {
+                ($0.name, $0.isReadOnly) = (settings[Self.name], settings[Self.isReadOnly])
+            })
+        settings.say(
+            "AWS_ACCESS_KEY_ID=\(Terminal.escaped(key.id))\n"
+                + "AWS_SECRET_ACCESS_KEY=\(Terminal.escaped(key.secret))", key.json)
+    }
+
     private func create() throws {
+        guard !settings[Self.isForS3] else { return try createAccessKey() }
         var request = API.CreateToken()
         request.name = settings[Self.name]
         request.isReadOnly = settings[Self.isReadOnly]
@@ -65,10 +86,8 @@ package struct APITokenCommands {
         settings.say(Terminal.escaped(created.token), created.json)
     }
 
-    func tokens() throws -> [API.Token] { try client.call(API.ListTokens()).items }
-
-    func list(_ tokens: [API.Token]) {
-        for token in tokens {
+    private func list() throws {
+        for token in try client.call(API.ListTokens()).items {
             let kind =
                 switch token.kind {
                 case .program: "API token"
@@ -89,20 +108,13 @@ package struct APITokenCommands {
     }
 
     private func revoke() throws {
-        let wanted = settings[Self.id]
-        try revoke(
-            wanted, among: tokens(),
-            orElse: "you have no token or session \"\(wanted)\"; `cairn api-token list` shows them")
-    }
-
-    /// Revokes the token with that ID or name. `missing` is the error if there is none.
-    func revoke(_ wanted: String, among tokens: [API.Token], orElse missing: String) throws {
+        let (wanted, tokens) = (settings[Self.id], try client.call(API.ListTokens()).items)
         let found =
             tokens.first { $0.id == wanted }.map { [$0] } ?? tokens.filter { $0.name == wanted }
         guard found.count == 1 else {
             throw FileCommandError(
                 found.isEmpty
-                    ? missing
+                    ? "you have no token or session \"\(wanted)\"; `cairn token list` shows them"
                     : "several are named \"\(wanted)\"; use one of the IDs "
                         + found.map(\.id).joined(separator: ", "))
         }

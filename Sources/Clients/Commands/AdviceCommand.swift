@@ -3,17 +3,17 @@ internal import Client
 internal import CommandLine
 internal import JSON
 
-/// `cairn advice`: shows what could be deleted to free quota.
+/// `cairn file analyze`: shows what could be deleted to free quota.
 enum AdviceCommand {
     private static let limit = Key(
         "limit", .integer(1...100), default: 10, help: "The maximum length of each list.",
         reach: .flag)
 
     static let command = Command(
-        "advice", summary: "Show duplicates, large files, old versions and trash.",
+        "analyze", summary: "Show duplicates, large files, old versions and trash.",
         discussion: "Each comes with the quota that deleting it would free. This command deletes "
             + "nothing. A deleted file frees its quota when it leaves the trash.",
-        examples: [Example("cairn advice --limit 50", "Lists more files.")],
+        examples: [Example("cairn file analyze --limit 50", "Lists more files.")],
         sections: [HelpSection("Options", [limit]), FileCommands.connection],
         action: CommandAction { try run($0) })
 
@@ -56,7 +56,7 @@ enum AdviceCommand {
         }
         let totals = advice.totals
         return [
-            section("Trash", totals.trash, "file", "; `cairn empty-trash` deletes it"),
+            section("Trash", totals.trash, "file", "; `cairn trash empty` deletes it"),
             section("Duplicates", totals.duplicates, "file", "\n" + duplicates.text),
             section("Old versions", totals.oldVersions, "version", "\n" + versions.text),
             "Largest files:" + (advice.largeFiles.isEmpty ? " none" : "\n" + large.text),

@@ -23,18 +23,21 @@ struct AnnotationCommands {
     static let commands: [Command<CommandAction>] = [
         Command(
             "star", summary: "Add files and folders to your starred items.",
+            examples: ["cairn file star plan.txt"],
             arguments: [FileCommands.paths], sections: [FileCommands.connection],
             action: CommandAction { try AnnotationCommands($0).setStars(true) }),
         Command(
             "unstar", summary: "Remove files and folders from your starred items.",
+            examples: ["cairn file unstar plan.txt"],
             arguments: [FileCommands.paths], sections: [FileCommands.connection],
             action: CommandAction { try AnnotationCommands($0).setStars(false) }),
         Command(
             "tag", summary: "Show or change the tags of a file or folder.",
             examples: [
                 Example(
-                    "cairn tag plan.txt --add final,2027 --remove draft", "Prints the new tags."),
-                Example("cairn tag plan.txt --suggest", "Prints the tags of similar files."),
+                    "cairn file tag plan.txt --add final,2027 --remove draft",
+                    "Prints the new tags."),
+                Example("cairn file tag plan.txt --suggest", "Prints the tags of similar files."),
             ], arguments: [FileCommands.one],
             sections: [
                 HelpSection("Options", [addedTags, removedTags, suggests]), FileCommands.connection,
@@ -43,14 +46,14 @@ struct AnnotationCommands {
         Command(
             "comment", summary: "List, add or delete the comments on a file or folder.",
             examples: [
-                Example("cairn comment plan.txt", "Lists the comments, oldest first."),
-                Example("cairn comment plan.txt --message 'Looks good.'", "Adds a comment."),
+                Example("cairn file comment plan.txt", "Lists the comments, oldest first."),
+                Example("cairn file comment plan.txt --message 'Looks good.'", "Adds a comment."),
             ], arguments: [FileCommands.one],
             sections: [
                 HelpSection("Options", [message, replyTo, deletedComment]), FileCommands.connection,
             ],
             action: CommandAction { try AnnotationCommands($0).comment() }),
-    ].map { $0.listed(under: "File commands") }
+    ]
 
     private let settings: Settings
     private let client: APIClient

@@ -7,7 +7,8 @@ internal import World
 struct AuditCommands {
     private static let link = Key(
         optional: "link", .string,
-        help: "List the downloads through this link instead. `cairn shared --by-me` shows its ID.",
+        help:
+            "List the downloads through this link instead. `cairn share list --by-me` shows its ID.",
         reach: .flag)
     private static let team = Key(
         optional: "team", .string, help: "List the entries of a team drive that you manage.",
@@ -16,14 +17,21 @@ struct AuditCommands {
         "limit", .integer(1...1_000_000), default: 50, help: "The maximum number of entries.",
         reach: .flag)
 
-    static let commands = [
+    static let command =
         Command<CommandAction>(
-            "audit", summary: "List the changes of access and the deletions in your drive.",
-            discussion: "The newest entry comes first. Only permanent deletions are listed.",
-            sections: [HelpSection("Options", [link, team, limit]), FileCommands.connection],
-            action: CommandAction { try list($0) }
-        ).listed(under: "Sharing commands")
-    ]
+            group: "audit", summary: "Read your drive's audit log.",
+            commands: [
+                Command<CommandAction>(
+                    "list", summary: "List the changes of access and the deletions in your drive.",
+                    discussion:
+                        "The newest entry comes first. Only permanent deletions are listed.",
+                    examples: ["cairn account audit list --limit 20"],
+                    sections: [
+                        HelpSection("Options", [link, team, limit]), FileCommands.connection,
+                    ],
+                    action: CommandAction { try list($0) }
+                )
+            ])
 
     private static func list(_ settings: Settings) throws {
         let client = try FileCommands.client(settings)

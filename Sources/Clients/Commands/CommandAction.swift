@@ -14,15 +14,22 @@ package struct CommandAction: Sendable {
     }
 }
 
-/// The commands that use the REST API, in the order of the help text.
-package let clientCommands: [Command<CommandAction>] = [
-    FileCommands.commands,
-    [ExportCommands.takeout.listed(under: "File commands")],
-    [VaultCommands.command.listed(under: "File commands")],
-    SearchCommands.commands,
-    AnnotationCommands.commands,
-    SharingCommands.commands,
-    [TeamCommands.command.listed(under: "Sharing commands")],
-    AuditCommands.commands,
-    [HoldCommands.command.listed(under: "Sharing commands")],
-].flatMap(\.self)
+/// The commands that use the REST API, in the order of the help.
+package enum ClientCommands {
+    package static let files =
+        FileCommands.commands + [
+            SearchCommands.search, VersionsCommand.command, RewindCommand.command,
+            FileCommands.trashCommand,
+            Command(
+                group: "file", summary: "Show details and sizes; star, tag and comment.",
+                commands: FileCommands.detailCommands + SearchCommands.fileCommands
+                    + AnnotationCommands.commands + [AdviceCommand.command, WarmCommand.command]),
+        ]
+    package static let sharing =
+        SharingCommands.commands + [TeamCommands.command, VaultCommands.command]
+    package static let account = [
+        LoginCommand.command, FileCommands.logoutCommand, AccountCommands.command,
+        APITokenCommands.command,
+    ]
+    package static let holds = HoldCommands.command
+}

@@ -13,14 +13,15 @@ enum ExportCommands {
         help: "Export only the files that contain all these words, in any version.", reach: .flag)
 
     static let takeout = Command<CommandAction>(
-        "takeout", summary: "Export all your data to a local folder.",
+        "export", summary: "Export all your data to a local folder.",
         discussion: "The folder gets your files, trash and old versions, and your shares, comments "
             + "and audit trail as JSON. It is a BagIt bag, with a checksum for every file.",
+        examples: ["cairn account export ~/my-data"],
         arguments: [folder],
-        sections: [HelpSection("Options", [FileCommands.dryRun]), FileCommands.connection],
+        sections: [HelpSection("Options", [Terminal.dryRun]), FileCommands.connection],
         action: CommandAction { settings in
             let (client, path) = (try FileCommands.client(settings), settings[folder])
-            guard settings[FileCommands.dryRun] else {
+            guard settings.isDryRun else {
                 return try report(await client.takeout(to: path), at: path, settings)
             }
             let user = try client.call(API.GetMe())
@@ -31,9 +32,10 @@ enum ExportCommands {
     static let holdExport = Command<CommandAction>(
         "export", summary: "Export a case's drives, including deleted files, to a local folder.",
         discussion: "The folder is a BagIt bag with all versions, comments, shares and audit rows.",
+        examples: ["cairn admin hold export acme-2027 --to /mnt/evidence"],
         arguments: [HoldCommands.caseName],
         sections: [
-            HelpSection("Options", [target, query, FileCommands.dryRun]), FileCommands.connection,
+            HelpSection("Options", [target, query, Terminal.dryRun]), FileCommands.connection,
         ],
         action: CommandAction { try await exportHold($0) })
 
@@ -42,9 +44,9 @@ enum ExportCommands {
         let name = settings[HoldCommands.caseName].lowercased()
         let holds = try client.call(API.ListHolds()).items.filter { $0.caseName == name }
         guard !holds.isEmpty else {
-            throw FileCommandError("the case \(name) has no holds; see `cairn hold list`")
+            throw FileCommandError("the case \(name) has no holds; see `cairn admin hold list`")
         }
-        guard !settings[FileCommands.dryRun] else {
+        guard !settings.isDryRun else {
             return settings.plan(holds.map { "export the drive of \($0.name) to \(path)" })
         }
         let (bag, count) = try await client.export(

@@ -50,8 +50,6 @@ package enum FileCommands {
         of: .path, count: 1...Int.max, allowsDuplicates: true)
     static let to = Key(
         required: "dest", .path, help: "A folder in the cluster, or the new path for one item.")
-    package static let dryRun = Key(
-        flag: "dry-run", short: "n", help: "Show what would be done, and change nothing.")
     package static let quiet = Key(
         flag: "quiet", short: "q", help: "Print only errors and warnings.")
     private static let alwaysRecursive = Key(
@@ -86,6 +84,8 @@ package enum FileCommands {
             "Get the files as they were at a local time or some time ago: 2026-11-21T20:15, 12h, 7d.",
         reach: .flag)
     static let isLong = Key(flag: "long", short: "l", help: "Show permissions, size and time.")
+    private static let hasUnits = Key(
+        flag: "human-readable", short: "h", help: "Show sizes with units. This is always on.")
     static let isRecursive = Key(flag: "recursive", short: "R", help: "List subfolders too.")
     static let trash = Key(
         flag: "trash", help: "List the items in the trash that were at or below PATH.")
@@ -96,22 +96,7 @@ package enum FileCommands {
 
     // MARK: Commands
 
-    static let commands =
-        accountCommands.map { $0.listed(under: "Account commands") }
-        + fileCommands.map { $0.listed(under: "File commands") }
-
-    private static let accountCommands: [Command<CommandAction>] = [
-        LoginCommand.command,
-        Command(
-            "logout", summary: "Log out, and lock your vaults.", sections: [connection],
-            action: CommandAction { try logOut($0) }),
-        Command(
-            "whoami", summary: "Show your account and its storage use.", sections: [connection],
-            action: CommandAction { try TreeCommands($0).describeAccount() }),
-        APITokenCommands.command, APITokenCommands.accessKeyCommand,
-    ]
-
-    private static let fileCommands: [Command<CommandAction>] = [
+    static let commands: [Command<CommandAction>] = [
         Command(
             "ls", summary: "List files and folders.", discussion: pathRules,
             examples: [
@@ -119,7 +104,9 @@ package enum FileCommands {
                 Example("cairn ls anna:photos", "Lists a folder that anna shares with you."),
                 Example("cairn ls -l --trash", "Shows what was deleted, from where and when."),
             ], arguments: [listedPaths],
-            sections: [HelpSection("Options", [isLong, isRecursive, trash]), connectionOrLink],
+            sections: [
+                HelpSection("Options", [isLong, isRecursive, hasUnits, trash]), connectionOrLink,
+            ],
             action: CommandAction { try ListCommands($0, paths: $0[listedPaths]).list() }),
         Command(
             "put", summary: "Upload files and folders.",
@@ -137,7 +124,7 @@ package enum FileCommands {
                 HelpSection(
                     "Options",
                     [
-                        dryRun, quiet, exclude, checksum, overwrites, sendsAll, compresses,
+                        Terminal.dryRun, quiet, exclude, checksum, overwrites, sendsAll, compresses,
                         connections, alwaysRecursive,
                     ]),
                 connectionOrLink,
@@ -161,7 +148,8 @@ package enum FileCommands {
                 HelpSection(
                     "Options",
                     [
-                        dryRun, quiet, exclude, checksum, at, overwrites, unsafeLinks, connections,
+                        Terminal.dryRun, quiet, exclude, checksum, at, overwrites, unsafeLinks,
+                        connections,
                         alwaysRecursive,
                     ]),
                 connectionOrLink,
@@ -170,11 +158,13 @@ package enum FileCommands {
                 try await TransferCommands($0, remotePaths: $0[remoteSources]).get()
             }),
         Command(
-            "cat", summary: "Print the content of files.", arguments: [paths],
+            "cat", summary: "Print the content of files.",
+            examples: ["cairn cat notes.txt"], arguments: [paths],
             sections: [connectionOrLink],
             action: CommandAction { try ListCommands($0, paths: $0[paths]).print() }),
         Command(
-            "mkdir", summary: "Create folders.", arguments: [newFolders],
+            "mkdir", summary: "Create folders.",
+            examples: ["cairn mkdir /docs/2027"], arguments: [newFolders],
             sections: [HelpSection("Options", [parents]), connectionOrLink],
             action: CommandAction { try TreeCommands($0, paths: $0[newFolders]).makeFolders() }),
         Command(
@@ -186,28 +176,60 @@ package enum FileCommands {
             action: CommandAction { try TreeCommands($0).move() }),
         Command(
             "cp", summary: "Copy files and folders within the cluster.", discussion: moveRules,
+            examples: ["cairn cp plan.txt archive/"],
             arguments: [remoteSources, to],
             sections: [HelpSection("Options", [alwaysRecursive]), connection],
             action: CommandAction { try TreeCommands($0).copy() }),
         Command(
-            "rm", summary: "Move files and folders to the trash.", arguments: [paths],
+            "rm", summary: "Move files and folders to the trash.",
+            examples: ["cairn rm old.txt"], arguments: [paths],
             sections: [
-                HelpSection("Options", [dryRun, isPermanent, ignoresMissing, alwaysRecursive]),
+                HelpSection(
+                    "Options",
+                    [Terminal.dryRun, isPermanent, ignoresMissing, alwaysRecursive, Terminal.yes]),
                 connection,
             ],
             action: CommandAction { try TreeCommands($0).remove() }),
+    ]
+
+    static let trashCommand = Command<CommandAction>(
+        group: "trash", summary: "List, restore or permanently delete what is in the trash.",
+        commands: [
+            Command(
+                "list", summary: "List what was deleted, from where and when.",
+                examples: ["cairn trash list /docs"], arguments: [listedPaths],
+                sections: [connection],
+                action: CommandAction {
+                    try ListCommands($0, paths: $0[listedPaths]).listTrash(isLong: true)
+                }),
+            Command(
+                "restore", summary: "Restore files and folders from the trash.",
+                discussion: "If a path was deleted several times, the latest item is restored.",
+                examples: [
+                    Example(
+                        "cairn trash restore /docs/plan.txt", "Undoes `cairn rm /docs/plan.txt`.")
+                ],
+                arguments: [trashedPaths], sections: [connection],
+                action: CommandAction { try TreeCommands($0).restore() }),
+            Command(
+                "empty", summary: "Permanently delete everything in the trash.",
+                examples: ["cairn trash empty"],
+                sections: [connection],
+                asksBecauseIt: "permanently deletes everything in your trash",
+                action: CommandAction { try TreeCommands($0).emptyTrash() }),
+        ])
+
+    static let detailCommands: [Command<CommandAction>] = [
         Command(
-            "restore", summary: "Restore files and folders from the trash.",
-            discussion: "If a path was deleted several times, the latest item is restored.",
-            examples: [
-                Example("cairn restore /docs/plan.txt", "Undoes `cairn rm /docs/plan.txt`.")
-            ],
-            arguments: [trashedPaths], sections: [connection],
-            action: CommandAction { try TreeCommands($0).restore() }),
+            "show", summary: "Show the details of a file or folder.",
+            examples: ["cairn file show plan.txt"], arguments: [one],
+            sections: [connectionOrLink],
+            action: CommandAction { try ListCommands($0, paths: [$0[one]]).describe() }),
         Command(
-            "empty-trash", summary: "Permanently delete everything in the trash.",
-            sections: [connection],
-            action: CommandAction { try TreeCommands($0).emptyTrash() }),
+            "size", summary: "Show the size of a folder and its subfolders.",
+            examples: ["cairn file size /photos"], arguments: [path],
+            sections: [connectionOrLink],
+            action: CommandAction { try ListCommands($0, paths: [$0[path]]).sumUp() }),
         Command(
             "unlock", summary: "Remove the locks that WebDAV clients hold.",
             discussion: "Removes the locks on each item, on everything below it, and on enclosing "
@@ -215,25 +237,18 @@ package enum FileCommands {
                 + "A program that still has the file open may then fail to save it.",
             examples: [
                 Example(
-                    "cairn unlock /docs/plan.odt", "Frees a file after its editor has crashed."),
-                Example("cairn unlock /", "Removes all locks in your drive."),
+                    "cairn file unlock /docs/plan.odt", "Frees a file after its editor has crashed."
+                ),
+                Example("cairn file unlock /", "Removes all locks in your drive."),
             ],
             arguments: [paths], sections: [connection],
             action: CommandAction { try TreeCommands($0).unlock() }),
-        Command(
-            "info", summary: "Show the details of a file or folder.", arguments: [one],
-            sections: [connectionOrLink],
-            action: CommandAction { try ListCommands($0, paths: [$0[one]]).describe() }),
-        VersionsCommand.command,
-        RewindCommand.command,
-        UploadsCommand.command,
-        AdviceCommand.command,
-        WarmCommand.command,
-        Command(
-            "du", summary: "Show the size of a folder and its subfolders.", arguments: [path],
-            sections: [connectionOrLink],
-            action: CommandAction { try ListCommands($0, paths: [$0[path]]).sumUp() }),
     ]
+
+    static let logoutCommand = Command(
+        "logout", summary: "Log out, and lock your vaults.",
+        examples: ["cairn logout"], sections: [connection],
+        action: CommandAction { try logOut($0) })
 
     private static let pathRules =
         "A path starts at the root of your drive, with or without a slash. USER:NAME/... is in an "

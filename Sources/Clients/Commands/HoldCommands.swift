@@ -4,7 +4,7 @@ internal import CommandLine
 internal import JSON
 internal import World
 
-/// `cairn hold`: manages legal holds. Auditors needn't be administrators, so it uses their login.
+/// `cairn admin hold`: manages legal holds. Auditors needn't be administrators, so it uses their login.
 struct HoldCommands {
     static let caseName = Key(
         required: "case", .string, help: "The case's name: lowercase letters, digits and hyphens.")
@@ -14,13 +14,14 @@ struct HoldCommands {
         optional: "team", .string, help: "The team whose drive is meant.", reach: .flag)
 
     static let command: Command<CommandAction> = {
-        let (dryRun, connection) = (FileCommands.dryRun, FileCommands.connection)
+        let (dryRun, connection) = (Terminal.dryRun, FileCommands.connection)
         let login = [APITokenCommands.confirmation, connection]
         return Command(
-            group: "hold", summary: "Manage legal holds. For auditors.",
+            group: "hold", summary: "Manage legal holds, with an auditor's `cairn login`.",
             commands: [
                 Command(
-                    "list", summary: "List the holds.", sections: [connection],
+                    "list", summary: "List the holds.",
+                    examples: ["cairn admin hold list"], sections: [connection],
                     action: CommandAction { try HoldCommands($0).list() }),
                 Command(
                     "add", summary: "Put a drive on hold.",
@@ -28,7 +29,7 @@ struct HoldCommands {
                         "The drive keeps all files, versions, comments and audit rows, even "
                         + "if they are deleted. Its users aren't told.",
                     examples: [
-                        Example("cairn hold add acme-2027 --user ben", "Holds Ben's drive.")
+                        Example("cairn admin hold add acme-2027 --user ben", "Holds Ben's drive.")
                     ],
                     arguments: [caseName],
                     sections: [HelpSection("Options", [user, team, dryRun])] + login,
@@ -38,6 +39,7 @@ struct HoldCommands {
                     "release", summary: "Release one of a case's holds, or all of them.",
                     discussion: "After its last hold, a drive drops the data that was deleted more "
                         + "than `rewind.time` ago.",
+                    examples: ["cairn admin hold release acme-2027"],
                     arguments: [caseName],
                     sections: [HelpSection("Options", [user, team, dryRun, Terminal.yes])] + login,
                     action: CommandAction { try HoldCommands($0).release() }),
@@ -73,7 +75,7 @@ struct HoldCommands {
         guard let name = names.first, names.count == 1 else {
             throw UsageError(description: "give either --user NAME or --team NAME")
         }
-        let isDryRun = settings[FileCommands.dryRun]
+        let isDryRun = settings.isDryRun
         _ = try APITokenCommands(settings).call(
             API.AddHold { ($0.caseName, $0.name, $0.isDryRun) = (caseName, name, isDryRun) })
         guard !isDryRun else { return settings.plan(["hold the drive of \(name)"]) }
@@ -85,9 +87,9 @@ struct HoldCommands {
             $0.caseName == caseName && (names.isEmpty || names.contains($0.name))
         }
         guard holds.count >= max(names.count, 1) else {
-            throw FileCommandError("\(caseName) has no such hold; see `cairn hold list`")
+            throw FileCommandError("\(caseName) has no such hold; see `cairn admin hold list`")
         }
-        guard !settings[FileCommands.dryRun] else {
+        guard !settings.isDryRun else {
             return settings.plan(holds.map { "release the drive of \($0.name)" })
         }
         let list = Terminal.escaped(holds.map(\.name).joined(separator: ", "))

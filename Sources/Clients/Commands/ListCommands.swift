@@ -7,7 +7,7 @@ internal import JSON
 internal import Vault
 internal import World
 
-/// `ls`, `cat`, `info` and `du`, which only read, and accept public links as paths.
+/// `ls`, `cat`, `file show` and `file size`, which only read, and accept public links as paths.
 struct ListCommands {
     private typealias Keys = FileCommands
 
@@ -33,7 +33,7 @@ struct ListCommands {
     }
 
     func list() throws {
-        guard !settings[Keys.trash] else { return try listTrash() }
+        guard !settings[Keys.trash] else { return try listTrash(isLong: settings[Keys.isLong]) }
         var operands = PathArgumentRunner(settings)
         var json: [JSONValue] = []
         var separator = ""
@@ -121,23 +121,23 @@ struct ListCommands {
         Terminal.put(table.text + "\n")
     }
 
-    private func listTrash() throws {
+    func listTrash(isLong: Bool) throws {
         let folders = paths.map { RemotePath($0) }
         guard client.isLoggedIn else {
-            throw UsageError(description: "--trash doesn't work with links; log in instead")
+            throw UsageError(description: "links have no trash; log in instead")
         }
         // With `/` as the path, list the whole trash, including the items from shared folders.
         let found = try client.trashedItems(near: paths).filter { trashed in
             folders.contains { $0 == RemotePath("/") || trashed.origin?.isAtOrBelow($0) == true }
         }
         var table =
-            settings[Keys.isLong] ? Table(["size", "deleted", "id", "original path"]) : Table()
+            isLong ? Table(["size", "deleted", "id", "original path"]) : Table()
         for trashed in found {
             let item = trashed.item
             let slash = item.isFolder ? "/" : ""
             let origin = trashed.origin?.text ?? "(deleted folder)/\(item.name)"
             table.add(
-                settings[Keys.isLong]
+                isLong
                     ? [
                         item.sizeText, secondsText(trashed.deleted.preciseText), "id:\(item.id)",
                         origin + slash,
@@ -177,7 +177,7 @@ struct ListCommands {
         return true
     }
 
-    // MARK: info
+    // MARK: file show
 
     func describe() throws {
         let path = paths[0]
@@ -218,7 +218,7 @@ struct ListCommands {
         settings.say(table.text, item.json)
     }
 
-    // MARK: du
+    // MARK: file size
 
     /// Shows the size of each subfolder, and the total.
     func sumUp() throws {

@@ -16,10 +16,10 @@ struct LoginCommand {
     static let password = Key(
         optional: "password", .string, help: "Your password. Prompted for if omitted.",
         reach: .outsideFile, isSecret: true)
-    private static let newPassword = Key(
+    static let newPassword = Key(
         optional: "new-password", .string,
         help:
-            "The password to set with a login link or a temporary password; prompted for if absent.",
+            "The new password, if one has to be chosen. Prompted for if omitted.",
         reach: .outsideFile, isSecret: true)
     static let code = Key(
         optional: "code", .string,
@@ -175,6 +175,10 @@ struct LoginCommand {
     private func promptForNewPassword() throws -> String {
         let reason = linkCode == nil ? "this password is temporary" : "this link sets a password"
         let advice = "\(reason); choose your own with --new-password or CAIRN_NEW_PASSWORD"
+        return try Self.promptForNewPassword(orElse: advice)
+    }
+
+    static func promptForNewPassword(orElse advice: String) throws -> String {
         let new = try Prompt.secret("Choose a new password: ", orElse: advice)
         guard try Prompt.secret("Confirm password: ", orElse: advice) == new else {
             throw UsageError(description: "the passwords don't match; try again")

@@ -26,7 +26,7 @@ struct RewindCommand {
         ],
         arguments: [FileCommands.one],
         sections: [
-            HelpSection("Options", [time, author, cancel, FileCommands.dryRun, Terminal.yes]),
+            HelpSection("Options", [time, author, cancel, Terminal.dryRun, Terminal.yes]),
             FileCommands.connection,
         ], action: CommandAction { try await run($0) })
 
@@ -52,7 +52,7 @@ struct RewindCommand {
         } catch let error as APIClient.Refused where error.code == "no_item" {
             throw FileCommandError(
                 "\(settings[FileCommands.one]): no such folder; if it is in the trash, use "
-                    + "`cairn restore` first, or rewind the folder that contained it")
+                    + "`cairn trash restore` first, or rewind the folder that contained it")
         }
     }
 
@@ -65,7 +65,7 @@ struct RewindCommand {
             $0.isDryRun = true
         }
         var rewind = try await follow(client.call(request))
-        if settings[FileCommands.dryRun] {
+        if settings.isDryRun {
             return try report(rewind, onlySkipped: false, "Dry run: \(rewind.summary).")
         }
         if rewind.total > 0 {
@@ -118,7 +118,7 @@ struct RewindCommand {
         if settings[Self.cancel], !history.rewinds.contains(where: \.isRunning) {
             return settings.say("This folder has no running rewind to cancel.", history.json)
         }
-        if settings[Self.cancel], !settings[FileCommands.dryRun] {
+        if settings[Self.cancel], !settings.isDryRun {
             for (place, rewind) in history.rewinds.enumerated() where rewind.isRunning {
                 history.rewinds[place] = try client.call(
                     API.CancelRewind { ($0.folder, $0.rewind) = (folder, rewind.id) })

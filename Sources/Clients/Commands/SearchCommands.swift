@@ -36,8 +36,9 @@ struct SearchCommands {
         "limit", .integer(1...1_000_000), default: 50, help: "The maximum number of results.",
         reach: .flag)
     private static let recentLimit = Key(
-        "limit", .integer(1...1_000), default: 20, help: "The maximum number of files.",
+        "limit", .integer(1...1_000), default: 20, help: "The maximum number of recent files.",
         reach: .flag)
+    private static let starred = Key(flag: "starred", help: "List all starred files and folders.")
     private static let item = Key(
         optional: "path", .path, help: "A file or folder. Defaults to your whole drive.")
     private static let marksRead = Key(flag: "mark-read", help: "Mark the notifications as read.")
@@ -48,48 +49,61 @@ struct SearchCommands {
         optional: "push", .list(of: .string),
         help: "The types to send to browsers, or all or none.", reach: .flag)
 
-    static let commands: [Command<CommandAction>] = [
+    static let search = Command(
+        "search", summary: "Search your files, and those shared with you.",
+        examples: [
+            Example("cairn search report --type pdf --newer-than 30d", "Finds recent reports."),
+            Example(
+                "cairn search '\"notice period\" -draft'",
+                "Finds a phrase in files without the word draft."),
+        ], arguments: [words],
+        sections: [
+            HelpSection(
+                "Options",
+                [namesOnly, type, owner, tag, folder, newer, older, sizeMin, sizeMax, limit]),
+            FileCommands.connection,
+        ], action: CommandAction { try SearchCommands($0).search() })
+
+    static let fileCommands: [Command<CommandAction>] = [
         Command(
-            "search", summary: "Search your files, and those shared with you.",
-            examples: [
-                Example("cairn search report --type pdf --newer-than 30d", "Finds recent reports."),
-                Example(
-                    "cairn search '\"notice period\" -draft'",
-                    "Finds a phrase in files without the word draft."),
-            ], arguments: [words],
-            sections: [
-                HelpSection(
-                    "Options",
-                    [namesOnly, type, owner, tag, folder, newer, older, sizeMin, sizeMax, limit]),
-                FileCommands.connection,
-            ], action: CommandAction { try SearchCommands($0).search() }),
+            "list", summary: "List the files that you saved recently, or your starred items.",
+            examples: ["cairn file list --starred"],
+            sections: [HelpSection("Options", [starred, recentLimit]), FileCommands.connection],
+            action: CommandAction {
+                try $0[starred] ? SearchCommands($0).listStarred() : SearchCommands($0).listRecent()
+            }),
         Command(
-            "recent", summary: "List the files that you saved recently.",
-            sections: [HelpSection("Options", [recentLimit]), FileCommands.connection],
-            action: CommandAction { try SearchCommands($0).listRecent() }),
-        Command(
-            "starred", summary: "List your starred files and folders.",
-            sections: [FileCommands.connection],
-            action: CommandAction { try SearchCommands($0).listStarred() }),
-        Command(
-            "activity", summary: "Show who changed what, newest first.", arguments: [item],
-            sections: [HelpSection("Options", [limit]), FileCommands.connection],
-            action: CommandAction { try SearchCommands($0).listActivity() }),
-        Command(
-            "notifications", summary: "List your notifications, newest first.",
-            sections: [HelpSection("Options", [marksRead, limit]), FileCommands.connection],
-            action: CommandAction { try SearchCommands($0).listNotifications() }),
-        Command(
-            "notification-settings", summary: "Show or choose which notifications are sent to you.",
-            discussion: "Security alerts are always sent by email.",
-            examples: [
-                Example(
-                    "cairn notification-settings --mail shared,commented --push none",
-                    "Sends only shares and comments, and only by email.")
-            ],
-            sections: [HelpSection("Options", [mailKinds, pushKinds]), FileCommands.connection],
-            action: CommandAction { try SearchCommands($0).chooseNotifications() }),
-    ].map { $0.listed(under: "File commands") }
+            group: "activity", summary: "Show who changed what.",
+            commands: [
+                Command(
+                    "list", summary: "List who changed what, newest first.",
+                    examples: ["cairn file activity list /docs"], arguments: [item],
+                    sections: [HelpSection("Options", [limit]), FileCommands.connection],
+                    action: CommandAction { try SearchCommands($0).listActivity() })
+            ]),
+    ]
+
+    static let notifications = Command<CommandAction>(
+        group: "notification", summary: "Read your notifications, and choose which are sent.",
+        commands: [
+            Command(
+                "list", summary: "List your notifications, newest first.",
+                examples: ["cairn account notification list --mark-read"],
+                sections: [HelpSection("Options", [marksRead, limit]), FileCommands.connection],
+                action: CommandAction { try SearchCommands($0).listNotifications() }),
+            Command(
+                "set", summary: "Choose which notifications are sent to you, and show the choice.",
+                discussion: "Security alerts are always sent by email.",
+                examples: [
+                    Example(
+                        "cairn account notification set --mail shared,commented --push none",
+                        "Sends only shares and comments, and only by email.")
+                ],
+                sections: [
+                    HelpSection("Options", [mailKinds, pushKinds]), FileCommands.connection,
+                ],
+                action: CommandAction { try SearchCommands($0).chooseNotifications() }),
+        ])
 
     private let settings: Settings
     private let client: APIClient
@@ -241,7 +255,7 @@ struct SearchCommands {
         return try words.filter { $0 != "none" }.map { word in
             guard let kind = API.Notification.Kind(rawValue: word) else {
                 throw UsageError(
-                    description: "there is no type \(word); `cairn notification-settings` lists "
+                    description: "there is no type \(word); `cairn account notification set` lists "
                         + "the types")
             }
             return kind

@@ -58,9 +58,7 @@ struct SharingCommands {
         }
     }
 
-    static let commands = sharingCommands.map { $0.listed(under: "Sharing commands") }
-
-    private static let sharingCommands: [Command<CommandAction>] = [
+    static let commands: [Command<CommandAction>] = [
         Command(
             "share", summary: "Share a file or folder, or show who has access to it.",
             examples: [
@@ -75,7 +73,7 @@ struct SharingCommands {
                 APITokenCommands.confirmation,
                 FileCommands.connection,
             ],
-            action: CommandAction { try SharingCommands($0).share() }),
+            commands: [listCommand], action: CommandAction { try SharingCommands($0).share() }),
         Command(
             "link", summary: "Create a public link, which works without an account.",
             examples: [Example("cairn link /photos --expires 7d", "Prints the link's address.")],
@@ -85,14 +83,35 @@ struct SharingCommands {
                     "Options", [permission, expires, linkPassword, downloads, uploadSize, uploads]),
                 FileCommands.connection,
             ],
+            commands: [listLinksCommand, revokeLinkCommand],
             action: CommandAction(withLocalPaths: { try SharingCommands($0).makeLink($1) })),
-        Command(
-            "shared", summary: "List what others share with you, or you with them.",
-            discussion:
-                "The paths in the list work in other commands, as in `cairn get anna:photos`.",
-            sections: [HelpSection("Options", [byMe]), FileCommands.connection],
-            action: CommandAction { try SharingCommands($0).listShares() }),
     ]
+
+    private static let listCommand = Command(
+        "list", summary: "List what others share with you, or you with them.",
+        discussion:
+            "The paths in the list work in other commands, as in `cairn get anna:photos`.",
+        examples: ["cairn share list --by-me"],
+        sections: [HelpSection("Options", [byMe]), FileCommands.connection],
+        action: CommandAction { try SharingCommands($0).listShares() })
+
+    private static let listLinksCommand = Command(
+        "list", summary: "List your links.",
+        examples: ["cairn link list"],
+        sections: [FileCommands.connection],
+        action: CommandAction { try SharingCommands($0).listLinks() })
+
+    private static let linkID = Key(
+        required: "id", .string, help: "The link's id, from `cairn link list`.")
+    private static let revokeLinkCommand = Command(
+        "revoke", summary: "Revoke a link.",
+        discussion: "`cairn share PATH --revoke link` revokes all links to a file or folder.",
+        examples: ["cairn link revoke ID"], arguments: [linkID],
+        sections: [FileCommands.connection],
+        action: CommandAction { settings in
+            try APITokenCommands(settings).call(API.RevokeShare { $0.id = settings[linkID] })
+            settings.sayDone("Revoked the link.")
+        })
 
     private let settings: Settings
     private let client: APIClient
@@ -119,6 +138,12 @@ struct SharingCommands {
     func listShares() throws {
         try settings[Self.byMe]
             ? Self.list(client.list(API.ListSharedByMe()), settings) : listShared()
+    }
+
+    private func listLinks() throws {
+        var items = try client.list(API.ListSharedByMe())
+        for index in items.indices { items[index].shares.removeAll { $0.kind != .link } }
+        Self.list(items.filter { !$0.shares.isEmpty }, settings)
     }
 
     private var expiry: WallTime? {

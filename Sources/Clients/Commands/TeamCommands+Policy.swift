@@ -23,7 +23,7 @@ extension TeamCommands {
             Example("cairn team policy design links.max-age 7d", "Ends each link after a week.")
         ], arguments: [name, setting, value],
         sections: [
-            HelpSection("Options", [FileCommands.dryRun]), APITokenCommands.confirmation,
+            HelpSection("Options", [Terminal.dryRun]), APITokenCommands.confirmation,
             FileCommands.connection,
         ],
         action: CommandAction { try TeamCommands($0).policy() })
@@ -34,7 +34,7 @@ extension TeamCommands {
             let text = settings[Self.value] ?? ""
             let change = try API.Policy(
                 json: object([(setting, Self.parse(text, for: setting))]), .ignore)
-            guard !settings[FileCommands.dryRun] else {
+            guard !settings.isDryRun else {
                 return settings.plan(["set \(setting) of team:\(name) to \(text)"])
             }
             try APITokenCommands(settings).call(

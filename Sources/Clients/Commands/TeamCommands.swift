@@ -24,15 +24,16 @@ struct TeamCommands {
         flag: "all", help: "List all team drives, including deleted ones. For administrators.")
 
     static let command: Command<CommandAction> = {
-        let (dryRun, connection) = (FileCommands.dryRun, FileCommands.connection)
+        let (dryRun, connection) = (Terminal.dryRun, FileCommands.connection)
         let options = HelpSection("Options", [dryRun])
         let confirmed = HelpSection("Options", [dryRun, Terminal.yes])
         return Command(
-            group: "team", summary: "Manage team drives, which belong to a team instead of a user.",
+            group: "team", summary: "Manage team drives, which belong to a team.",
             commands: [
                 Command(
                     "list", summary: "List your team drives.",
                     discussion: "Other commands take their paths, as in `cairn ls team:design`.",
+                    examples: ["cairn team list"],
                     sections: [HelpSection("Options", [all]), connection],
                     action: CommandAction { try TeamCommands($0).list() }),
                 Command(
@@ -51,6 +52,7 @@ struct TeamCommands {
                     action: CommandAction { try TeamCommands($0).create() }),
                 Command(
                     "set", summary: "Change a team drive's quota. For administrators.",
+                    examples: ["cairn team set design --quota 2TB"],
                     arguments: [name],
                     sections: [
                         HelpSection("Options", [newQuota, dryRun]), APITokenCommands.confirmation,
@@ -61,6 +63,7 @@ struct TeamCommands {
                 Command(
                     "appoint", summary: "Make a user a manager. For administrators.",
                     discussion: "All managers are notified, and the team's audit trail records it.",
+                    examples: ["cairn team appoint design bob"],
                     arguments: [name, user],
                     sections: [options, APITokenCommands.confirmation, connection],
                     action: CommandAction { try TeamCommands($0).appoint() }),
@@ -68,11 +71,13 @@ struct TeamCommands {
                     "delete", summary: "Delete a team drive. For administrators.",
                     discussion: "Its members and links lose access at once. It can be restored for "
                         + "30 days, or as the setting `teams.restore-time` says.",
+                    examples: ["cairn team delete design"],
                     arguments: [name],
                     sections: [confirmed, APITokenCommands.confirmation, connection],
                     action: CommandAction { try TeamCommands($0).delete() }),
                 Command(
                     "restore", summary: "Restore a deleted team drive. For administrators.",
+                    examples: ["cairn team restore design"],
                     arguments: [name],
                     sections: [options, APITokenCommands.confirmation, connection],
                     action: CommandAction { try TeamCommands($0).restore() }),
@@ -82,10 +87,12 @@ struct TeamCommands {
                         "List everybody who can reach anything in a team drive. For its managers.",
                     discussion:
                         "A share ends when its creator loses access. To keep it, share the item again: `cairn share id:ITEM --with USER`. ITEM is the share's ID up to the dot.",
+                    examples: ["cairn team shares design"],
                     arguments: [name], sections: [connection],
                     action: CommandAction { try TeamCommands($0).listShares() }),
                 Command(
                     "empty-trash", summary: "Empty a team drive's trash. For its managers.",
+                    examples: ["cairn team empty-trash design"],
                     arguments: [name], sections: [confirmed, connection],
                     action: CommandAction { try TeamCommands($0).emptyTrash() }),
             ])
@@ -117,7 +124,7 @@ struct TeamCommands {
     }
 
     private func create() throws {
-        guard !settings[FileCommands.dryRun] else {
+        guard !settings.isDryRun else {
             let teams = try client.call(API.ListAllTeams()).items
             if let old = teams.first(where: { $0.name == name }) {
                 let state = old.deleted == nil ? "exists already" : "is deleted but can be restored"
@@ -180,7 +187,7 @@ struct TeamCommands {
 
     /// Returns false in a dry run, which checks that the team exists and prints the step.
     private func proceed(to step: String) throws -> Bool {
-        guard settings[FileCommands.dryRun] else { return true }
+        guard settings.isDryRun else { return true }
         _ = try client.call(API.GetTeam { $0.name = name })
         settings.plan([step])
         return false

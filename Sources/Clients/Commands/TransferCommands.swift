@@ -37,7 +37,7 @@ struct TransferCommands {
         let report = TransferReport(.upload, settings)
         let transfers = Transfers(pool, options: options) { report.add($0) }
         let plan = try await transfers.planUpload(sources, to: destination)
-        if settings[Keys.dryRun] {
+        if settings.isDryRun {
             transfers.preview(plan)
         } else {
             await report.showingProgress(of: transfers) { await transfers.execute(plan) }
@@ -78,7 +78,7 @@ struct TransferCommands {
         let transfers = Transfers(pool, options: options) { report.add($0) }
         let plan = try await transfers.planDownload(
             settings[Keys.remoteSources], to: settings[Keys.localDestination], asOf: past)
-        if settings[Keys.dryRun] {
+        if settings.isDryRun {
             transfers.preview(plan)
         } else {
             await report.showingProgress(of: transfers) { await transfers.execute(plan) }

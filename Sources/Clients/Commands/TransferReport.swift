@@ -34,7 +34,7 @@ final class TransferReport: Sendable {
     init(_ direction: Direction, _ settings: Settings) {
         self.direction = direction
         isJSON = settings[Terminal.json]
-        isDryRun = settings[FileCommands.dryRun]
+        isDryRun = settings.isDryRun
         isQuiet = settings[FileCommands.quiet]
         showsProgress = isatty(STDERR_FILENO) == 1 && !isJSON && !isDryRun && !isQuiet
     }

@@ -35,19 +35,6 @@ struct TreeCommands {
         settings.sayDone()
     }
 
-    func describeAccount() throws {
-        let me = try client.call(API.GetMe())
-        let (used, total) = (me.quota?.used ?? 0, me.quota?.total ?? 0)
-        let reserved = me.quota?.reserved ?? 0
-        let uploads =
-            "; unfinished uploads have reserved \(shortByteCount(reserved)) (see `cairn uploads`)"
-        settings.say(
-            "\(Terminal.escaped(me.name)): \(shortByteCount(used)) of \(shortByteCount(total)) "
-                + "used, in \(me.itemCount ?? 0) files and folders, plus "
-                + "\(shortByteCount(me.quota?.metadata ?? 0)) of metadata"
-                + (reserved > 0 ? uploads : ""), me.json)
-    }
-
     func makeFolders() throws {
         var operands = PathArgumentRunner(settings)
         for path in settings[Keys.newFolders] {
@@ -222,6 +209,9 @@ struct TreeCommands {
     }
 
     func remove() throws {
+        if settings[Keys.isPermanent], !settings.isDryRun {
+            try settings.confirmOnTerminal("deletes permanently, without the trash")
+        }
         var operands = PathArgumentRunner(settings)
         for path in settings[Keys.paths] {
             try operands.attempt("remove \"\(path)\"") {
@@ -236,7 +226,7 @@ struct TreeCommands {
                     where error.status == 404 && settings[Keys.ignoresMissing]
                 { return }
                 let id = item.id
-                if settings[Keys.dryRun] {
+                if settings.isDryRun {
                     let action =
                         settings[Keys.isPermanent] ? "delete permanently" : "move to the trash"
                     return settings.say(
@@ -255,7 +245,7 @@ struct TreeCommands {
             }
         }
         operands.finish()
-        if !settings[Keys.dryRun] { settings.sayDone() }
+        if !settings.isDryRun { settings.sayDone() }
     }
 
     func unlock() throws {
@@ -300,7 +290,7 @@ struct TreeCommands {
             let above = trash.compactMap(\.origin).first { path.isAtOrBelow($0) }
             throw FileCommandError(
                 above.map { "the folder \($0.text) is in the trash; restore that folder" }
-                    ?? "it is not in the trash; see `cairn ls -l --trash`")
+                    ?? "it is not in the trash; see `cairn trash list`")
         }
         guard found.allSatisfy({ $0.origin == latest.origin }) else {
             let choices = found.map { $0.origin?.text ?? "id:\($0.item.id)" }

@@ -4,25 +4,29 @@ internal import CommandLine
 internal import JSON
 internal import World
 
-/// `cairn uploads`: lists and cancels unfinished uploads.
+/// `cairn account upload list`: lists and cancels unfinished uploads.
 enum UploadsCommand {
-    private static let cancel = Key(
-        optional: "cancel", .string, help: "Cancel the upload with this ID, or `all` of them.",
-        reach: .flag)
+    private static let id = Key(required: "id", .string, help: "An upload's ID, or `all`.")
 
-    static let command = Command(
-        "uploads", summary: "List or cancel the unfinished uploads to your drive.",
+    static let command = Command<CommandAction>(
+        group: "upload", summary: "List or cancel the unfinished uploads to your drive.",
         discussion: "An interrupted `cairn put` resumes its upload. Until then, the upload holds "
             + "quota for the bytes that have arrived. It expires after a day without progress.",
-        examples: [Example("cairn uploads --cancel all", "Frees all reserved space.")],
-        sections: [HelpSection("Options", [cancel]), FileCommands.connection],
-        action: CommandAction { try run($0) })
+        commands: [
+            Command(
+                "list", summary: "List the unfinished uploads.",
+                examples: ["cairn account upload list"], sections: [FileCommands.connection],
+                action: CommandAction {
+                    list(try FileCommands.client($0).list(API.ListUploads()), $0)
+                }),
+            Command(
+                "cancel", summary: "Cancel an upload, and free its quota.",
+                examples: ["cairn account upload cancel all"], arguments: [id],
+                sections: [FileCommands.connection], action: CommandAction { try cancel($0) }),
+        ])
 
-    private static func run(_ settings: Settings) throws {
-        let client = try FileCommands.client(settings)
-        guard let id = settings[cancel] else {
-            return list(try client.list(API.ListUploads()), settings)
-        }
+    private static func cancel(_ settings: Settings) throws {
+        let (client, id) = (try FileCommands.client(settings), settings[id])
         var count = 0
         for upload in id == "all" ? try client.list(API.ListUploads()).map(\.id) : [id] {
             do {

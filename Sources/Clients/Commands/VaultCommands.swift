@@ -44,14 +44,17 @@ struct VaultCommands {
                 discussion: "The key is kept in memory, in XDG_RUNTIME_DIR or else in /dev/shm, "
                     + "until you lock the vault, log out or restart. The vault is remembered, "
                     + "and anything else at its path is then refused.",
+                examples: ["cairn vault unlock /private"],
                 arguments: [path], sections: sections,
                 action: CommandAction { try VaultCommands($0).unlock() }),
             Command(
                 "lock", summary: "Remove the keys of vaults from this machine.",
+                examples: ["cairn vault lock"],
                 arguments: [someVault], sections: [FileCommands.connection],
                 action: CommandAction { try VaultCommands($0).lock() }),
             Command(
                 "list", summary: "List the vaults that this machine knows.",
+                examples: ["cairn vault list"],
                 arguments: [someVault], sections: [FileCommands.connection],
                 action: CommandAction { try VaultCommands($0).list() }),
             Command(
@@ -59,6 +62,7 @@ struct VaultCommands {
                 discussion: "The keys stay the same. So the old passphrase still opens the vault "
                     + "with an old copy of masterkey.cryptomator, for example from a backup. To "
                     + "lock somebody out, copy the files to a new vault.",
+                examples: ["cairn vault change-passphrase /private"],
                 arguments: [path],
                 sections: [
                     HelpSection("Options", [passphraseFile, newPassphraseFile]),
@@ -68,6 +72,7 @@ struct VaultCommands {
                 "forget", summary: "Lock a vault, and stop expecting it at its path.",
                 discussion: "Use it after a vault was moved or deleted elsewhere. Nothing changes "
                     + "on the server.",
+                examples: ["cairn vault forget /private"],
                 arguments: [path], sections: [FileCommands.connection],
                 action: CommandAction { try VaultCommands($0).forget() }),
         ])

@@ -30,7 +30,8 @@ enum VersionsCommand {
         examples: [Example("cairn versions plan.txt --keep 3", "Version 3 never expires.")],
         arguments: [FileCommands.remoteOrLocal],
         sections: [
-            HelpSection("Options", [restore, keep, unkeep, delete]), FileCommands.connection,
+            HelpSection("Options", [restore, keep, unkeep, delete, Terminal.yes]),
+            FileCommands.connection,
         ], action: CommandAction(withLocalPaths: { try run($0, $1) }))
 
     private static func run(_ settings: Settings, _ findLocal: LocalItemFinder) throws {
@@ -58,6 +59,7 @@ enum VersionsCommand {
                         "version \(number) is kept forever; release it first with --unkeep \(number)"
                     )
                 }
+                try settings.confirmOnTerminal("permanently deletes version \(number)")
                 try client.call(API.DeleteVersion { ($0.file, $0.version) = (file, "\(number)") })
             } else {
                 return list(try client.versions(ofFile: file), settings)

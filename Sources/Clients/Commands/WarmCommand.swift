@@ -3,21 +3,22 @@ internal import Client
 internal import CommandLine
 internal import JSON
 
-/// `cairn warm`: brings files back from the cold store.
+/// `cairn file warm`: brings files back from the cold store.
 enum WarmCommand {
     static let command = Command(
         "warm", summary: "Bring files and folders back from the cold store, for fast access.",
         discussion:
             "Cold files can be read without this, only more slowly. They return to the cold store "
             + "when they have been unused for long.",
+        examples: ["cairn file warm /photos/2019"],
         arguments: [FileCommands.paths],
-        sections: [HelpSection("Options", [FileCommands.dryRun]), FileCommands.connection],
+        sections: [HelpSection("Options", [Terminal.dryRun]), FileCommands.connection],
         action: CommandAction { try run($0) })
 
     private static func run(_ settings: Settings) throws {
         let client = try FileCommands.client(
             settings, waitReason: "reading from the cold store can take a while")
-        let isDryRun = settings[FileCommands.dryRun]
+        let isDryRun = settings.isDryRun
         var operands = PathArgumentRunner(settings)
         var (fileCount, byteCount) = (0, 0)
         var pending: [(path: String, item: RemoteItem?)] = settings[FileCommands.paths].reversed()

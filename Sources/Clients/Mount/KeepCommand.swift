@@ -1,6 +1,6 @@
 internal import CFUSE
-package import CommandLine
-package import Commands
+internal import CommandLine
+internal import Commands
 internal import Glibc
 internal import JSON
 internal import MountStore
@@ -8,9 +8,9 @@ internal import Platform
 internal import SyncClient
 internal import World
 
-/// `cairn keep`: chooses whether files of a mount stay on this computer. It reaches the mount
+/// `cairn mount keep`: chooses whether files of a mount stay on this computer. It reaches the mount
 /// through an `ioctl` on the item itself.
-package enum KeepCommand {
+enum KeepCommand {
     private enum Mode: String, CaseIterable { case always, online, auto }
 
     /// The command gives up after downloads have only failed, or made no progress, for this long.
@@ -22,19 +22,18 @@ package enum KeepCommand {
         optional: "mode", Kind<Mode>.choice("MODE"),
         help: "Whether the content stays local. Without it, the current mode is shown.")
 
-    package static let command = Command(
+    static let command = Command(
         "keep", summary: "Make files in a mount available offline, or free their space.",
         discussion: "`always` downloads the files now, and keeps them for use offline. `online` "
             + "removes them from this computer after each use. `auto`, the default, keeps them "
             + "until the cache is full. A folder's mode applies to everything in it, including "
             + "later additions. Changes that aren't uploaded yet are never removed.",
         examples: [
-            Example("cairn keep ~/Cairn/Talks always", "The folder works without a network."),
-            Example("cairn keep ~/Cairn/Videos online", "The folder takes no space."),
+            Example("cairn mount keep ~/Cairn/Talks always", "The folder works without a network."),
+            Example("cairn mount keep ~/Cairn/Videos online", "The folder takes no space."),
         ],
         arguments: [path, mode], sections: [HelpSection("Options", [Terminal.json])],
-        action: CommandAction { try run($0) }
-    ).listed(under: "File commands")
+        action: CommandAction { try run($0) })
 
     /// Sets the mode of an item, unless `mode` is nil, and returns the progress of its files.
     static func send(_ mode: KeepMode?, to path: String) throws -> cairn_keep {

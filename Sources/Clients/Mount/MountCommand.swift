@@ -13,10 +13,10 @@ package enum MountCommand {
     private static let options = [HelpSection("Options", [cache])]
 
     package static let command = Command(
-        "mount", summary: "Show the drive as a folder whose files are downloaded when read.",
+        "mount", summary: "Show the drive as a folder that downloads files when read.",
         discussion: "The command runs until Ctrl-C or `fusermount3 -u FOLDER`. Changes are saved "
             + "on this computer first, and uploaded after the file is closed. `cairn sync status` "
-            + "shows what isn't uploaded yet, and `cairn keep` makes files available offline. "
+            + "shows what isn't uploaded yet, and `cairn mount keep` makes files available offline. "
             + "If --remote names an unlocked vault, the mount encrypts and decrypts its files.",
         examples: [
             Example("cairn mount ~/Cairn", "The whole drive appears in ~/Cairn."),
@@ -27,15 +27,15 @@ package enum MountCommand {
         ],
         arguments: [folder], sections: options + SyncOptions.pairing,
         commands: [
+            KeepCommand.command,
             SyncService.command(for: .mount, options: options) { folder, settings in
                 try MountPoint(path: folder).prepare()
                 return settings.source(of: cache) == .default ? [] : ["--cache=\(settings[cache])"]
-            }
+            },
         ],
         action: CommandAction { settings in
             try MountPoint(path: settings[folder]).prepare()
             let session = try SyncSession(folder: settings[folder], kind: .mount, settings)
             try await RunningMount(session, cacheByteCountMax: settings[cache]).run()
-        }
-    ).listed(under: "File commands")
+        })
 }

@@ -6,27 +6,8 @@ internal import World
 
 /// Commands that inspect a cluster and change its members. Each noun has its own file.
 struct AdminCommands {
-    static let dryRun = Key(
-        flag: "dry-run", short: "n", help: "Show what would be done, and change nothing.")
-    static let how = HelpSection("Options", [dryRun])
+    static let how = HelpSection("Options", [Terminal.dryRun])
     static let node = Key(required: "node", .string, help: "The node's ID or name.")
-
-    static let command = AdminCLICommand(
-        group: "admin", summary: "Inspect and manage the cluster.",
-        discussion: "Every command accepts --json. Commands that make changes accept --dry-run, "
-            + "and refuse a change that would lose a quorum. Exit codes: 0 success, 1 failed or "
-            + "refused, 64 usage error.",
-        commands: StatusCommands.commands + [
-            NodeCommands.command, GroupCommands.command, ShardCommands.command,
-            RegionCommands.command,
-            UserCommands.command, SettingsCommands.command, AuditCommand.command,
-            UpgradeCommands.command, DoctorCommand.command, BackupCommands.command,
-            BackupCommands.export, RecoverCommand.command, ConfirmClockCommand.command,
-            JobCommands.command,
-            QuarantineCommands.command, AlertsCommand.command,
-            SearchIndexCommands.command, EmbeddingsCommands.command, MailCommands.command,
-            SingleSignOnCommands.command,
-        ] + StorageCommands.commands + [ColdCommands.command] + UsageCommands.commands)
 
     private static let conflictRetryCountMax = 10
 
@@ -74,10 +55,6 @@ struct AdminCommands {
         }
         try await attempt()
     }
-}
-
-extension Settings {
-    var isDryRun: Bool { self[AdminCommands.dryRun] }
 }
 
 /// An ID for JSON output. From 2^53 it is a string, because jq and JavaScript would round a number.

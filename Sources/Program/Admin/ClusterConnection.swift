@@ -350,12 +350,8 @@ final class ClusterConnection: ControlCommandClient {
     }
 
     func moves() async throws -> [SlotMoveInfo] {
-        var moves: [SlotMoveInfo] = []
-        while true {
-            let query = MovesQuery(after: moves.last?.move ?? 0, countMax: 1000, isActive: false)
-            guard case .moves(let page) = try await control(.moves(query)) else { return moves }
-            moves += page.moves
-            if !page.hasMore { return moves }
+        try await all(\.moves, \.hasMore) {
+            MovesQuery(after: $0?.move ?? 0, countMax: 1_000, isActive: false)
         }
     }
 
@@ -375,7 +371,7 @@ final class ClusterConnection: ControlCommandClient {
     /// Returns audit log entries, newest first.
     func audit(countMax: UInt32, before: UInt64?) async throws -> [AuditRowInfo] {
         let query = AuditQuery(before: before, countMax: countMax)
-        guard case .audit(let page) = try await control(.audit(query)) else { return [] }
+        let page = try await ask(query)
         return page.changes
     }
 
@@ -398,7 +394,8 @@ package func explained(_ error: any Error) -> String {
     }
     switch error {
     case .refused(let failure) where failure.reason == .unauthorized:
-        return "\(error) (`cairn admin user token NAME` creates a new token; if all are lost, run "
+        return
+            "\(error) (`cairn admin user token create NAME` creates a new token; if all are lost, run "
             + "`cairn admin user recover NAME` on a node's machine)"
     default: return "\(error)"
     }

@@ -8,7 +8,7 @@ internal import Schema
 internal import World
 
 /// Commands for the embeddings server, which search by meaning needs.
-struct EmbeddingsCommands {
+struct EmbeddingsCommands: ConnectedCommands {
     private static let url = Key(
         required: "url", .string, help: "The server's address, such as http://10.0.0.5:8080.")
     private static let model = Key(
@@ -30,31 +30,36 @@ struct EmbeddingsCommands {
                     "The server needs OpenAI's /v1/embeddings, as llama.cpp and Ollama have it. It "
                     + "gets the first 8,000 characters of every user's files, and every search. "
                     + "With a new model, all files are embedded again.",
+                examples: [
+                    "cairn admin embeddings set http://127.0.0.1:11434/v1 --model all-minilm"
+                ],
                 arguments: [url],
                 sections: [
-                    HelpSection("Options", [model, credentials, dimensions, AdminCommands.dryRun]),
+                    HelpSection("Options", [model, credentials, dimensions, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
-                ], action: .embeddingsSet),
+                ], action: perform { try await $0.set() }),
             Command(
                 "show", summary: "Show the server, the model, and the files that wait for them.",
                 discussion: "Exit code 1 if a gateway has found that the server fails.",
-                sections: [ClusterConnectionFlags.section], action: .embeddingsShow),
+                examples: ["cairn admin embeddings show"],
+                sections: [ClusterConnectionFlags.section], action: perform { try await $0.show() }),
             Command(
-                "off", summary: "Stop sending texts and searches, and forget the API key.",
+                "disable", summary: "Stop sending texts and searches, and forget the API key.",
                 discussion: "The vectors stay, so the same model needn't compute them again.",
+                examples: ["cairn admin embeddings disable"],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                action: .embeddingsOff),
+                action: perform { try await $0.turnOff() }),
         ])
 
     let admin: AdminCommands
 
     func set() async throws {
         var server = try wantedServer()
-        let before = try await settings()
-        guard before[.searchEnabled].flag == true else {
+        let before = try await admin.cluster.settings()
+        guard before[.searchEnabled] else {
             throw AdminCommands.Refused(description: "turn on the setting search.enabled first")
         }
-        var similarityMin = Setting.embeddingsSimilarityMin.defaultValue
+        var similarityMin = Setting.embeddingsSimilarityMin.definition.defaultValue
         if server.dimensionCount == 0 {
             let measured = try await server.measure()
             server.dimensionCount = measured.dimensionCount
@@ -62,20 +67,21 @@ struct EmbeddingsCommands {
         }
         let summary = "\(server.model) (\(server.dimensionCount) dimensions) at \(server.url)"
         if admin.isDryRun { return admin.plan(["send texts and searches to \(summary)"]) }
-        let identity: [(Setting, SettingValue)] = [
-            (.embeddingsModel, SettingValue(text: server.model)),
-            (.embeddingsDimensions, SettingValue(number: UInt64(server.dimensionCount))),
-        ]
-        // The same model keeps the threshold, which an operator may have adjusted.
-        let isNewModel = identity.contains { before[$0] != $1 }
+        let dimensions = UInt64(server.dimensionCount)
         // The URL is empty meanwhile, so that no server ever gets another server's key.
-        var changes = [(Setting.embeddingsURL, SettingValue(text: ""))]
-        if isNewModel { changes += [(.embeddingsSimilarityMin, similarityMin)] + identity }
-        changes.append((.embeddingsAPIKey, SettingValue(text: server.apiKey)))
-        changes.append((.embeddingsURL, SettingValue(text: server.url)))
-        for (setting, value) in changes {
-            _ = try await admin.cluster.control(
-                .putSetting(PutSetting(name: setting.name, value: value)))
+        var changes = [(Setting.embeddingsURL.name, SettingValue(text: ""))]
+        // The same model keeps the threshold, which an operator may have adjusted.
+        if (before[.embeddingsModel], before[.embeddingsDimensions]) != (server.model, dimensions) {
+            changes += [
+                (Setting.embeddingsSimilarityMin.name, similarityMin),
+                (Setting.embeddingsModel.name, SettingValue(text: server.model)),
+                (Setting.embeddingsDimensions.name, SettingValue(number: dimensions)),
+            ]
+        }
+        changes.append((Setting.embeddingsAPIKey.name, SettingValue(text: server.apiKey)))
+        changes.append((Setting.embeddingsURL.name, SettingValue(text: server.url)))
+        for (name, value) in changes {
+            try await admin.cluster.control(.putSetting(PutSetting(name: name, value: value)))
         }
         admin.say(
             "Search by meaning uses \(summary).\n`cairn admin embeddings show` shows the progress.",
@@ -112,7 +118,7 @@ struct EmbeddingsCommands {
     }
 
     func show() async throws {
-        guard let server = EmbeddingsServer(try await settings()) else {
+        guard let server = EmbeddingsServer(try await admin.cluster.settings()) else {
             return admin.say(
                 "Search by meaning is off; `cairn admin embeddings set` turns it on.",
                 object([("enabled", .boolean(false))]))
@@ -143,17 +149,11 @@ struct EmbeddingsCommands {
     }
 
     func turnOff() async throws {
-        _ = try await settings()
+        _ = try await admin.cluster.settings()
         if admin.isDryRun { return admin.plan(["turn off search by meaning"]) }
         for setting in [Setting.embeddingsURL, .embeddingsAPIKey] {
             _ = try await admin.cluster.control(.resetSetting(ResetSetting(name: setting.name)))
         }
         admin.say("Search by meaning is off.", object([("done", .boolean(true))]))
-    }
-
-    private func settings() async throws -> SettingsAnswer {
-        guard case .settings(let all) = try await admin.cluster.control(.settings(SettingsQuery()))
-        else { throw ControlError(code: .malformed) }
-        return all
     }
 }

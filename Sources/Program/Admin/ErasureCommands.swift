@@ -3,24 +3,29 @@ internal import CommandLine
 internal import Control
 internal import JSON
 internal import Schema
+internal import World
 
 /// Commands that destroy an account's data before it would expire.
-struct ErasureCommands {
+struct ErasureCommands: ConnectedCommands {
     static let commands: [AdminCLICommand] = {
         let sections = [
-            HelpSection("Options", [AdminCommands.dryRun, Terminal.yes]),
+            HelpSection("Options", [Terminal.dryRun, Terminal.yes]),
             ClusterConnectionFlags.section,
         ]
         return [
             Command(
                 "purge", summary: "Drop the deleted data that a drive retains for rewinds.",
                 discussion: "The drive's files and its trash stay. A team is named team:NAME.",
-                arguments: [UserCommands.user], sections: sections, action: .userPurge),
+                examples: ["cairn admin user purge anna"],
+                arguments: [UserCommands.user], sections: sections,
+                action: perform { try await $0.purge() }),
             Command(
                 "erase", summary: "Delete an account with its files, its name and its addresses.",
                 discussion: "Its files and comments in other drives stay, by \"Deleted account\". "
                     + "An account that was already removed can be erased by its ID.",
-                arguments: [UserCommands.user], sections: sections, action: .userErase),
+                examples: ["cairn admin user erase anna"],
+                arguments: [UserCommands.user], sections: sections,
+                action: perform { try await $0.erase() }),
         ]
     }()
 
@@ -79,7 +84,8 @@ struct ErasureCommands {
         else { throw ControlError(code: .malformed) }
         let (now, policy) = (try await admin.cluster.time(), schedule.policy)
         // Garbage collection needs two runs, waits for uploads, and purges after seven days.
-        let chunks = now + 2 * (settings[.garbageCollectionInterval].number ?? 0) + 8 * Self.day
+        let chunks =
+            now + 2 * (UInt64(settings[.garbageCollectionInterval].nanoseconds)) + 8 * Self.day
         let kept = [
             (policy.keepLast, 0), (policy.keepHourly, Self.day / 24), (policy.keepDaily, Self.day),
             (policy.keepMonthly, 31 * Self.day),

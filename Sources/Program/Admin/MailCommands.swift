@@ -9,7 +9,7 @@ internal import Schema
 internal import World
 
 /// Commands that set up and test the cluster's mail server.
-struct MailCommands {
+struct MailCommands: ConnectedCommands {
     private static let server = Key(
         required: "server", .string,
         help: "smtp://HOST:587 for STARTTLS, or smtps://HOST:465 for TLS.")
@@ -34,32 +34,28 @@ struct MailCommands {
                             + "--credentials smtp.txt", "Sends mail with a login.")
                 ], arguments: [server],
                 sections: [
-                    HelpSection("Options", [sender, credentials, AdminCommands.dryRun]),
+                    HelpSection("Options", [sender, credentials, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
-                ], action: .mailSet),
+                ], action: perform { try await $0.set() }),
             Command(
                 "test", summary: "Send a mail from a gateway, and print the server's answer.",
+                examples: ["cairn admin mail test anna@example.org"],
                 arguments: [recipient], sections: [ClusterConnectionFlags.section],
-                action: .mailTest),
+                action: perform { try await $0.test() }),
             Command(
                 "show", summary: "Show the mail settings, without the credentials.",
-                sections: [ClusterConnectionFlags.section], action: .mailShow),
+                examples: ["cairn admin mail show"],
+                sections: [ClusterConnectionFlags.section], action: perform { try await $0.show() }),
             Command(
-                "off", summary: "Stop sending mail, and discard the credentials and unsent mail.",
-                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .mailOff),
+                "disable",
+                summary: "Stop sending mail, and discard the credentials and unsent mail.",
+                examples: ["cairn admin mail disable"],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: perform { try await $0.off() }),
         ])
 
     let admin: AdminCommands
     private var settings: Settings { admin.settings }
-
-    func run(_ job: AdminSubcommand) async throws {
-        switch job {
-        case .mailSet: try await set()
-        case .mailTest: try await test()
-        case .mailOff: try await off()
-        default: try await show()
-        }
-    }
 
     private func set() async throws {
         guard let server = SMTPServer(settings[Self.server]) else {
@@ -71,7 +67,7 @@ struct MailCommands {
             throw UsageError(description: "--from must be an address, such as cairn@example.org")
         }
         let credentials = try settings[Self.credentials].map(Self.readCredentials)
-        guard WebOrigin(try await current()[.clusterURL].text ?? "") != nil else {
+        guard WebOrigin(try await admin.cluster.settings()[.clusterURL]) != nil else {
             throw AdminCommands.Refused(
                 description: "links in mail need the address of the web page; first run `cairn "
                     + "admin settings set cluster.url https://cairn.example.org`")
@@ -105,16 +101,16 @@ struct MailCommands {
         guard let recipient = MailAddress(settings[Self.recipient]) else {
             throw UsageError(description: "the recipient must be an email address")
         }
-        _ = try await current()
+        _ = try await admin.cluster.settings()
         let reply = try await ask(.test(SendTestMail(address: recipient.description)))
         admin.say("The server has accepted the mail: \(reply)", object([("reply", .string(reply))]))
     }
 
     private func show() async throws {
-        let values = try await current()
-        let (server, sender) = (values[.mailServer].text ?? "", values[.mailSender].text ?? "")
-        let hasCredentials = values[.mailCredentials].text != ""
-        let page = values[.clusterURL].text ?? ""
+        let values = try await admin.cluster.settings()
+        let (server, sender) = (values[.mailServer], values[.mailSender])
+        let hasCredentials = values[.mailCredentials] != ""
+        let page = values[.clusterURL]
         admin.say(
             values.sendsMail
                 ? "Server: \(server)\nFrom: \(sender)\nCredentials: "
@@ -128,7 +124,7 @@ struct MailCommands {
     }
 
     private func off() async throws {
-        _ = try await current()
+        _ = try await admin.cluster.settings()
         if settings.isDryRun { return settings.plan(["stop sending mail"]) }
         try await put([(.mailServer, ""), (.mailCredentials, "")])
         admin.say("Mail is off.", object([("enabled", .boolean(false))]))
@@ -136,7 +132,7 @@ struct MailCommands {
 
     /// Mails a new login link, and returns the address. Returns nil if no mail is sent.
     func sendLoginLink(with password: String, to account: UInt64) async -> String? {
-        guard (try? await current())?.sendsMail == true else { return nil }
+        guard (try? await admin.cluster.settings())?.sendsMail == true else { return nil }
         do {
             let address = try await ask(
                 .loginLink(SendLoginLink(account: account, password: password)))
@@ -148,19 +144,13 @@ struct MailCommands {
         }
     }
 
-    private func put(_ values: [(Setting, String)]) async throws {
+    private func put(_ values: [(Setting<String>, String)]) async throws {
         for (setting, text) in values {
             try await admin.cluster.control(
                 text.isEmpty
                     ? .resetSetting(ResetSetting(name: setting.name))
                     : .putSetting(PutSetting(name: setting.name, value: SettingValue(text: text))))
         }
-    }
-
-    private func current() async throws -> SettingsAnswer {
-        guard case .settings(let all) = try await admin.cluster.control(.settings(SettingsQuery()))
-        else { throw ControlError(code: .malformed) }
-        return all
     }
 
     private func ask(_ step: ClientMailStep) async throws -> String {

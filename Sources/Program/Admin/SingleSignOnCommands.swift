@@ -7,7 +7,7 @@ internal import Schema
 internal import World
 
 /// Commands that connect the cluster to an OpenID Connect provider.
-struct SingleSignOnCommands {
+struct SingleSignOnCommands: ConnectedCommands {
     private static let issuer = Key(
         optional: "issuer", .string, help: "The provider's issuer URL, exactly as it states it.")
     private static let client = Key(
@@ -35,7 +35,7 @@ struct SingleSignOnCommands {
     private static let adopted = Key(required: "name", .string, help: "A username, or group:NAME.")
 
     static let command = AdminCLICommand(
-        group: "sso", summary: "Manage single sign-on.",
+        group: "sso", summary: "Manage single sign-on and SCIM.",
         commands: [
             Command(
                 "set", summary: "Let users log in through an OpenID Connect provider.",
@@ -56,36 +56,51 @@ struct SingleSignOnCommands {
                         "Options",
                         [
                             client, credentials, label, scopes, subjectClaim, groupsClaim,
-                            administratorGroup, AdminCommands.dryRun, Terminal.yes,
+                            administratorGroup, Terminal.dryRun, Terminal.yes,
                         ]),
                     ClusterConnectionFlags.section,
-                ], action: .ssoSet),
+                ],
+                action: perform {
+                    try await $0.set(replacing: $0.provider(), $0.admin.cluster.settings())
+                }),
             Command(
                 "show", summary: "Show the provider, and the addresses to register there.",
-                sections: [ClusterConnectionFlags.section], action: .ssoShow),
+                examples: ["cairn admin sso show"],
+                sections: [ClusterConnectionFlags.section],
+                action: perform { try await $0.show($0.provider(), $0.admin.cluster.settings()) }),
             Command(
-                "check", summary: "Check the provider's keys and the client secret from a gateway.",
+                "test", summary: "Test the provider's keys and the client secret from a gateway.",
                 discussion: "With SCIM, it also checks that SCIM manages every linked account.",
-                sections: [ClusterConnectionFlags.section], action: .ssoCheck),
+                examples: ["cairn admin sso test"],
+                sections: [ClusterConnectionFlags.section],
+                action: perform { try await $0.check($0.provider(), $0.admin.cluster.settings()) }),
             Command(
                 "link", summary: "Link an account to a user at the provider.",
                 discussion: "That user can then log in to the account, and SCIM can manage it.",
+                examples: ["cairn admin sso link anna 248289761001"],
                 arguments: [user, subject],
-                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoLink),
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: perform { try await $0.link() }),
             Command(
                 "adopt", summary: "Let SCIM manage an account or a group that it didn't create.",
+                examples: ["cairn admin sso adopt anna"],
                 arguments: [adopted],
-                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoAdopt),
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: perform { try await $0.adopt() }),
             Command(
                 "unlink", summary: "Unlink an account from its user at the provider.",
                 discussion: "That user's next login creates a new account, unless SCIM is on.",
+                examples: ["cairn admin sso unlink anna"],
                 arguments: [user],
-                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoUnlink),
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: perform { try await $0.unlink() }),
             Command(
-                "off", summary: "Turn single sign-on off. Accounts and sessions stay.",
+                "disable", summary: "Turn single sign-on off. Accounts and sessions stay.",
                 discussion:
-                    "Users without a password then need a link from `cairn admin user password`.",
-                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .ssoOff),
+                    "Users without a password then need a link from `cairn admin user reset-password`.",
+                examples: ["cairn admin sso disable"],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: perform { try await $0.disable() }),
             SCIMTokenCommand.command,
         ])
 
@@ -93,23 +108,13 @@ struct SingleSignOnCommands {
 
     let admin: AdminCommands
 
-    func run(_ job: AdminSubcommand) async throws {
-        guard
-            case .settings(let values) = try await admin.cluster.control(.settings(SettingsQuery())),
-            case .identityProvider(let stored) = try await admin.cluster.control(
-                .identityProvider(IdentityProviderQuery()))
-        else { throw ControlError(code: .malformed) }
-        switch job {
-        case .ssoSet: try await set(replacing: stored.provider, values)
-        case .ssoCheck: try await check(stored.provider, values)
-        case .ssoLink: try await link()
-        case .ssoAdopt: try await adopt()
-        case .ssoUnlink: try await unlink()
-        case .ssoOff:
-            if try await change(.setProvider(SetIdentityProvider()), "turn single sign-on off") {
-                try await show(nil, values)
-            }
-        default: try await show(stored.provider, values)
+    private func provider() async throws -> IdentityProviderRow? {
+        try await admin.cluster.ask(IdentityProviderQuery()).provider
+    }
+
+    private func disable() async throws {
+        if try await change(.setProvider(SetIdentityProvider()), "turn single sign-on off") {
+            try await show(nil, admin.cluster.settings())
         }
     }
 
@@ -184,10 +189,7 @@ struct SingleSignOnCommands {
     private func unmanagedNames() async throws -> [String] {
         var (names, question) = ([] as [String], IdentityProviderQuery(unmanagedAfter: 0))
         while question.unmanagedAfter != nil {
-            guard
-                case .identityProvider(let page) = try await admin.cluster.control(
-                    .identityProvider(question))
-            else { throw ControlError(code: .malformed) }
+            let page = try await admin.cluster.ask(question)
             names += page.unmanaged.map(\.name)
             question.unmanagedAfter = page.next
         }
@@ -208,14 +210,14 @@ struct SingleSignOnCommands {
     private func check(_ provider: IdentityProviderRow?, _ values: SettingsAnswer) async throws {
         guard let provider else { throw AdminCommands.Refused(description: Self.off) }
         _ = try await admin.askGateway(.checkProvider(ClientCheckProvider(provider: provider)))
-        let name = values[.ssoLocalAdministrator].text ?? ""
-        if values[.ssoRequired].flag == true { try await requireLocalAdministrator(name) }
+        let name = values[.ssoLocalAdministrator]
+        if values[.ssoRequired] { try await requireLocalAdministrator(name) }
         let unmanaged = try await unmanagedNames()
         guard unmanaged.isEmpty else {
             throw AdminCommands.Refused(
                 description: "the provider works, but SCIM won't disable these accounts when their "
                     + "owners leave: \(Self.summary(of: unmanaged)); disable each, or provision it with "
-                    + "the subject from `cairn admin user describe` as its externalId")
+                    + "the subject from `cairn admin user show` as its externalId")
         }
         admin.say(
             "\(provider.issuer) is reachable, has signing keys, and doesn't refuse the client.",
@@ -223,16 +225,14 @@ struct SingleSignOnCommands {
     }
 
     /// Refuses a setting's new value if it would require single sign-on of all administrators.
-    func refuseLockout(by changed: Setting, _ newValue: SettingValue) async throws {
-        guard
-            [Setting.ssoRequired.name, Setting.ssoLocalAdministrator.name].contains(changed.name),
-            case .settings(let values) = try await admin.cluster.control(.settings(SettingsQuery()))
+    func refuseLockout(by changed: SettingDefinition, _ newValue: SettingValue) async throws {
+        guard [Setting.ssoRequired.name, Setting.ssoLocalAdministrator.name].contains(changed.name)
         else { return }
-        func value(of setting: Setting) -> SettingValue {
-            setting.name == changed.name ? newValue : values[setting]
+        var values = try await admin.cluster.settings()
+        values.settings.insert(SettingInfo(name: changed.name, value: newValue), at: 0)
+        if values[.ssoRequired] {
+            try await requireLocalAdministrator(values[.ssoLocalAdministrator])
         }
-        guard value(of: .ssoRequired).flag == true else { return }
-        try await requireLocalAdministrator(value(of: .ssoLocalAdministrator).text ?? "")
     }
 
     private func requireLocalAdministrator(_ name: String) async throws {
@@ -285,7 +285,7 @@ struct SingleSignOnCommands {
     }
 
     private func show(_ provider: IdentityProviderRow?, _ values: SettingsAnswer) async throws {
-        let site = WebOrigin(values[.clusterURL].text ?? "")
+        let site = WebOrigin(values[.clusterURL])
         let facts: [(title: String, key: String, value: String?)] = [
             ("Issuer", "issuer", provider?.issuer), ("Client ID", "client_id", provider?.client),
             ("Label", "label", provider?.label), ("Scopes", "scopes", provider?.scopes),
@@ -295,7 +295,7 @@ struct SingleSignOnCommands {
             ("Redirect URI", "redirect_uri", site.map { "\($0)/login/sso" }),
             ("Back-channel logout URI", "logout_uri", site.map { "\($0)/api/v1/login/sso/logout" }),
         ]
-        let isRequired = values[.ssoRequired].flag == true
+        let isRequired = values[.ssoRequired]
         var lines = [
             provider == nil ? Self.off : "Single sign-on is \(isRequired ? "required" : "on")."
         ]
@@ -325,10 +325,6 @@ struct SingleSignOnCommands {
     }
 
     private func account(_ name: String) async throws -> AccountInfo {
-        guard
-            case .account(let found) = try await admin.cluster.control(
-                .account(AccountQuery(name: name)))
-        else { throw ControlError(code: .noAccount, name: name) }
-        return found.account
+        try await admin.cluster.ask(AccountQuery(name: name)).account
     }
 }

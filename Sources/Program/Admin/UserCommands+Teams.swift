@@ -1,9 +1,10 @@
+internal import Cluster
 internal import CommandLine
 internal import Control
 internal import JSON
 internal import Schema
 
-// `cairn admin user remove`, which can keep the user's drive as a team drive.
+// `cairn admin user delete`, which can keep the user's drive as a team drive.
 extension UserCommands {
     static let toTeam = Key(
         optional: "to-team", .string,
@@ -26,10 +27,7 @@ extension UserCommands {
 
     private func convert(toTeam team: String, managedBy name: String) async throws {
         let user = try await named().account
-        guard
-            case .account(let manager) = try await admin.cluster.control(
-                .account(AccountQuery(name: name)))
-        else { throw ControlError(code: .noAccount, name: name) }
+        let manager = try await admin.cluster.ask(AccountQuery(name: name))
         guard manager.account.account != user.account else {
             throw UsageError(description: "\(name) is being removed; choose another manager")
         }

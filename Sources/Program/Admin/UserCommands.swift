@@ -11,7 +11,7 @@ internal import Schema
 internal import World
 
 /// Manage user accounts.
-struct UserCommands {
+struct UserCommands: ConnectedCommands {
     static let user = Key(required: "user", .string, help: "The account's ID or name.")
     private static let name = Key(
         required: "name", .string, help: "Lowercase letters, digits, dots and hyphens.")
@@ -37,6 +37,10 @@ struct UserCommands {
         optional: "quota", .byteCount(0...1 << 60),
         help: "The storage quota. Defaults to the setting `account.quota`.", reach: .flag)
 
+    private static let rateLimit = Key(
+        optional: "rate-limit", .string,
+        help: "Requests per minute on each node; 0 for no limit, or `default` to follow the "
+            + "setting `requests.per-minute-account`.", reach: .flag)
     static let page = Key(
         optional: "web-url", .string,
         help: "The URL of the web page, such as https://cairn.example.org. Defaults to the "
@@ -47,74 +51,74 @@ struct UserCommands {
         reach: .flag)
     private static let tokenNumber = Key(
         optional: "token-number", .integer(1...Int.max),
-        help: "The token's ID, from `cairn admin user tokens`.", reach: .flag)
+        help: "The token's ID, from `cairn admin user token list`.", reach: .flag)
 
     static let command: AdminCLICommand = {
         let about = HelpSection(
-            "Account", [displayName, email, administrator, quota, AdminCommands.dryRun])
-        func one(_ name: String, _ summary: String, _ job: AdminSubcommand) -> AdminCLICommand {
-            Command(
-                name, summary: summary, arguments: [user],
-                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: job)
-        }
+            "Account", [displayName, email, administrator, quota, Terminal.dryRun])
+        let changing = [AdminCommands.how, ClusterConnectionFlags.section]
         return Command(
             group: "user", summary: "Manage user accounts.",
             commands: [
                 Command(
                     "list", summary: "List the accounts.",
+                    examples: ["cairn admin user list"],
                     sections: [ClusterConnectionFlags.section],
-                    action: .userList),
+                    action: perform { try await $0.list() }),
                 Command(
-                    "describe", summary: "Show an account's details.", arguments: [user],
-                    sections: [ClusterConnectionFlags.section], action: .userDescribe),
+                    "show", summary: "Show an account's details.",
+                    examples: ["cairn admin user show anna"], arguments: [user],
+                    sections: [ClusterConnectionFlags.section],
+                    action: perform { try await $0.describe() }),
                 Command(
-                    "add", summary: "Create an account, and print a link for its first login.",
+                    "create", summary: "Create an account, and print a link for its first login.",
+                    examples: ["cairn admin user create anna --email anna@example.org"],
                     arguments: [name],
                     sections: [
                         about, HelpSection("Login", [page]), HelpSection("Drive", [RegionFlag.key]),
                         ClusterConnectionFlags.section,
                     ],
-                    action: .userAdd),
+                    action: perform { try await $0.add() }),
                 Command(
-                    "set", summary: "Change an account.", arguments: [user],
+                    "set", summary: "Change an account's quota, name, address or role.",
+                    examples: ["cairn admin user set anna --quota 100GB"], arguments: [user],
                     sections: [
-                        about, HelpSection("Login", [disableTwoFactor]),
+                        about, HelpSection("Login", [disableTwoFactor, rateLimit]),
                         HelpSection("Legal holds", [auditor]),
                         ClusterConnectionFlags.section,
-                    ], action: .userSet),
-                one(
-                    "disable", "Disable an account, and revoke its sessions and tokens.",
-                    .userDisable),
-                one("enable", "Enable a disabled account.", .userEnable),
+                    ], action: perform { try await $0.set() }),
+                Command(
+                    "disable", summary: "Disable an account, and revoke its sessions and tokens.",
+                    examples: ["cairn admin user disable anna"], arguments: [user],
+                    sections: changing,
+                    asksBecauseIt: "revokes the account's sessions, tokens and keys",
+                    action: perform { try await $0.set(.disabled, "is disabled") }),
+                Command(
+                    "enable", summary: "Enable a disabled account.",
+                    examples: ["cairn admin user enable anna"], arguments: [user],
+                    sections: changing, action: perform { try await $0.set(.active, "is enabled") }),
                 ContainCommand.command,
                 Command(
-                    "remove", summary: "Permanently delete an account and its files.",
+                    "delete", summary: "Permanently delete an account and its files.",
+                    examples: ["cairn admin user delete anna"],
                     arguments: [user],
                     sections: [
-                        HelpSection("Options", [AdminCommands.dryRun, Terminal.yes]),
+                        HelpSection("Options", [Terminal.dryRun, Terminal.yes]),
                         HelpSection("Keeping the files", [toTeam, manager]),
                         ClusterConnectionFlags.section,
-                    ], action: .userRemove),
+                    ], action: perform { try await $0.remove() }),
+                tokenCommand,
                 Command(
-                    "revoke", summary: "Revoke all of an account's sessions, tokens and keys.",
-                    discussion: "`--token-number` revokes a single one.",
-                    arguments: [user],
-                    sections: [
-                        HelpSection("Options", [tokenNumber, AdminCommands.dryRun]),
-                        ClusterConnectionFlags.section,
-                    ], action: .userRevoke),
-                one("token", "Create another admin token.", .userToken),
-                one("tokens", "List every way into an account.", .userTokens),
-                Command(
-                    "password",
+                    "reset-password",
                     summary: "Create a password reset link.",
                     discussion:
                         "Every other way into the account is closed at once, admin tokens included.",
+                    examples: ["cairn admin user reset-password anna"],
                     arguments: [user],
                     sections: [
-                        HelpSection("Options", [page, AdminCommands.dryRun]),
+                        HelpSection("Options", [page, Terminal.dryRun]),
                         ClusterConnectionFlags.section,
-                    ], action: .userPassword),
+                    ], action: perform { try await $0.resetPassword() }),
                 Command(
                     "recover",
                     summary: "Create an admin token when all are lost.",
@@ -133,9 +137,34 @@ struct UserCommands {
                                 data, ClusterConnectionFlags.address,
                                 ClusterConnectionFlags.timeout, Terminal.json,
                             ]),
-                    ], action: .userRecover),
-            ] + ErasureCommands.commands + UserGroupCommands.commands)
+                    ], action: AdminAction { try await Self(recovering: $0, with: $1).recover() }),
+            ] + ErasureCommands.commands)
     }()
+
+    private static let tokenCommand = AdminCLICommand(
+        group: "token", summary: "Manage an account's sessions, tokens and keys.",
+        commands: [
+            Command(
+                "revoke", summary: "Revoke all of an account's sessions, tokens and keys.",
+                discussion: "`--token-number` revokes a single one.",
+                examples: ["cairn admin user token revoke anna"],
+                arguments: [user],
+                sections: [
+                    HelpSection("Options", [tokenNumber, Terminal.dryRun]),
+                    ClusterConnectionFlags.section,
+                ], asksBecauseIt: "permanently revokes credentials of the account",
+                action: perform { try await $0.revoke() }),
+            Command(
+                "create", summary: "Create an admin token for an administrator.",
+                examples: ["cairn admin user token create admin"], arguments: [user],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: perform { try await $0.makeToken(for: $0.named().account) }),
+            Command(
+                "list", summary: "List every way into an account.",
+                examples: ["cairn admin user token list anna"], arguments: [user],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: perform { try await $0.listTokens() }),
+        ])
 
     let admin: AdminCommands
     private var settings: Settings { admin.settings }
@@ -150,46 +179,23 @@ struct UserCommands {
         admin = AdminCommands(settings, try ClusterConnection(settings, as: owner))
     }
 
-    func run(_ job: AdminSubcommand) async throws {
-        switch job {
-        case .userList: try await list()
-        case .userDescribe: try await describe()
-        case .userAdd: try await add()
-        case .userSet: try await set()
-        case .userDisable: try await set(.disabled, "is disabled")
-        case .userEnable: try await set(.active, "is enabled")
-        case .userRemove: try await remove()
-        case .userRevoke: try await revoke()
-        case .userToken: try await makeToken(for: named().account)
-        case .userTokens: try await listTokens()
-        case .userPassword: try await resetPassword()
-        default: try await recover()
-        }
-    }
-
     func named() async throws -> AccountAnswer {
         let word = settings[Self.user]
         let query = UInt64(word).map { AccountQuery(account: $0) } ?? AccountQuery(name: word)
-        guard case .account(let found) = try await admin.cluster.control(.account(query)) else {
-            throw ControlError(code: .noAccount, name: word)
-        }
+        let found = try await admin.cluster.ask(query)
         return found
     }
 
     /// All accounts, or the members of a group.
     func accounts(in group: UInt64? = nil) async throws -> [AccountInfo] {
-        var accounts: [AccountInfo] = []
-        while true {
-            let last = accounts.last?.account ?? 0
-            let question: ControlQueryQuestion =
-                group.map { .members(MembersQuery(group: $0, after: last, countMax: 1000)) }
-                ?? .accounts(AccountsQuery(after: last, countMax: 1000))
-            guard case .accounts(let page) = try await admin.cluster.control(question)
-            else { break }
-            accounts += page.accounts
-            if !page.hasMore { break }
+        guard let group else {
+            return try await admin.cluster.all(\.accounts, \.hasMore) {
+                AccountsQuery(after: $0?.account ?? 0, countMax: 1_000)
+            }
         }
-        return accounts
+        return try await admin.cluster.all(\.accounts, \.hasMore) {
+            MembersQuery(group: group, after: $0?.account ?? 0, countMax: 1_000)
+        }
     }
 
     private func list() async throws {
@@ -274,7 +280,7 @@ struct UserCommands {
             return page.hasSuffix("/") ? String(page.dropLast()) : page
         }
         if case .settings(let all) = try await admin.cluster.control(.settings(SettingsQuery())),
-            let url = WebOrigin(all[.clusterURL].text ?? "")
+            let url = WebOrigin(all[.clusterURL])
         {
             return url.description
         }
@@ -302,17 +308,30 @@ struct UserCommands {
 
     private func set() async throws {
         let found = try await named().account
-        if settings[Self.disableTwoFactor] {
-            let remove = SetSecondFactor(account: found.account, revision: found.row.revision)
-            return try await change(
-                found, by: .setSecondFactor(remove), "no longer uses two-factor authentication")
+        let rate = settings[Self.rateLimit]
+        guard rate.map({ $0 == "default" || UInt32($0) != nil }) ?? true else {
+            throw UsageError(description: "--rate-limit must be a number, or `default`")
         }
         let update = UpdateAccount(
             account: found.account, revision: found.row.revision,
             displayName: settings[Self.displayName], email: settings[Self.email],
             isAdministrator: settings[Self.administrator], isAuditor: settings[Self.auditor],
-            byteCountMax: settings[Self.quota].map { UInt64($0) })
-        try await change(found, by: .updateAccount(update), "is changed")
+            byteCountMax: settings[Self.quota].map { UInt64($0) },
+            requestsPerMinute: rate.flatMap { UInt32($0) },
+            hasDefaultRate: rate == "default" ? true : nil)
+        let isEmpty = update == UpdateAccount(account: found.account, revision: found.row.revision)
+        guard isEmpty == settings[Self.disableTwoFactor] else {
+            throw UsageError(
+                description: isEmpty
+                    ? "say what to change, such as --quota 100GB"
+                    : "give --disable-two-factor without other changes")
+        }
+        guard isEmpty else {
+            return try await change(found, by: .updateAccount(update), "is changed")
+        }
+        let remove = SetSecondFactor(account: found.account, revision: found.row.revision)
+        try await change(
+            found, by: .setSecondFactor(remove), "no longer uses two-factor authentication")
     }
 
     func set(_ status: AccountStatus, _ text: String) async throws {
@@ -325,7 +344,7 @@ struct UserCommands {
         var text = text
         if status == .active, found.row.isContained {
             text += ", which ends its containment. To give it a new password, run "
-            text += "`cairn admin user password \(found.row.name)`"
+            text += "`cairn admin user reset-password \(found.row.name)`"
         }
         try await change(found, by: .setAccountStatus(set), text)
     }
@@ -345,9 +364,7 @@ struct UserCommands {
         let owner = try await named()
         let account = owner.account.account
         let query = AccountTokensQuery(account: account, wantsLogins: true)
-        guard
-            case .accountTokens(let answer) = try await admin.cluster.control(.accountTokens(query))
-        else { throw ControlError(code: .noAccount, subject: account) }
+        let answer = try await admin.cluster.ask(query)
         var table = Table(["token", "kind", "name", "created", "expires", "from"])
         for login in answer.logins {
             table.add(["", "\(login.kind)", login.name, login.created.map(date) ?? "", "", ""])
@@ -426,7 +443,7 @@ struct UserCommands {
             .admin, authority: admin.cluster.authority, account: found.account, secret: secret
         ).text
         let create = ControlCommandBody.administratorToken(
-            secret, of: found.account, "cairn admin user token")
+            secret, of: found.account, "cairn admin user token create")
         guard try await admin.change(create, "create an admin token for \(found.row.name)") != nil
         else {
             return
@@ -459,6 +476,7 @@ extension AccountInfo {
             ("is_auditor", .boolean(row.isAuditor == true)),
             ("has_second_factor", .boolean(row.hasSecondFactor)),
             ("sso_identity", identity),
+            ("requests_per_minute", row.requestsPerMinute.map { number($0) } ?? .null),
             ("created", .string(date(row.created))), ("revision", number(row.revision)),
         ]
         if let name = region(in: regions) { members.append(("region", .string(name))) }

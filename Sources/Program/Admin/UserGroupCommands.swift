@@ -5,94 +5,115 @@ internal import JSON
 internal import Schema
 
 /// Commands for user groups and email domains, which files can be shared with.
-struct UserGroupCommands {
+struct UserGroupCommands: ConnectedCommands {
     private static let group = Key(
         required: "group", .string, help: "Lowercase letters, digits, dots and hyphens.")
     private static let domain = Key(required: "domain", .string, help: "Such as example.org.")
     private static let user = UserCommands.user
 
-    static let commands: [AdminCLICommand] = {
-        let changing = [AdminCommands.how, ClusterConnectionFlags.section]
-        return [
+    private static let changing = [AdminCommands.how, ClusterConnectionFlags.section]
+
+    static let commands = [
+        AdminCLICommand(
+            group: "group", summary: "Manage groups of users, for sharing with group:NAME.",
+            commands: [
+                Command(
+                    "list", summary: "List the groups and their members.",
+                    examples: ["cairn admin group list"],
+                    sections: [ClusterConnectionFlags.section],
+                    action: perform { try await $0.listGroups() }),
+                Command(
+                    "create", summary: "Create a group.",
+                    examples: ["cairn admin group create family"], arguments: [group],
+                    sections: changing, action: perform { try await $0.createGroup() }),
+                Command(
+                    "delete", summary: "Delete a group.",
+                    examples: ["cairn admin group delete family"], arguments: [group],
+                    sections: changing, asksBecauseIt: "deletes the group, and ends its shares",
+                    action: perform { try await $0.deleteGroup() }),
+                memberCommand,
+            ]),
+        AdminCLICommand(
+            group: "domain", summary: "Manage email domains, for sharing with domain:NAME.",
+            discussion: "An account belongs to the domain of its --email.",
+            commands: [
+                Command(
+                    "list", summary: "List the domains.", examples: ["cairn admin domain list"],
+                    sections: [ClusterConnectionFlags.section],
+                    action: perform { try await $0.listDomains() }),
+                Command(
+                    "add", summary: "Allow sharing with all accounts of a domain.",
+                    examples: ["cairn admin domain add example.org"], arguments: [domain],
+                    sections: changing, action: perform { try await $0.setDomain(true) }),
+                Command(
+                    "remove", summary: "Remove a domain. Its shares stop working.",
+                    examples: ["cairn admin domain remove example.org"], arguments: [domain],
+                    sections: changing, action: perform { try await $0.setDomain(false) }),
+            ]),
+    ]
+
+    private static let memberCommand = AdminCLICommand(
+        group: "member", summary: "Add and remove a group's members.",
+        commands: [
             Command(
-                group: "group", summary: "Manage user groups, for sharing with group:NAME.",
-                commands: [
-                    Command(
-                        "list", summary: "List the groups and their members.",
-                        sections: [ClusterConnectionFlags.section], action: .userGroupList),
-                    Command(
-                        "add", summary: "Create a group.", arguments: [group], sections: changing,
-                        action: .userGroupAdd),
-                    Command(
-                        "remove",
-                        summary: "Delete a group. Its members lose what was shared with it.",
-                        arguments: [group], sections: changing, action: .userGroupRemove),
-                    Command(
-                        "join", summary: "Add an account to a group.", arguments: [group, user],
-                        sections: changing, action: .userGroupJoin),
-                    Command(
-                        "leave", summary: "Remove an account from a group.",
-                        arguments: [group, user],
-                        sections: changing, action: .userGroupLeave),
-                ]),
+                "add", summary: "Add a user to a group.",
+                examples: ["cairn admin group member add family anna"], arguments: [group, user],
+                sections: changing, action: perform { try await $0.setMember(true) }),
             Command(
-                group: "domain", summary: "Manage email domains, for sharing with domain:NAME.",
-                discussion: "An account belongs to the domain of its --email.",
-                commands: [
-                    Command(
-                        "list", summary: "List the domains.",
-                        sections: [ClusterConnectionFlags.section],
-                        action: .domainList),
-                    Command(
-                        "add", summary: "Allow sharing with all accounts of a domain.",
-                        arguments: [domain], sections: changing, action: .domainAdd),
-                    Command(
-                        "remove",
-                        summary: "Remove a domain. Its accounts lose what was shared with it.",
-                        arguments: [domain],
-                        sections: changing, action: .domainRemove),
-                ]),
-        ]
-    }()
+                "remove", summary: "Remove a user from a group.",
+                examples: ["cairn admin group member remove family anna"],
+                arguments: [group, user],
+                sections: changing, action: perform { try await $0.setMember(false) }),
+        ])
 
     let admin: AdminCommands
 
-    func run(_ job: AdminSubcommand) async throws {
-        if job == .userGroupList { return try await listGroups() }
-        if job == .domainList { return try await listDomains() }
-        let (command, result) = try await change(job)
+    private var name: String { admin.settings[Self.group] }
+
+    private func change(_ command: ControlCommandBody, _ result: String) async throws {
         guard try await admin.change(command, result) != nil else { return }
         admin.say("Done: \(result).", object([("done", .boolean(true))]))
     }
 
-    private func change(_ job: AdminSubcommand) async throws -> (ControlCommandBody, result: String)
-    {
-        if job == .domainAdd || job == .domainRemove {
-            let name = admin.settings[Self.domain]
-            return job == .domainAdd
-                ? (.putDomain(PutDomain(name: name, notes: "")), "domain \(name) is added")
-                : (.removeDomain(RemoveDomain(name: name)), "domain \(name) is removed")
-        }
-        let name = admin.settings[Self.group]
-        if job == .userGroupAdd {
-            return (.createGroup(CreateGroup(name: name, notes: "")), "group \(name) is created")
-        }
-        guard
-            case .groups(let found) = try await admin.cluster.control(
-                .group(GroupQuery(name: name))),
-            let group = found.groups.first?.group
-        else { throw ControlError(code: .noGroup, name: name) }
-        if job == .userGroupRemove {
-            return (.removeGroup(RemoveGroup(group: group)), "group \(name) is deleted")
-        }
+    private func groupNumber() async throws -> UInt64 {
+        do {
+            let answer = try await admin.cluster.control(.group(GroupQuery(name: name)))
+            if case .groups(let found) = answer, let group = found.groups.first {
+                return group.group
+            }
+        } catch let error as ControlError where error.code == .noGroup {}
+        throw AdminCommands.Refused(
+            description: "there is no group \(name); `cairn admin group list` lists them")
+    }
+
+    private func createGroup() async throws {
+        try await change(
+            .createGroup(CreateGroup(name: name, notes: "")), "group \(name) is created")
+    }
+
+    private func deleteGroup() async throws {
+        try await change(
+            .removeGroup(RemoveGroup(group: groupNumber())), "group \(name) is deleted")
+    }
+
+    private func setMember(_ isMember: Bool) async throws {
+        let group = try await groupNumber()
         let account = try await UserCommands(admin: admin).named().account
-        let (members, who) = ([AccountNumber(account: account.account)], account.row.name)
-        return job == .userGroupJoin
-            ? (.addMembers(AddMembers(group: group, accounts: members)), "\(who) is in \(name)")
-            : (
-                .removeMembers(RemoveMembers(group: group, accounts: members)),
-                "\(who) has left \(name)"
-            )
+        let members = [AccountNumber(account: account.account)]
+        try await change(
+            isMember
+                ? .addMembers(AddMembers(group: group, accounts: members))
+                : .removeMembers(RemoveMembers(group: group, accounts: members)),
+            "\(account.row.name) \(isMember ? "is in" : "has left") \(name)")
+    }
+
+    private func setDomain(_ isAllowed: Bool) async throws {
+        let name = admin.settings[Self.domain]
+        try await change(
+            isAllowed
+                ? .putDomain(PutDomain(name: name, notes: ""))
+                : .removeDomain(RemoveDomain(name: name)),
+            "domain \(name) is \(isAllowed ? "added" : "removed")")
     }
 
     private func listGroups() async throws {

@@ -6,7 +6,7 @@ struct SwiftEmitter {
     private(set) var text = ""
     private var depth = 0
 
-    init(_ file: SchemaFile, shapes: [MessageModel]) {
+    init(_ file: SchemaFile, shapes: [MessageModel], pairs: [QueryPairs]) {
         line("// Generated from \(file.name). Change that file instead of this one.")
         line("")
         line("internal import CProtobufC")
@@ -14,6 +14,27 @@ struct SwiftEmitter {
         for type in file.enums { emit(type) }
         for shape in shapes {
             emit(shape)
+            if let query = pairs.first(where: { $0.query == shape.message.name }) { emit(query) }
+        }
+    }
+
+    private mutating func emit(_ query: QueryPairs) {
+        let name = query.query.replacing("Query", with: "Question")
+        let signature = "func answer(in any: \(query.query)AnswerAnswer) -> "
+        line("")
+        line("/// A question of a `\(query.query)`, with the type of its answer.")
+        line("package protocol \(name): Sendable {")
+        line("associatedtype Answer: Sendable")
+        line("var question: \(query.query)Question { get }")
+        line("static \(signature)Answer?")
+        line("}")
+        for (question, answer) in query.pairs {
+            line("extension \(question.itemType): \(name) {")
+            line("package var question: \(query.query)Question { .\(question.name)(self) }")
+            line("package static \(signature)\(answer.itemType)? {")
+            line("if case .\(answer.name)(let answer) = any { answer } else { nil }")
+            line("}")
+            line("}")
         }
     }
 

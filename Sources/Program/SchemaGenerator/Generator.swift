@@ -20,9 +20,14 @@ internal import Foundation
                 )
             }
             try MessageModel.refuseRecursion(files.flatMap(\.1))
+            let pairs = try ["ControlQuery", "DriveQuery"].map { query throws(RuleViolation) in
+                try QueryPairs(query, in: files.flatMap(\.1))
+            }
             for (file, shapes) in files {
                 let name = file.name + ".swift"
-                write(SwiftEmitter(file, shapes: shapes).text, to: folder.appending(path: name))
+                write(
+                    SwiftEmitter(file, shapes: shapes, pairs: pairs).text,
+                    to: folder.appending(path: name))
             }
         } catch {
             stop("schema: \(error)", code: 1)

@@ -175,3 +175,26 @@ func snakeCase(_ name: String) -> String {
     }
     return result
 }
+
+/// The questions of a query, each with its answer. That is the answer with the same name, unless the
+/// question's comment says "Answered by `name`".
+struct QueryPairs {
+    let query: String
+    var pairs: [(question: Property, answer: Property)] = []
+
+    init(_ query: String, in shapes: [MessageModel]) throws(RuleViolation) {
+        func cases(of name: String) -> [Property] {
+            shapes.first { $0.message.name == name }?.choices.first?.cases ?? []
+        }
+        self.query = query
+        for question in cases(of: query) {
+            let named = question.field.comment.firstMatch(of: /Answered by `(\w+)`/)?.output.1
+            let name = named.map { String($0) } ?? question.field.name
+            guard let answer = cases(of: query + "Answer").first(where: { $0.field.name == name })
+            else {
+                throw RuleViolation(description: "\(question.path): \(query)Answer has no \(name)")
+            }
+            pairs.append((question, answer))
+        }
+    }
+}

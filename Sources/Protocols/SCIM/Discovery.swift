@@ -28,7 +28,7 @@ struct Discovery {
             "authenticationSchemes": [
                 [
                     "type": "oauthbearertoken", "name": "Bearer token",
-                    "description": "The token from `cairn admin sso scim-token`.",
+                    "description": "The token from `cairn admin sso scim-token create`.",
                 ]
             ],
         ])

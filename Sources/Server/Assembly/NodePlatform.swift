@@ -1,5 +1,6 @@
 package import Backup
 package import Cluster
+package import Control
 package import KeyValue
 package import NativeClient
 package import Raft
@@ -31,11 +32,16 @@ package protocol NodePlatform: Sendable {
     var replicasPath: String { get }
     func write(_ record: NodeRecord) throws
     func openStore(cacheByteCount: Int) throws(StoreError) -> any Store
+    /// The rows of all replicas at this moment. Nil until the store is open.
+    func storeSnapshot() -> (any StoreSnapshot)?
     func openDisks(_ logger: Logger) throws -> (
         places: [StorageNode.Disk], unavailable: [DiskReport]
     )
     /// The folder that holds `search/`.
     func indexFiles() throws -> any FileSystem
+
+    /// Says what is wrong with the text for a setting. Nil if this machine can use it.
+    func problem(with text: String, as format: SettingDefinition.Format) -> String?
 
     // MARK: The network
 

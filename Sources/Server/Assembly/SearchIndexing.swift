@@ -72,10 +72,10 @@ final class SearchIndexing: Sendable {
         let gateways = await node.indexingGateways()
         guard let regions = node.regions, !gateways.all.isEmpty, !Task.isCancelled
         else { return false }
-        let isOn = settings[.searchEnabled].flag == true
+        let isOn = settings[.searchEnabled]
         var layout = IndexLayout(
             gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,
-            own: node.node, language: settings[.searchLanguage].text ?? "")
+            own: node.node, language: settings[.searchLanguage])
         // The regions' rows change often, and the layout doesn't depend on them.
         layout.regions = RegionTable(first: regions.first)
         layout.gatewayRegions = gateways.regions

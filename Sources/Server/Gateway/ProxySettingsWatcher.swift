@@ -20,8 +20,8 @@ enum ProxySettingsWatcher {
             }
             guard let settings else { return }
             let proxy = ProxySettings(
-                publicURL: WebOrigin(settings[.clusterURL].text ?? ""),
-                trustedProxies: IPNetwork.list(settings[.trustedProxies].text ?? "") ?? [])
+                publicURL: WebOrigin(settings[.clusterURL]),
+                trustedProxies: IPNetwork.list(settings[.trustedProxies]) ?? [])
             if proxy != current { for server in servers { server.replace(proxy: proxy) } }
             current = proxy
         } pause: {

@@ -2,6 +2,7 @@ internal import Accounts
 internal import Archives
 package import Assembly
 internal import Cluster
+internal import Control
 internal import KeyValue
 internal import NativeClient
 internal import Platform
@@ -89,6 +90,12 @@ final class SystemPlatform: NodePlatform {
         let opened = try RocksStore(in: "\(folder.replicas)/\(Node.stateFolder)", settings)
         store.withLock { $0 = opened }
         return opened
+    }
+
+    func storeSnapshot() -> (any StoreSnapshot)? { store.withLock { $0?.snapshot() } }
+
+    func problem(with text: String, as format: SettingDefinition.Format) -> String? {
+        format.problem(with: text)
     }
 
     func openDisks(_ logger: Logger) throws -> (

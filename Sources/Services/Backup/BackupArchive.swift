@@ -413,9 +413,9 @@ package enum BackupError: Error, CustomStringConvertible {
         case .newestDamaged(let name):
             "the newest backup, \(name), is damaged; restore an earlier time with `--at`, create a "
                 + "new backup with `cairn admin backup create`, and remove this one with "
-                + "`cairn admin backup remove \(name)`"
+                + "`cairn admin backup delete \(name)`"
         case .blocksPruning(let name):
-            "backup \(name) is damaged; remove it with `cairn admin backup remove \(name)`"
+            "backup \(name) is damaged; remove it with `cairn admin backup delete \(name)`"
         case .noBackup(let name):
             "there is no backup \(name); `cairn admin backup list` shows the existing backups"
         case .damaged(let what):

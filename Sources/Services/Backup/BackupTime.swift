@@ -1,4 +1,5 @@
 internal import Schema
+internal import World
 
 /// Converts between group times, in nanoseconds since 1970, and readable text.
 package enum BackupTime {
@@ -53,7 +54,8 @@ package enum BackupTime {
             for _ in fraction.utf8.count..<9 { nanoseconds *= 10 }
         }
         let clock = hour * 3600 + minute * 60 + second
-        let seconds = daysSince1970(year, month, day) * 86_400 + clock
+        let seconds =
+            CalendarDate(year: year, month: month, day: day).daysSince1970 * 86_400 + clock
         return UInt64(seconds) * 1_000_000_000 + nanoseconds
     }
 
@@ -62,28 +64,8 @@ package enum BackupTime {
         return String(repeating: "0", count: max(0, count - text.utf8.count)) + text
     }
 
-    private static func parts(_ time: UInt64) -> ((year: Int, month: Int, day: Int), Int) {
+    private static func parts(_ time: UInt64) -> (CalendarDate, Int) {
         let seconds = Int(time / 1_000_000_000)
-        return (date(seconds / 86_400), seconds % 86_400)
-    }
-
-    /// Counts years from March, so that the leap day is the last day of a year.
-    private static func daysSince1970(_ year: Int, _ month: Int, _ day: Int) -> Int {
-        let year = month <= 2 ? year - 1 : year
-        let month = (month + 9) % 12
-        let days = year * 365 + year / 4 - year / 100 + year / 400
-        return days + (month * 306 + 5) / 10 + day - 1 - 719_468
-    }
-
-    private static func date(_ days: Int) -> (year: Int, month: Int, day: Int) {
-        let days = days + 719_468
-        let era = days / 146_097
-        let ofEra = days % 146_097
-        let yearOfEra = (ofEra - ofEra / 1460 + ofEra / 36_524 - ofEra / 146_096) / 365
-        let ofYear = ofEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-        let month = (5 * ofYear + 2) / 153
-        let day = ofYear - (153 * month + 2) / 5 + 1
-        let year = era * 400 + yearOfEra + (month >= 10 ? 1 : 0)
-        return (year, month < 10 ? month + 3 : month - 9, day)
+        return (CalendarDate(daysSince1970: seconds / 86_400), seconds % 86_400)
     }
 }

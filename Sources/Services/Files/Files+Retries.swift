@@ -37,9 +37,7 @@ extension Files {
         guard let request else { return nil }
         let question = RequestQuery(request: request.id, digest: request.digest)
         do {
-            guard case .request(let found) = try await query(.request(question), in: drive, caller)
-            else { throw ServiceError.unexpectedAnswer }
-            return found.answer
+            return try await query(question, in: drive, caller).answer
         } catch let error as DriveError where error.code == .noDrive { return nil }
     }
 }

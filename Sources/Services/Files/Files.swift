@@ -103,6 +103,14 @@ package struct Files: Sendable {
         }
     }
 
+    func query<Question: DriveQuestion>(
+        _ asked: Question, in drive: DriveID, _ caller: Caller
+    ) async throws -> Question.Answer {
+        guard let answer = Question.answer(in: try await query(asked.question, in: drive, caller))
+        else { throw ServiceError.unexpectedAnswer }
+        return answer
+    }
+
     private func queryOnce(
         _ question: DriveQueryQuestion, in drive: DriveID, _ caller: Caller
     ) async throws -> DriveQueryAnswerAnswer {

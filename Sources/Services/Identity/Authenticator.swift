@@ -103,17 +103,11 @@ package final class Authenticator: Sendable {
     // MARK: Queries
 
     private func clusterKey() async throws -> ClusterKeyRow? {
-        guard case .clusterKey(let found) = try await query(.clusterKey(ClusterKeyQuery())) else {
-            throw ControlError(code: .malformed)
-        }
-        return found.row
+        try await query(ClusterKeyQuery()).row
     }
 
     package func settings() async throws -> SettingsAnswer {
-        guard case .settings(let found) = try await query(.settings(SettingsQuery())) else {
-            throw ControlError(code: .malformed)
-        }
-        return found
+        try await query(SettingsQuery())
     }
 
     func account(_ question: AccountQuery, after point: ReadPoint? = nil) async throws
@@ -140,6 +134,12 @@ package final class Authenticator: Sendable {
             }
         if case .refused(let refused) = answer { throw refused }
         return answer
+    }
+
+    func query<Question: ControlQuestion>(_ asked: Question, by actor: AccountID = .guest)
+        async throws -> Question.Answer
+    {
+        try Question.answer(from: await query(asked.question, by: actor))
     }
 
     // MARK: Commands
@@ -205,8 +205,7 @@ package final class Authenticator: Sendable {
         guard let request else { return nil }
         let question = ControlRequestQuery(
             request: ControlRequest(request), time: await groups.timeAgreed())
-        guard case .request(let found) = try await query(.request(question), by: sender.actor)
-        else { throw ControlError(code: .malformed) }
+        let found = try await query(question, by: sender.actor)
         return found.answer
     }
 }

@@ -45,7 +45,7 @@ package struct AccessToken: Equatable, Sendable {
         else {
             throw Malformed(
                 description: "not a token: tokens begin with cairn-admin- (from `cairn init`) "
-                    + "or cairn-join- (from `cairn token create`)")
+                    + "or cairn-join- (from `cairn admin join-token create`)")
         }
         guard let bytes = Base64URL.decode(parts[2]), bytes.count == Self.byteCount,
             Self.checksum(bytes.prefix(72)) == Array(bytes[72...])

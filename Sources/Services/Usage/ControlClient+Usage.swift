@@ -6,9 +6,7 @@ package import Schema
 extension ControlClient {
     func usageHistory() async throws -> ClusterUsageAnswer {
         let query = ClusterUsageQuery(countMax: ClusterUsageRow.dayCountMax)
-        guard case .clusterUsage(let answer) = try await ask(.clusterUsage(query)) else {
-            throw ControlError(code: .malformed)
-        }
+        let answer = try await ask(query)
         return answer
     }
 
@@ -16,9 +14,7 @@ extension ControlClient {
         var accounts: [AccountUsage] = []
         while true {
             let query = UsageQuery(day: day, after: accounts.last?.account ?? 0)
-            guard case .usage(let page) = try await ask(.usage(query)) else {
-                throw ControlError(code: .malformed)
-            }
+            let page = try await ask(query)
             accounts += page.accounts
             if !page.hasMore { return accounts }
         }

@@ -43,13 +43,12 @@ package struct UsageReport: Sendable {
         async throws
     {
         let history = try await control.usageHistory()
-        guard case .settings(let settings) = try await control.ask(.settings(SettingsQuery()))
-        else { throw ControlError(code: .malformed) }
+        let settings = try await control.settings()
         let lastDay = history.days.first?.day ?? ClusterUsageRow.day(at: history.due)
         let month = month ?? Month(containing: lastDay)
         (self.month, self.grouping) = (month, grouping)
-        currency = settings[.costCurrency].text ?? ""
-        priceText = settings[.costPerGigabyteMonth].text ?? ""
+        currency = settings[.costCurrency]
+        priceText = settings[.costPerGigabyteMonth]
         let sources = month.days.filter { $0 <= lastDay }.compactMap { day in
             history.days.first { $0.day <= day }
         }

@@ -24,20 +24,26 @@ package struct Command<Action: Sendable>: Sendable {
     /// The subcommands. If the command also has an action, that runs unless the first word names
     /// a subcommand.
     package let commands: [Command]
-    /// The heading under which the parent's help lists this command.
-    fileprivate(set) var heading = "Commands"
+    /// What the command destroys, as in "permanently deletes the backup". In a terminal, such a
+    /// command asks first, unless it gets `--yes` or `--dry-run`.
+    let consequence: String?
+    /// The heading under which the parent's help lists this command. Nil hides the command.
+    package private(set) var heading: String? = "Commands"
 
     package init(
         _ name: String, summary: String, discussion: String = "", examples: [Example] = [],
         arguments: [any AnyKey] = [], sections: [HelpSection] = [], rules: [KeyConstraint] = [],
-        file: Key<String?>? = nil, commands: [Command] = [], action: Action
+        file: Key<String?>? = nil, commands: [Command] = [],
+        asksBecauseIt consequence: String? = nil,
+        action: Action
     ) {
         self.name = name
         self.summary = summary
         self.discussion = discussion
         self.examples = examples
         self.arguments = arguments.map(\.declaration)
-        self.sections = sections
+        self.consequence = consequence
+        self.sections = consequence == nil ? sections : sections.adding(Terminal.yes)
         self.rules = rules
         self.file = file
         self.commands = commands
@@ -47,7 +53,7 @@ package struct Command<Action: Sendable>: Sendable {
         precondition(
             file.map { file in keys.contains { $0.name == file.declaration.name } } ?? true,
             "the key of the file is a key of the command")
-        let letters = keys.map(\.short).joined() + "h"
+        let letters = keys.map(\.short).joined()
         precondition(Set(letters).count == letters.count, "each short flag has one meaning")
     }
 
@@ -62,6 +68,7 @@ package struct Command<Action: Sendable>: Sendable {
         sections = []
         rules = []
         file = nil
+        consequence = nil
         self.commands = commands
         body = .group
     }
@@ -75,7 +82,7 @@ package struct Command<Action: Sendable>: Sendable {
                 Command<Other>(
                     name, summary: summary, discussion: discussion, examples: examples,
                     arguments: arguments, sections: sections, rules: rules, file: file,
-                    commands: commands, action: transform(action))
+                    commands: commands, asksBecauseIt: consequence, action: transform(action))
             case .group:
                 Command<Other>(
                     group: name, summary: summary, discussion: discussion,
@@ -85,8 +92,8 @@ package struct Command<Action: Sendable>: Sendable {
         return mapped
     }
 
-    /// The same command, listed under `heading` in its parent's help.
-    package func listed(under heading: String) -> Command {
+    /// The same command, listed under `heading` in its parent's help, or not at all.
+    package func listed(under heading: String?) -> Command {
         var command = self
         command.heading = heading
         return command
@@ -106,7 +113,19 @@ package struct HelpSection: Sendable {
     }
 }
 
-package struct Example: Sendable {
+extension [HelpSection] {
+    /// Adds a key to the section "Options", unless some section has it.
+    fileprivate func adding(_ key: some AnyKey) -> Self {
+        guard !flatMap(\.keys).contains(where: { $0.name == key.declaration.name }) else {
+            return self
+        }
+        let options: [any AnyKey] = first { $0.title == "Options" }?.keys ?? []
+        return [HelpSection("Options", options + [key])] + filter { $0.title != "Options" }
+    }
+}
+
+/// A command line for the help. One that explains itself is written as a string.
+package struct Example: Sendable, ExpressibleByStringLiteral {
     package let line: String
     package let meaning: String
 
@@ -114,4 +133,6 @@ package struct Example: Sendable {
         self.line = line
         self.meaning = meaning
     }
+
+    package init(stringLiteral line: String) { self.init(line, "") }
 }

@@ -160,7 +160,9 @@ private struct CompletionContext {
         -> [CompletionContext]
     {
         let path = path.isEmpty ? command.name : "\(path) \(command.name)"
-        var words = command.commands.map { (word: $0.name, summary: $0.summary) }
+        var words = command.commands.filter { $0.heading != nil }.map {
+            (word: $0.name, summary: $0.summary)
+        }
         if !words.isEmpty { words.append((word: "help", summary: "Show help for a command.")) }
         let flags = command.keys.flatMap { key in
             ([key.flag] + key.shortFlags).map { (word: $0, summary: key.help) }

@@ -29,7 +29,7 @@ struct Help<Action: Sendable> {
                 block(
                     "Arguments", command.arguments.map { ($0.name.uppercased(), [describe($0)]) }))
         }
-        for (title, rows) in optionGroups { blocks.append(block(title, rows)) }
+        for (title, rows) in optionGroups where !path.isGroup { blocks.append(block(title, rows)) }
         if !command.rules.isEmpty {
             let lines = command.rules.map { rule in
                 wrapped(
@@ -40,12 +40,15 @@ struct Help<Action: Sendable> {
         if !sources.isEmpty { blocks.append(wrapped(sources, indentation: 0)) }
         if !command.examples.isEmpty {
             let lines = command.examples.map {
-                "  \($0.line)\n" + wrapped($0.meaning, indentation: 6)
+                "  \($0.line)"
+                    + ($0.meaning.isEmpty ? "" : "\n" + wrapped($0.meaning, indentation: 6))
             }
             blocks.append(lines.reduce("EXAMPLES:") { "\($0)\n\($1)" })
         }
         if !command.commands.isEmpty {
-            blocks.append("Run `\(path.text) help COMMAND` for more information about a command.")
+            let version =
+                path.words.count == 1 ? ", and `\(path.text) --version` for the version" : ""
+            blocks.append("Run `\(path.text) help COMMAND` for details\(version).")
         }
         return blocks.map { $0 + "\n" }.joined(separator: "\n")
     }
@@ -65,7 +68,8 @@ struct Help<Action: Sendable> {
     /// The subcommands by heading, in the order in which the headings first occur.
     var commandGroups: [(heading: String, commands: [Command<Action>])] {
         var seen: Set<String> = []
-        return command.commands.map(\.heading).filter { seen.insert($0).inserted }.map { heading in
+        return command.commands.compactMap(\.heading).filter { seen.insert($0).inserted }.map {
+            heading in
             (heading, command.commands.filter { $0.heading == heading })
         }
     }
@@ -78,7 +82,9 @@ struct Help<Action: Sendable> {
         var groups: [(title: String, rows: [Row])] = command.sections.map { section in
             (section.title, section.keys.map { key -> Row in (synopsis(key), [describe(key)]) })
         }
-        var builtIn: [Row] = [("-h, --help", ["Show this help."])]
+        var builtIn: [Row] = [
+            (path.isHelpFlag("-h") ? "-h, --help" : "--help", ["Show this help."])
+        ]
         if path.words.count == 1 { builtIn.append(("--version", ["Show the version."])) }
         if let index = groups.firstIndex(where: { $0.title == "Options" }) {
             groups[index].rows += builtIn

@@ -6,11 +6,14 @@ package struct Program<Action: Sendable>: Sendable {
     /// with this prefix stops a command that has a configuration file, and is a warning for the
     /// others. If nil, no variables are read.
     package let variablePrefix: String?
+    /// Words that other programs use, with the command that is suggested for each.
+    private let synonyms: [String: String]
 
     package init(
         _ name: String, summary: String, discussion: String = "", variablePrefix: String?,
-        commands: [Command<Action>]
+        synonyms: [String: String] = [:], commands: [Command<Action>]
     ) {
+        self.synonyms = synonyms
         root = Command(group: name, summary: summary, discussion: discussion, commands: commands)
         self.variablePrefix = variablePrefix
     }
@@ -25,7 +28,7 @@ package struct Program<Action: Sendable>: Sendable {
         while let word = rest.first, !word.hasPrefix("-"), !path.command.commands.isEmpty {
             if word == "help" { return help(rest.dropFirst(), below: path, environment) }
             guard path.enter(word) else {
-                if path.isGroup { return .refusal(path.unknownCommand(word)) }
+                if path.isGroup { return .refusal(path.unknownCommand(word, synonyms: synonyms)) }
                 break
             }
             rest = rest.dropFirst()
@@ -41,7 +44,8 @@ package struct Program<Action: Sendable>: Sendable {
         var resolver = SettingsResolver(
             path, variablePrefix: variablePrefix,
             variablesKnown: Set(variables(below: root)))
-        let settings = resolver.resolve(rest, environment)
+        var settings = resolver.resolve(rest, environment)
+        settings.consequence = path.command.consequence
         guard resolver.problems.isEmpty else {
             return .refusal(path.report(resolver.problems))
         }
@@ -54,7 +58,9 @@ package struct Program<Action: Sendable>: Sendable {
     ) -> Invocation<Action> {
         var path = group
         for word in words where word != "--help" && word != "-h" {
-            guard path.enter(word) else { return .refusal(path.unknownCommand(word)) }
+            guard path.enter(word) else {
+                return .refusal(path.unknownCommand(word, synonyms: synonyms))
+            }
         }
         return .answer(help(path, environment))
     }
@@ -120,12 +126,13 @@ struct CommandPath<Action: Sendable>: Sendable {
         if case .group = command.body { true } else { false }
     }
 
-    /// Whether the word is `--help`, or a group of this command's short flags with `h` among them.
+    /// Whether the word is `--help`, or a group of this command's short flags with `h` among them. A
+    /// command may give `h` a meaning of its own.
     func isHelpFlag(_ word: String) -> Bool {
-        let letters = command.keys.map(\.short).joined() + "h"
+        let letters = command.keys.map(\.short).joined()
         return word == "--help"
-            || word.hasPrefix("-") && word.contains("h")
-                && word.dropFirst().allSatisfy { letters.contains($0) }
+            || word.hasPrefix("-") && word.contains("h") && !letters.contains("h")
+                && word.dropFirst().allSatisfy { $0 == "h" || letters.contains($0) }
     }
 
     mutating func enter(_ word: String) -> Bool {
@@ -135,14 +142,23 @@ struct CommandPath<Action: Sendable>: Sendable {
         return true
     }
 
-    func unknownCommand(_ word: String) -> String {
+    func unknownCommand(_ word: String, synonyms: [String: String]) -> String {
         guard !command.commands.isEmpty else {
             return report(["\(shown(word)): \(text) has no subcommands"])
         }
         let names = command.commands.map(\.name) + ["help"]
-        return report([
-            "unknown command \(shown(word))" + didYouMean(word, among: names)
-        ])
+        let known = synonyms[word].map { [$0] } ?? []
+        let meant = known.filter(names.contains) + paths(to: word, below: command)
+        let guess = meant.first ?? (words.count == 1 ? known.first : nil)
+        let hint = guess.map { "; did you mean `\(text) \($0)`?" } ?? didYouMean(word, among: names)
+        return report(["unknown command \(shown(word))" + hint])
+    }
+
+    /// The words that lead to the nearest commands with this name.
+    private func paths(to name: String, below command: Command<Action>) -> [String] {
+        command.commands.flatMap { next in
+            next.name == name ? [name] : paths(to: name, below: next).map { "\(next.name) \($0)" }
+        }.sorted { $0.count(where: \.isWhitespace) < $1.count(where: \.isWhitespace) }
     }
 
     func flagBeforeCommand(_ flag: String) -> String {

@@ -6,6 +6,8 @@ extension Terminal {
     package static let json = Key(
         "json", .boolean, default: false, help: "Print the result as JSON.",
         reach: .flag)
+    package static let dryRun = Key(
+        flag: "dry-run", short: "n", help: "Show what would be done, and change nothing.")
     /// The `--yes` flag of every command that calls `Settings.confirm`.
     package static let yes = Key(flag: "yes", short: "y", help: "Don't ask for confirmation.")
 }
@@ -28,6 +30,16 @@ extension Settings {
     /// Like `confirm`, but a command without a terminal proceeds.
     package func confirmOnTerminal(_ consequence: String) throws {
         if isatty(STDIN_FILENO) == 1 { try confirm(consequence) }
+    }
+
+    /// Whether the command has `--dry-run`, and it is given.
+    package var isDryRun: Bool {
+        entry(of: Terminal.dryRun.declaration.name) != nil && self[Terminal.dryRun]
+    }
+
+    /// Asks in a terminal, if the command destroys something.
+    package func confirmConsequence() throws {
+        if let consequence, !isDryRun { try confirmOnTerminal(consequence) }
     }
 
     /// Prints the steps of a dry run.

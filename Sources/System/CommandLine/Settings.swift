@@ -31,6 +31,8 @@ package struct Settings: Sendable {
     package let command: String
     /// Problems that don't stop the command.
     package let warnings: [String]
+    /// What the command destroys.
+    var consequence: String?
     /// The options' values, in the order in which the help lists them.
     private let entries: [Entry]
     private let entriesByName: [String: Entry]

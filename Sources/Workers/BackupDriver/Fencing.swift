@@ -22,7 +22,7 @@ extension ControlCommandClient {
     private func fence(because reason: String) async throws {
         // Every scheduled backup gets here, and each change of a setting is audited.
         if case .settings(let settings) = try await ask(.settings(SettingsQuery())),
-            settings[.readOnlyReason].text == reason
+            settings[.readOnlyReason] == reason
         {
             return
         }

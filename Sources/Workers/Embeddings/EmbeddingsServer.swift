@@ -37,10 +37,10 @@ package struct EmbeddingsServer: Sendable, Equatable {
     /// Returns nil if search by meaning is off.
     package init?(_ settings: SettingsAnswer) {
         self.init(
-            url: settings[.embeddingsURL].text ?? "", model: settings[.embeddingsModel].text ?? "",
-            apiKey: settings[.embeddingsAPIKey].text ?? "",
-            dimensionCount: Int(clamping: settings[.embeddingsDimensions].number ?? 0))
-        guard !url.isEmpty, dimensionCount > 0, settings[.searchEnabled].flag == true else {
+            url: settings[.embeddingsURL], model: settings[.embeddingsModel],
+            apiKey: settings[.embeddingsAPIKey],
+            dimensionCount: Int(clamping: settings[.embeddingsDimensions]))
+        guard !url.isEmpty, dimensionCount > 0, settings[.searchEnabled] else {
             return nil
         }
     }

@@ -131,8 +131,9 @@ package struct MailJobs: JobHandler {
         let marks = try await files.notices(NoticesQuery(after: .max, countMax: 1), job.owner)
         let query = NoticesQuery(after: max(marks.seen, marks.mailed ?? 0), countMax: 1_000)
         let digest = NoticeDigest(
-            try await files.notices(query, job.owner), delay: settings[.mailDelay].number ?? 0,
-            interval: settings[.mailInterval].number ?? 0)
+            try await files.notices(query, job.owner),
+            delay: UInt64(settings[.mailDelay].nanoseconds),
+            interval: UInt64(settings[.mailInterval].nanoseconds))
         let now = await mailer.authenticator.clusterTime().stored
         guard digest.due <= now else { throw JobPostponed(by: digest.due - now) }
         return digest

@@ -79,21 +79,21 @@ package struct Mailer: Sendable {
     }
 
     func configuration(_ settings: SettingsAnswer) async throws -> Configuration {
-        guard let server = SMTPServer(settings[.mailServer].text ?? ""),
-            let sender = MailAddress(settings[.mailSender].text ?? "")
+        guard let server = SMTPServer(settings[.mailServer]),
+            let sender = MailAddress(settings[.mailSender])
         else {
             throw Misconfigured(
                 description: "no mail server and sender are set; run `cairn admin mail set`")
         }
-        guard let page = WebOrigin(settings[.clusterURL].text ?? "") else {
+        guard let page = WebOrigin(settings[.clusterURL]) else {
             throw Misconfigured(
                 description: "links in mail need the address of the web page; run `cairn admin "
                     + "settings set cluster.url URL`")
         }
         return Configuration(
             server: server, sender: sender,
-            credentials: try await credentials(in: settings[.mailCredentials].text ?? "", server),
-            title: settings[.clusterTitle].text ?? "", page: page.description)
+            credentials: try await credentials(in: settings[.mailCredentials], server),
+            title: settings[.clusterTitle], page: page.description)
     }
 
     private func credentials(in sealed: String, _ server: SMTPServer) async throws -> String? {

@@ -29,7 +29,7 @@ package struct PushJobs: JobHandler {
     }
 
     package func isEnabled(by settings: SettingsAnswer) -> Bool {
-        settings[.pushEnabled].flag == true
+        settings[.pushEnabled]
     }
 
     package func run(_ job: Job) async throws -> JobResult {
@@ -44,16 +44,16 @@ package struct PushJobs: JobHandler {
             notice.sequence == job.subject, notice.sequence > page.seen
         else { return JobResult() }
         let content = object([
-            ("title", .string(settings[.clusterTitle].text ?? "")),
+            ("title", .string(settings[.clusterTitle])),
             ("body", .string(await files.sentence(for: notice.row))),
             ("tag", .string("\(notice.sequence)-\(notice.row.time)")),
             ("time", number(notice.row.time / 1_000_000)),
         ])
-        let url = settings[.clusterURL].text ?? ""
+        let url = settings[.clusterURL]
         let message = PushSender.Message(
             bytes: Array(content.text.utf8),
             contact: url.hasPrefix("https://") ? url : "mailto:cairn@example.org",
-            allowsPrivate: settings[.pushAllowsPrivate].flag == true)
+            allowsPrivate: settings[.pushAllowsPrivate])
         let needsRetry = try await sender.send(message, to: recipients, of: account)
         if needsRetry, job.attemptCount < Self.retryCountMax { throw Undelivered() }
         return JobResult()

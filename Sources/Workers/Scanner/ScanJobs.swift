@@ -32,7 +32,7 @@ package struct ScanJobs: JobHandler {
     }
 
     package func isEnabled(by settings: SettingsAnswer) -> Bool {
-        settings[.scanMode] != Setting.scanMode.defaultValue
+        settings[.scanMode] != "off"
     }
 
     package func obstacle() async -> String? {
@@ -44,7 +44,7 @@ package struct ScanJobs: JobHandler {
 
     package func run(_ job: Job) async throws -> JobResult {
         let file = ItemID(drive: job.drive, number: job.subject)
-        let byteCountMax = try await authenticator.settings()[.scanSizeMax].number ?? 0
+        let byteCountMax = try await authenticator.settings()[.scanSizeMax]
         let found = try await files.unscannedVersions(
             of: file, countMax: Self.versionCountMax, for: job.owner)
         var set = SetScan(

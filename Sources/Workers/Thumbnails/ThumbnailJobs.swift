@@ -18,7 +18,7 @@ package struct ThumbnailJobs: JobHandler {
     }
 
     package func isEnabled(by settings: SettingsAnswer) -> Bool {
-        settings[.thumbnailsInAdvance].flag == true
+        settings[.thumbnailsInAdvance]
     }
 
     package func obstacle() async -> String? {

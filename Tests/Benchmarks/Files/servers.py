@@ -344,7 +344,7 @@ class Cairn(Server):
         if key := os.environ.get("LOCAL_KEY_FILE"):
             self.environment["CAIRN_KEY_FILE"] = os.path.abspath(key)
             if not os.path.exists(key):
-                self.execute(CAIRN, "key", "new", os.path.abspath(key))
+                self.execute(CAIRN, "admin", "key", "create", os.path.abspath(key))
         self.environment |= {"CAIRN_ADMIN_TOKEN": self.cairn("init", "--data", self.folder / "1")["token"],
                              "CAIRN_ADDRESS": f"{HOST}:{self.ports[0] + 2}"}
         for number, port in enumerate(self.ports, 1):
@@ -352,10 +352,10 @@ class Cairn(Server):
                      for word in (f"--{name}-listen", f"{HOST}:{port + offset}")]
             if number > 1:
                 flags += ["--join", self.environment["CAIRN_ADDRESS"], "--name", f"node-{number}",
-                          "--token", self.cairn("token", "create")["token"]]
+                          "--token", self.cairn("admin", "join-token", "create")["token"]]
             self.spawn(CAIRN, "server", "--data", self.folder / str(number), "--client-plain", *flags)
             self.retry(lambda: '"health":"ready"' in self.execute(
-                CAIRN, "admin", "node", "describe", f"node-{number}", "--address", f"{HOST}:{port + 2}", "--json"))
+                CAIRN, "admin", "node", "show", f"node-{number}", "--address", f"{HOST}:{port + 2}", "--json"))
         self.wait_until_settled()
         with ThreadPoolExecutor(2) as threads:
             self.drives = list(threads.map(self.add_user, range(self.user_count)))
@@ -376,7 +376,7 @@ class Cairn(Server):
 
     def add_user(self, number):
         name = f"user-{number}"
-        password, home = self.cairn("admin", "user", "add", name, "--quota", "1TiB")["password"], self.folder / name
+        password, home = self.cairn("admin", "user", "create", name, "--quota", "1TiB")["password"], self.folder / name
         execute(CAIRN, "login", f"http://{HOST}:{self.ports[0]}", "--user", name, "--password", password,
                 "--new-password", "a password for a benchmark", env={"XDG_CONFIG_HOME": str(home), "HOME": str(home)})
         return Drive(self, re.search(r'"token": ?"([^"]*)', (home / "cairn/login.json").read_text())[1])

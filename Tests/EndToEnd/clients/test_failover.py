@@ -164,7 +164,7 @@ def move_slot_of(account):
         return json.loads(cluster.admin("shard", *words, "--json"))
 
     slot = int(account.items("root")[0]["id"].split("-")[0], 16) >> 52
-    shard = admin("add")["shard"]
+    shard = admin("create")["shard"]
     eventually(lambda: f'"shard":{shard},"state":"serving"' in cluster.admin("shard", "list", "--json"))
     admin("move", str(slot), "--to", str(shard))
     eventually(lambda: any(row["shard"] == shard and row["slots"] for row in admin("list")))

@@ -42,7 +42,7 @@ def test_a_lock_holds_on_every_node_until_its_owner_breaks_it(anna):
         assert anna.dav("PUT", "plan.txt", "other", node=node).status == 423
         assert anna.dav("PUT", "plan.txt", "mine", held, node).status == 204
     assert "locked 'plan.txt'" in anna.cairn("rm", "plan.txt", check=False).stdout
-    anna.cairn("unlock", "/")
+    anna.cairn("file", "unlock", "/")
     assert anna.dav("PUT", "plan.txt", "late", held).status == 412
     assert anna.dav("GET", "plan.txt").body == b"mine"
     anna.cairn("rm", "plan.txt")
@@ -119,7 +119,7 @@ def test_a_token_is_useless_to_another_user(anna, ben):
     assert ben.dav("MOVE", shared, headers={"Destination": "/dav/taken"}).status == 423
     assert ben.stored() == {}
     assert ben.dav("PUT", shared, "x", {"If": f"({token})"}).status == 204
-    anna.cairn("unlock", "team/file")
+    anna.cairn("file", "unlock", "team/file")
     token = token_of(lock(anna, "team/file"))
     assert ben.dav("UNLOCK", shared, headers={"Lock-Token": token}).status == 403
     assert lock(ben, "Shared with me/").status == 403

@@ -289,7 +289,7 @@ class Scene(ExitStack):
             user.api("GET", f"files/{file}/download")
 
         def downloads():
-            entries = json.loads(self.site.admin("audit", "--json", "--limit", 1000))
+            entries = json.loads(self.site.admin("audit", "list", "--json", "--limit", 1000))
             found = [(entry["user"], entry["name"]) for entry in entries if entry["action"] == "downloaded"]
             return [name for _, name in found].count("mark") == len(marks) and found
 

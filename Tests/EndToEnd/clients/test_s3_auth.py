@@ -29,15 +29,16 @@ def fetch(account, url, method="GET", body=None, headers={}):
 
 @smoke
 def test_a_revoked_key_fails_at_once_on_every_node(anna):
-    printed = anna.cairn("access-key", "create", "backup").stdout
+    printed = anna.cairn("token", "create", "--s3", "backup").stdout
     key = [line.split("=")[1] for line in printed.splitlines()]
     everywhere = lambda: {outcome(Signer(anna, key, node=node).request("GET", "")) for node in (1, 2, 3)}
     assert everywhere() == everywhere() == {200}
-    listed = anna.cairn("access-key", "list").stdout
-    assert "backup (access key, " in listed and len(listed.splitlines()) == 1
-    # This is the name of an API token.
-    assert "have no access key" in anna.cairn("access-key", "revoke", "Tests", check=False).stdout
-    anna.cairn("access-key", "revoke", "backup")
+    listed = anna.cairn("token", "list").stdout
+    assert "backup (access key, " in listed and listed.count("(access key, ") == 1
+    # Revoking an API token leaves the key alone.
+    anna.cairn("token", "revoke", "Tests")
+    assert everywhere() == {200}
+    anna.cairn("token", "revoke", "backup")
     assert everywhere() == {"403 InvalidAccessKeyId"}
 
 

@@ -101,7 +101,7 @@ def test_only_an_app_password_gives_access(anna, ben):
 
 def test_a_session_is_told_to_use_an_app_password(anna):
     reply = anna.request("GET", "/dav/", headers={"Authorization": f"Bearer {anna.token}"})
-    assert reply.status == 401 and b"cairn api-token create" in reply.body
+    assert reply.status == 401 and b"cairn token create" in reply.body
 
 
 def test_a_full_drive_names_the_trash_that_fills_it(anna):

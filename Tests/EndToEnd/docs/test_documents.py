@@ -6,8 +6,11 @@
    command, unless the document shows curl's message for that status as its output.
 3. So must those of each block after `<!-- tested in the checkout -->`. Such a block runs by itself in
    the repository's root, where `cluster/local` gets a new folder and free ports.
+4. Each `cairn` command in a document or in a message of the program must exist.
+5. The reference of the settings must be current. `UPDATE_REFERENCE=1` rewrites it.
 """
 
+import json
 import os
 import re
 import shlex
@@ -101,6 +104,35 @@ def server(tmp_path, environment):
 def test_links_and_paths_exist():
     broken = [f"{path.relative_to(ROOT)}: {name}" for path in DOCUMENTS for name in broken_references(path)]
     assert not broken, "\n".join(broken)
+
+
+def test_mentioned_commands_exist(tmp_path):
+    subprocess.run([CAIRN, "manual", tmp_path], check=True)
+    pages = {page.stem: page.read_text() for page in tmp_path.glob("*.1")}
+    sources = [path for path in (ROOT / "Sources").rglob("*") if path.suffix in (".swift", ".js")]
+    unknown = []
+    for path in [path for path in DOCUMENTS if path.name != "CHANGELOG.md"] + sources:
+        # The info of a key derivation only looks like a command.
+        for words in re.findall(r"(?:(?<!info is )`|^ *\$ )cairn((?: [a-z][a-z-]*)+)(?=[ `\n])", path.read_text(), re.M):
+            command = "cairn"
+            for word in words.split():
+                if f"{command}-{word}" not in pages:
+                    if word != "help" and re.search(r"SYNOPSIS\n\.B [^[\n]* COMMAND", pages[command]):
+                        unknown.append(f"{path.relative_to(ROOT)}: cairn{words}")
+                    break
+                command += f"-{word}"
+    assert not unknown, "\n".join(unknown)
+
+
+def test_the_reference_lists_all_settings(single_node):
+    reference = ROOT / "docs/settings.md"
+    rows = [
+        f"| `{setting['name']}` | {setting['default'] and '`' + setting['default'] + '`'} | {setting['summary']} |\n"
+        for setting in json.loads(single_node.admin("settings", "list", "--json"))]
+    text = "".join([*reference.read_text().partition("|---|---|---|\n")[:2], *rows])
+    if os.environ.get("UPDATE_REFERENCE"):
+        reference.write_text(text)
+    assert reference.read_text() == text
 
 
 def test_the_examples_work_with_a_new_server(server, environment, tmp_path):

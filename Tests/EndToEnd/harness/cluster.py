@@ -68,7 +68,7 @@ class Cluster(contextlib.AbstractContextManager):
     def replace_chunk_disk(self, node=1):
         """Gives a stopped node an empty disk for its chunks."""
         shutil.rmtree(self.data(node) / "chunks", ignore_errors=True)
-        self.run("cairn", "disk", "remove", self.data(node) / "chunks", "--dead", "--yes", "--data", self.data(node))
+        self.run("cairn", "admin", "disk", "remove", self.data(node) / "chunks", "--dead", "--yes", "--data", self.data(node))
 
     def back_up(self, archive):
         self.admin("backup", "create", "--backups", archive, "--new")
@@ -103,7 +103,7 @@ class User:
     def create(self):
         """Does the work of `cluster/local user` at half of its cost, because most tests need new accounts."""
         self.password, self.token = secrets.token_hex(9), ""
-        first = json.loads(cluster.admin("user", "add", self.name, "--json"))["password"]
+        first = json.loads(cluster.admin("user", "create", self.name, "--json"))["password"]
         body = {"name": self.name, "password": first, "new_password": self.password, "client_name": "cairn on tests"}
         self.token = self.api("POST", "login", body)["token"]
         self.login = {"CAIRN_URL": f"https://127.0.0.1:{PORT + 10}", "CAIRN_TOKEN": self.token,

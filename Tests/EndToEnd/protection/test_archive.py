@@ -31,7 +31,7 @@ def cairn(*words, variables={}, code=0):
 
 
 def new_key(path):
-    cairn("key", "new", path)
+    cairn("admin", "key", "create", path)
     return path
 
 
@@ -70,7 +70,7 @@ class Archive:
         return [backup["backup"] for backup in self.json("list")]
 
     def require_all_files(self, folder):
-        cairn("admin", "export", "--to", folder, *self.options, variables=self.variables)
+        cairn("admin", "backup", "export", "--to", folder, *self.options, variables=self.variables)
         found = {path.name: hashlib.sha256(path.read_bytes()).hexdigest() for path in (folder / "anna").iterdir()}
         assert found == self.site.hashes
 
@@ -166,7 +166,7 @@ def test_every_command_works(site, store, is_encrypted, request, tmp_path):
     assert archive.json("create", "--log-only")["chunks_new"] == 1
     assert archive.json("verify")["intact"]
 
-    archive.run("remove", first)
+    archive.run("delete", first)
     assert name + ".damaged" not in objects()
     last = archive.json("create", "--keep", 1)
     assert archive.names() == [last["backup"]] and last["blobs_pruned"] > 0
@@ -346,7 +346,7 @@ def test_chunks_that_only_a_stale_listing_has_are_stored_again(remote, proxy, mi
     first, = remote.names()
     second = remote.json("create")["backup"]
     stale = minio.request("GET", **{"list-type": 2, "prefix": f"{remote.prefix}/blobs/"})
-    assert remote.json("remove", second)["blobs_pruned"] > 0
+    assert remote.json("delete", second)["blobs_pruned"] > 0
     proxy.fault = on_listings("blobs", lambda body: stale)
     assert remote.json("create")["chunks_new"] == 1
     remote.require_all_files(tmp_path / "files")
@@ -378,7 +378,7 @@ def test_pruning_waits_for_a_running_backup(remote, proxy, tmp_path):
     is_held, may_continue = hold_before_manifest(proxy)
     with start(remote, "create") as backup:
         assert is_held.wait(300)
-        with start(remote, "remove", first) as pruning:
+        with start(remote, "delete", first) as pruning:
             line = pruning.stderr.readline()
             may_continue.set()
             assert "Waiting for another command" in line
@@ -395,7 +395,7 @@ def test_a_frozen_writer_loses_the_lock_and_publishes_nothing(remote, proxy):
             assert is_held.wait(300)
             backup.send_signal(signal.SIGSTOP)
             may_continue.set()
-            remote.run("remove", first)
+            remote.run("delete", first)
         finally:
             backup.send_signal(signal.SIGCONT)
         assert "another writer may have the lock" in backup.stderr.read()
@@ -414,7 +414,7 @@ def test_a_frozen_pruning_loses_the_lock_and_spares_the_blobs_of_a_later_backup(
         return forward()
 
     proxy.fault = fault
-    with start(remote, "remove", first, "--store-timeout", "5s") as pruning:
+    with start(remote, "delete", first, "--store-timeout", "5s") as pruning:
         try:
             assert is_held.wait(300)
             pruning.send_signal(signal.SIGSTOP)

@@ -48,12 +48,12 @@ def cairn(*words, code=0, **variables):
 
 
 def new_key(path):
-    cairn("key", "new", path)
+    cairn("admin", "key", "create", path)
     return str(path)
 
 
 def keys_of(data, key):
-    return json.loads(cairn("key", "list", "--data", data, "--key-file", key, "--json"))
+    return json.loads(cairn("admin", "key", "list", "--data", data, "--key-file", key, "--json"))
 
 
 def status(cluster):
@@ -303,16 +303,16 @@ def test_a_node_that_cannot_be_unlocked_says_why_and_changes_nothing(start_clust
 
 def test_an_unlock_key_is_rotated_while_the_node_runs(start_cluster, tmp_path):
     old, new = new_key(tmp_path / "old"), new_key(tmp_path / "new")
-    assert "exists" in cairn("key", "new", old, code=64) and os.stat(old).st_mode & 0o777 == 0o600
+    assert "exists" in cairn("admin", "key", "create", old, code=64) and os.stat(old).st_mode & 0o777 == 0o600
     cluster = start_cluster(LOCAL_KEY_FILE=old)
     data, anna = cluster.data(1), cluster.user("anna")
     [old_id] = keys_of(data, old)["unlock_keys"]
-    remove = "key", "remove", old_id, "--data", data, "--key-file"
+    remove = "admin", "key", "remove", old_id, "--data", data, "--key-file"
 
     assert "only unlock key" in cairn(*remove, old, code=1)
-    assert "wrong key" in cairn("key", "add", "--data", data, "--key-file", new, "--new-key-file", new, code=64)
-    cairn("key", "add", "--data", data, "--key-file", old, "--new-key-command", f"cat '{new}'")
-    assert "needs every unlock key" in cairn("key", "renew", "--data", data, "--key-file", new, code=1)
+    assert "wrong key" in cairn("admin", "key", "add", "--data", data, "--key-file", new, "--new-key-file", new, code=64)
+    cairn("admin", "key", "add", "--data", data, "--key-file", old, "--new-key-command", f"cat '{new}'")
+    assert "needs every unlock key" in cairn("admin", "key", "renew", "--data", data, "--key-file", new, code=1)
     assert "give a key that stays" in cairn(*remove, old, code=64)
     assert "wrong key" in cairn(*remove, new_key(tmp_path / "other"), code=64)
     cairn(*remove, new)
@@ -331,7 +331,7 @@ def test_an_older_data_key_stays_while_a_disk_or_a_damaged_chunk_may_need_it(sta
     file = anna.put("root", "a", content, "application/octet-stream")
     cluster.run("restart", 1)
     server = Server(cluster, 1)
-    cairn("key", "renew", "--data", data, "--key-file", key)
+    cairn("admin", "key", "renew", "--data", data, "--key-file", key)
 
     (data / "chunks").rename(tmp_path / "unmounted")
     (data / "chunks").mkdir()
@@ -362,7 +362,7 @@ def test_an_older_data_key_stays_while_volumes_are_missing(start_cluster, tmp_pa
     server, volumes = Server(cluster, 1), data / "chunks/volumes"
 
     def renew_without_volumes():
-        cairn("key", "renew", "--data", data, "--key-file", key)
+        cairn("admin", "key", "renew", "--data", data, "--key-file", key)
         [name] = os.listdir(volumes)
         volumes.rename(tmp_path / "unmounted")
         with server.running("--key-file", key):
@@ -389,11 +389,11 @@ def test_a_key_that_is_renewed_during_a_conversion_leaves_every_file_readable(st
     file = anna.put("root", "a", content, "application/octet-stream")
     server, keyring, keyrings = Server(cluster, 1), data / "keyring", []
     for _ in range(2):
-        cairn("key", "renew", "--data", data, "--key-file", key)
+        cairn("admin", "key", "renew", "--data", data, "--key-file", key)
         keyrings.append(keyring.read_bytes())
     keyring.write_bytes(keyrings[0])
 
-    # This acts as the second `cairn key renew`, whose lock keeps the conversion from ending too soon.
+    # This acts as the second `cairn admin key renew`, whose lock keeps the conversion from ending too soon.
     lock = os.open(data, os.O_RDONLY)
     fcntl.flock(lock, fcntl.LOCK_EX)
     with server.running("--key-file", key):
@@ -417,7 +417,7 @@ def test_a_disk_that_is_away_during_a_conversion_stays_readable(start_cluster, t
     for _ in range(3):
         with server.running("--key-file", key):
             eventually(lambda: server.has_logged('"ready"') and not keys_of(data, key)["older_data_keys"])
-        cairn("key", "renew", "--data", data, "--key-file", key)
+        cairn("admin", "key", "renew", "--data", data, "--key-file", key)
     cluster.replace_chunk_disk()
     (tmp_path / "unmounted").rename(data / "chunks")
     with server.running("--key-file", key):
@@ -507,7 +507,7 @@ def test_a_cluster_is_converted_node_by_node_while_it_serves_and_crashes(start_c
     for node in 2, 3:
         convert(cluster, node, key, anna, written)
     before = keys_of(cluster.data(2), key)["data_key"]
-    cairn("key", "renew", "--data", cluster.data(2), "--key-file", key)
+    cairn("admin", "key", "renew", "--data", cluster.data(2), "--key-file", key)
     convert(cluster, 2, key, anna, written)
 
     assert keys_of(cluster.data(2), key)["data_key"] != before

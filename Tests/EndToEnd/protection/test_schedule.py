@@ -94,7 +94,7 @@ def test_a_scheduled_backup_restores_every_file_and_the_new_cluster_leaves_the_a
 def test_mistakes_with_an_archive_get_advice_that_fits(start_cluster, tmp_path):
     cluster, archive = start_cluster(), tmp_path / "archive"
     for name in "right", "wrong":
-        subprocess.run([CAIRN, "key", "new", tmp_path / name], check=True)
+        subprocess.run([CAIRN, "admin", "key", "create", tmp_path / name], check=True)
     options = "--backups", archive, "--key-file", tmp_path / "right"
     assert "same device" in cluster.attempt("backup", "schedule", "set", *options, "--new", "--data", cluster.data(1)).stderr
     wrong = cluster.attempt("backup", "schedule", "set", "--backups", archive, "--key-file", tmp_path / "wrong").stderr
@@ -185,7 +185,7 @@ def test_damage_is_found_stops_pruning_and_is_repaired(start_cluster, tmp_path):
     schedule(cluster, "run")
     assert len(names()) == 2
 
-    assert schedule(cluster, "off")["state"] == "off"
+    assert schedule(cluster, "disable")["state"] == "off"
     assert "no backups are scheduled" in cluster.attempt("backup", "schedule", "run").stderr
 
 
@@ -193,7 +193,7 @@ def test_backups_to_a_bucket_survive_the_death_and_the_pause_of_their_node(start
     cluster, key = start_cluster(3), tmp_path / "key"
     anna = cluster.user("anna")
     assert "--node" in cluster.attempt("backup", "schedule", "set", "--backups", tmp_path / "archive", "--new").stderr
-    subprocess.run([CAIRN, "key", "new", key], check=True, capture_output=True)
+    subprocess.run([CAIRN, "admin", "key", "create", key], check=True, capture_output=True)
     options = [*bucket.options("cairn"), "--key-file", key]
     configure(cluster, interval="1s", full_interval="10s", lease_time="10s", keep_last=2, keep_hourly=0, keep_daily=0)
     eventually(lambda: cluster.attempt("status").returncode == 0)
@@ -212,7 +212,7 @@ def test_backups_to_a_bucket_survive_the_death_and_the_pause_of_their_node(start
     assert until_done(lambda: schedule(cluster, "run", "--verify"))["encrypted"]
 
     shown = "".join(cluster.admin(*words) for words in (
-        ["backup", "schedule", "show"], ["backup", "schedule", "show", "--json"], ["audit"], ["doctor", "--json"]))
+        ["backup", "schedule", "show"], ["backup", "schedule", "show", "--json"], ["audit", "list"], ["doctor", "--json"]))
     shown += "".join((cluster.folder / node / "log").read_text() for node in "123")
     assert bucket.secret not in shown and key.read_text().split("-")[-2] not in shown
     hashes = anna.hashes("root")

@@ -52,7 +52,7 @@ class Standby(Cluster):
 
     def command(self, name, *flags):
         archive = [] if name == "status" else ["--backups", self.archive, *self.options]
-        return list(map(str, [CAIRN, "standby", name, "--data", self.data(1), *archive, *flags]))
+        return list(map(str, [CAIRN, "admin", "standby", name, "--data", self.data(1), *archive, *flags]))
 
     def call(self, *words, code=0):
         return call(self.command(*words), code)
@@ -155,7 +155,7 @@ def test_a_standby_tests_its_copy_encrypted_never_goes_back_and_fences_guests_to
     user = Account(tmp_path / "home", **primary.variables)
     folder = user.create_folder("drop")
     link = user.api("POST", "shares/public", {"resource_id": folder, "permission": "write"})
-    call([CAIRN, "key", "new", tmp_path / "key"])
+    call([CAIRN, "admin", "key", "create", tmp_path / "key"])
     standby.options = ["--node-key-file", tmp_path / "key"]
     standby.back_up()
     standby.back_up("--log-only")
@@ -191,7 +191,7 @@ def test_a_standby_tests_its_copy_encrypted_never_goes_back_and_fences_guests_to
 
 
 def runbook_commands(heading, standby):
-    """The `cairn standby` commands below a heading of the operators' guide, with this standby's paths."""
+    """The `cairn admin standby` commands below a heading of the operators' guide, with this standby's paths."""
     section = Path(ROOT, "cluster/README.md").read_text().split(f"\n### {heading}\n")[1].split("\n#")[0]
     paths = {"cairn": CAIRN, "/mnt/backups": str(standby.archive), "/var/lib/cairn/data": str(standby.data(1))}
     return [[paths.get(word, word) for word in shlex.split(line)] for line in re.findall(r"(?:--|\$) (cairn .*)", section)]
@@ -319,7 +319,7 @@ def test_the_old_cluster_refuses_writes_after_a_promotion(primary, standby, tmp_
     if is_scheduled:
         primary.admin("settings", "set", "backup.interval", "1s")
         primary.admin("backup", "schedule", "set", "--backups", standby.archive, "--node", 1)
-        eventually(lambda: "promoted" in primary.admin("settings", "get", "cluster.read-only-reason"))
+        eventually(lambda: "promoted" in primary.admin("settings", "show", "cluster.read-only-reason"))
     else:
         with pytest.raises(AssertionError, match="this cluster is fenced"):
             standby.back_up("--log-only")
@@ -363,7 +363,7 @@ def test_two_promotions_of_one_backup_reuse_no_id_or_etag(primary, new_standby, 
     def issue(cluster, user):
         """Makes the same changes each time, and returns what the cluster has given out for them."""
         file = user.put(folder, "new", b"new")
-        cluster.admin("user", "add", "ben")
+        cluster.admin("user", "create", "ben")
         return {
             "item": file,
             "file's ETag": user.api("PUT", f"folders/{folder}/files/report", b"second")["etag"],
@@ -506,7 +506,7 @@ def test_an_encrypted_standby_follows_a_sealed_archive(primary, standby, anna, t
     anna.put("root", marker.decode(), content)
     archive_key, node_key = tmp_path / "archive.key", tmp_path / "node.key"
     for key in archive_key, node_key:
-        call([CAIRN, "key", "new", key])
+        call([CAIRN, "admin", "key", "create", key])
     standby.back_up("--key-file", archive_key)
     standby.options = ["--key-file", archive_key]
     assert "--plain" in standby.call("follow", "--once", code=64)

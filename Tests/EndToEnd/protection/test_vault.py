@@ -228,7 +228,7 @@ def test_a_locked_vault_receives_nothing_on_any_machine(anna, tmp_path):
     before = anna.user.hashes("root")
     for words in (["mv", "/plain", "/v"], ["cp", "/plain", "/v/x"], ["mv", "/v/file", "/"], ["cp", "/v/file", "/"]):
         anna.fails("cross the border", *words)
-    for words in (["info"], ["du"], ["versions"], ["cp", "/v/file"]):
+    for words in (["file", "show"], ["file", "size"], ["versions"], ["cp", "/v/file"]):
         anna.fails("work inside the vault /v", *words, f"/v/{MARKER}")
     anna.run("vault", "lock", "/v")
     assert anna.run("vault", "list").decode().split()[-2:] == ["locked", "/v"]
@@ -366,7 +366,7 @@ def test_a_vault_stays_known_when_it_is_moved_and_opens_when_it_is_shared(anna, 
     ben = Computer(single_node.user(f"ben{time.monotonic_ns()}"), anna.proxy, tmp_path / "ben")
     anna.run("share", "/above/v", "--with", ben.user.name, "--permission", "write")
     shared = f"{anna.user.name}:v"
-    eventually(lambda: anna.user.name.encode() in ben.run("shared"))  # A share reaches this list asynchronously.
+    eventually(lambda: anna.user.name.encode() in ben.run("share", "list"))  # A share reaches this list asynchronously.
     ben.vault("unlock", shared)
     ben.run("put", "-", f"{shared}/{LONG}/{LONG}", input=marked(64))
     assert anna.names("/above") == ["v/", "v/file", f"v/{LONG}/", f"v/{LONG}/{LONG}"]

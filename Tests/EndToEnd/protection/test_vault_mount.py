@@ -330,7 +330,7 @@ def test_keep_makes_a_tree_available_offline(node, laptop, desktop):
     laptop.settle()
     desktop.settle()
     desktop.wait_for("ls m/kept/sub", "a")
-    desktop.run("cairn keep m/kept always; cairn keep m/other online; ls m/other")
+    desktop.run("cairn mount keep m/kept always; cairn mount keep m/other online; ls m/other")
     desktop.stop()
     node.run("pause", 1)
     try:

@@ -44,8 +44,8 @@ def test_deleting_frees_what_the_advice_states(anna, ben):
     assert [[file["path"] for file in same["files"]] for same in advice["duplicates"]] == [
         ["/photo.bin", "/Photos/again.bin"]]
     assert [file["name"] for file in advice["large_files"]] == ["video.bin", "again.bin", "photo.bin"]
-    assert json.loads(anna.run("advice", "--json")) == advice
-    assert "/Photos/again.bin  /photo.bin" in anna.run("advice")
+    assert json.loads(anna.run("file", "analyze", "--json")) == advice
+    assert "/Photos/again.bin  /photo.bin" in anna.run("file", "analyze")
     assert ben.api("GET", "storage/advice")["large_files"] == []
 
     assert_frees(anna, advice["totals"]["trash"]["frees"], lambda: anna.api("DELETE", "trash"))
@@ -71,7 +71,7 @@ def test_the_page_is_told_the_same_jobs_as_the_command_line(anna):
     def blocked(jobs):
         return {job["kind"]: (job["dead"], job["obstacles"]) for job in jobs}
 
-    eventually(lambda: blocked(anna.api("GET", "admin/jobs")["jobs"]) == blocked(admin("jobs")))
+    eventually(lambda: blocked(anna.api("GET", "admin/jobs")["jobs"]) == blocked(admin("job", "status")))
     status = anna.api("GET", "admin/jobs", node=3)
     assert {"text", "thumbnail"} <= blocked(status["jobs"]).keys()
     assert [index["behind"] is not None for index in status["search_indexes"]] == [True] * 3

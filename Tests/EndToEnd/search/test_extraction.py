@@ -162,7 +162,7 @@ def test_an_endless_pdf_is_stopped_while_transfers_continue(anna):
     file = put(anna, "a.pdf", pdf(b"/X0 Do", forms=forms))
     assert anna.api("GET", f"files/{put(anna, 'b.bin', bytes(100_000))}/download") == bytes(100_000)
     assert outcome(anna, file)["state"] == "too_slow"
-    assert not admin("jobs", "dead")
+    assert not admin("job", "list")
 
 
 @needs("bwrap", "pdftotext")

@@ -66,7 +66,7 @@ def with_address(user):
 
 
 def mail_jobs():
-    return next(kind for kind in admin("jobs") if kind["kind"] == "mail")
+    return next(kind for kind in admin("job", "status") if kind["kind"] == "mail")
 
 
 def wait_until_idle():
@@ -88,7 +88,7 @@ def settings():
     for name, value in values.items():
         admin("settings", "set", name, value)
     yield
-    admin("mail", "off")
+    admin("mail", "disable")
     for name in [*values, "mail.from"]:
         admin("settings", "reset", name)
 
@@ -123,10 +123,10 @@ def test_a_digest_has_only_unseen_notifications_of_the_chosen_kinds(mailbox, ann
     # With the server down, no mail is sent before everything has happened.
     admin("settings", "set", "mail.delay", "5s")
     mailbox.stop()
-    chosen = json.loads(ben.run("notification-settings", "--mail", "shared", "--json"))
+    chosen = json.loads(ben.run("account", "notification", "set", "--mail", "shared", "--json"))
     assert chosen["mail"] == ["shared", "security"] and "commented" in chosen["push"]
     share(anna, "seen", ben)
-    ben.run("notifications", "--mark-read")
+    ben.run("account", "notification", "list", "--mark-read")
     file = ben.put("root", "draft.txt", b"text")
     ben.share(file, anna, "write")
     anna.api("POST", f"files/{file}/comments", {"text": "muted"})
@@ -149,17 +149,17 @@ def test_the_interval_holds_digests_back_but_no_security_alert(mailbox, anna, be
 
     admin("settings", "set", "mail.interval", "1d")
     share(anna, "three", ben)
-    ben.run("notification-settings", "--mail", "none")
+    ben.run("account", "notification", "set", "--mail", "none")
     ben.api("PUT", "me/password", {"password": ben.password, "new_password": uuid.uuid4().hex})
     assert "Your password was changed" in mailbox.wait(ben, 3)[2].get_content()
     # The postponed digest would keep later tests from finding the queue empty.
-    admin("user", "remove", ben.name, "--yes")
+    admin("user", "delete", ben.name, "--yes")
 
 
 def test_displacing_notifications_does_not_lift_the_limit_on_security_mail(mailbox, ben):
     for _ in range(800):
         ben.api("DELETE", f"me/tokens/{ben.api('POST', 'me/tokens', {'name': 'x'})['token_id']}")
-    ben.run("notifications", "--mark-read")
+    ben.run("account", "notification", "list", "--mark-read")
     wait_until_idle()
     # The drive lets ten in a hundred pass. Each of the three gateways sends twenty at most.
     assert 10 <= sum("Security alert" in mail["Subject"] for mail in mailbox.mails(ben)) <= 63
@@ -225,11 +225,11 @@ def test_invitations_and_password_resets_mail_a_link_that_works(mailbox, anna):
     assert invitation["mailed_to"] == user.email
     assert f"{PAGE}/welcome#{invitation['user_id']}-{invitation['password']}" in mailbox.wait(user, 1)[0].get_content()
 
-    assert admin("user", "password", name)["mailed_to"] == user.email
+    assert admin("user", "reset-password", name)["mailed_to"] == user.email
     password = re.search(r"/welcome#\d+-(\S+)", mailbox.wait(user, 2)[1].get_content())[1]
     login = {"name": name, "password": password, "new_password": uuid.uuid4().hex, "client_name": "tests"}
     assert anna.api("POST", "login", login)["token"]
-    assert admin("user", "add", f"{name}-2")["mailed_to"] is None
+    assert admin("user", "create", f"{name}-2")["mailed_to"] is None
 
 
 def test_uploads_through_a_link_are_one_notification(mailbox, ben):
@@ -253,7 +253,7 @@ def test_a_server_elsewhere_needs_tls_and_bad_settings_are_refused(mailbox):
     assert "plain@example.org" not in [address for address, _, _ in mailbox.attempts]
     assert "--credentials" in refusal("mail", "set", "smtp://a:b@example.org", "--from", "a@example.org")
     assert "--from" in refusal("mail", "set", "smtp://example.org", "--from", "a@example.org\nBcc: b")
-    admin("mail", "off")
+    admin("mail", "disable")
     assert "mail set" in refusal("mail", "test", "operator@example.org")
     admin("settings", "reset", "cluster.url")
     assert "cluster.url" in refusal("mail", "set", "smtp://example.org", "--from", "a@example.org")
@@ -292,7 +292,7 @@ def mailpit(tmp_path):
 def test_mailpit_gets_mail_only_with_a_trusted_certificate_and_despite_its_chaos(settings, mailpit, anna, ben, tmp_path):
     port, api = mailpit
     use(f"smtp://mail.localhost:{port}", "--credentials", str(tmp_path / "login"))
-    assert "cret" not in json.dumps([admin("mail", "show"), admin("settings", "get"), admin("audit")])
+    assert "cret" not in json.dumps([admin("mail", "show"), admin("settings", "list"), admin("audit", "list")])
     assert "certificate" in refusal("mail", "test", "operator@example.org")
     try:
         for node in "123":

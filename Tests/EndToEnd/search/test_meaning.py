@@ -69,7 +69,7 @@ def patient():
     for name, value in settings.items():
         admin("settings", "set", name, value)
     yield
-    admin("embeddings", "off")
+    admin("embeddings", "disable")
     for name in settings:
         admin("settings", "reset", name)
 
@@ -108,10 +108,10 @@ def test_a_synonym_finds_a_file_whose_tags_are_suggested(server, anna):
     assert names(answer) == ["red.txt", "blue.txt"] and answer["results"][0]["snippet"] == "red car"
     assert names(anna.search("automobile -red")) == ["blue.txt"] == names(anna.search('automobile "fast car"'))
     assert names(anna.search("xqzv")) == []
-    assert anna.run("tag", "blue.txt", "--suggest") == "garage\n"
+    assert anna.run("file", "tag", "blue.txt", "--suggest") == "garage\n"
     tag(anna, blue, "Garage")
     assert suggested(anna, blue) == []
-    assert KEY not in json.dumps([admin("settings", "get"), admin("embeddings", "show")])
+    assert KEY not in json.dumps([admin("settings", "list"), admin("embeddings", "show")])
 
 
 def test_hidden_files_give_no_hit_rank_or_tag(server, anna, ben):
@@ -150,7 +150,7 @@ def test_only_a_new_version_or_a_new_model_is_embedded_again(server, anna):
     server.use("two")
     eventually(lambda: server.texts.count("my doctor") == 2)
     anna.find("physician")
-    admin("embeddings", "off")
+    admin("embeddings", "disable")
     anna.find("physician", 0)
 
 
@@ -221,7 +221,7 @@ def test_a_wrong_server_leaves_the_words_and_shows_in_the_status(server, anna):
     server.fault = None
     anna.find("physician")
     eventually(lambda: not admin("embeddings", "show")["problems"])
-    assert KEY not in cluster.admin("audit")
+    assert KEY not in cluster.admin("audit", "list")
 
 
 @pytest.fixture

@@ -83,7 +83,7 @@ def test_a_message_is_repeated_only_if_no_browser_has_got_it(anna, ben, service,
     laptop, phone = subscribe(anna, service, [503]), subscribe(anna, service, [429, 503])
     notify(ben, anna)
     assert receive(laptop) == receive(laptop) == receive(phone) == receive(phone)
-    eventually(lambda: not any(kind["kind"] == "push" and kind["waiting"] + kind["running"] for kind in admin("jobs")))
+    eventually(lambda: not any(kind["kind"] == "push" and kind["waiting"] + kind["running"] for kind in admin("job", "status")))
     assert service.connection_count == 4
 
 
@@ -91,7 +91,7 @@ def test_a_message_is_repeated_if_the_service_asks_for_fewer(anna, ben, service,
     laptop = subscribe(anna, service, [429])
     notify(ben, anna)
     first = receive(laptop)
-    eventually(lambda: not any(kind["kind"] == "push" and kind["waiting"] + kind["running"] for kind in admin("jobs")))
+    eventually(lambda: not any(kind["kind"] == "push" and kind["waiting"] + kind["running"] for kind in admin("job", "status")))
     assert service.connection_count == 2 and receive(laptop) == first
 
 

@@ -42,7 +42,7 @@ def finished_job_count(small):
 
 def text_jobs(small):
     """The numbers of running, waiting and dead jobs."""
-    kinds = json.loads(small.admin("jobs", "--json"))
+    kinds = json.loads(small.admin("job", "status", "--json"))
     return next(([kind[state] for state in ("running", "waiting", "dead")] for kind in kinds if kind["kind"] == "text"), [0, 0, 0])
 
 

@@ -219,7 +219,7 @@ def test_an_infected_file_is_refused_on_every_path_and_reported(clamd, anna, ben
     assert result(send(anna, "GET", f"files/{file}/download")) == (403, "infected")
     admin("quarantine", "release", f"{file}@1")
     assert anna.api("GET", f"files/{file}/download").endswith(VIRUS) and not quarantine(anna)
-    assert ("quarantineReleased", f"{file}@1") in [(row["action"], row["name"]) for row in admin("audit")]
+    assert ("quarantineReleased", f"{file}@1") in [(row["action"], row["name"]) for row in admin("audit", "list")]
     admin("user", "set", carl.name, "--administrator=false")
 
 
@@ -246,7 +246,7 @@ def test_sync_keeps_its_copy_of_a_file_whose_new_version_is_infected(clamd, anna
     anna.cairn(*sync, "--once")
     assert anna.api("GET", f"files/{file}/download") == b"the first version"
     assert anna.names(anna.team) == ["plan.txt", "z.txt"] and not quarantine(anna)
-    assert ("quarantineDeleted", f"{file}@2") in [(row["action"], row["name"]) for row in admin("audit")]
+    assert ("quarantineDeleted", f"{file}@2") in [(row["action"], row["name"]) for row in admin("audit", "list")]
     assert {"deleted", "version_deleted"} <= {row["action"] for row in anna.api("GET", "audit")["items"]}
 
 

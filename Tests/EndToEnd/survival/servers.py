@@ -110,7 +110,7 @@ class Server:
         return self.cluster.attempt("status")
 
     def lost(self):
-        return [file["path"] for file in json.loads(self.cluster.attempt("storage", "lost", "--json").stdout)["files"]]
+        return [file["path"] for file in json.loads(self.cluster.attempt("storage", "lost-file", "list", "--json").stdout)["files"]]
 
     def schedule_backups(self, archive):
         """Returns when the archive has all files."""

@@ -85,7 +85,7 @@ def test_owners_hear_of_lost_files_and_a_backup_goes_on_without_them(server, tmp
 
     backup = server.cluster.attempt("backup", "create", "--backups", tmp_path / "archive", "--new")
     assert backup.returncode == 1, backup
-    export = server.cluster.attempt("export", "--backups", tmp_path / "archive", "--to", tmp_path / "out")
+    export = server.cluster.attempt("backup", "export", "--backups", tmp_path / "archive", "--to", tmp_path / "out")
     assert "/photo: " in export.stderr and "/film: " in export.stderr
     assert contents(tmp_path / "out" / server.user.name) == {"intact": server.files["intact"]}
 
@@ -131,7 +131,7 @@ def test_the_runbook_for_lost_chunks_works_with_a_backup_that_was_made_by_hand(s
     server.cluster.back_up(tmp_path / "archive")
     damage_content(server.data / "chunks/volumes", content)
     assert not server.is_readable("film") and server.lost() == ["/film"]
-    server.cluster.admin("export", "--backups", tmp_path / "archive", "--to", user.home, "--user", user.name)
+    server.cluster.admin("backup", "export", "--backups", tmp_path / "archive", "--to", user.home, "--user", user.name)
     user.cairn("put", "--force", f"{user.name}/film")
     assert server.is_readable("film")
 
@@ -152,7 +152,7 @@ def test_a_node_does_not_write_into_the_mount_point_of_its_only_disk(server, tmp
     chunks = server.data / "chunks"
     chunks.rename(tmp_path / "disk")
     chunks.mkdir()
-    assert "cairn disk remove" in server.start() and not list(chunks.iterdir())
+    assert "cairn admin disk remove" in server.start() and not list(chunks.iterdir())
     shutil.copytree(tmp_path / "disk", chunks, dirs_exist_ok=True)
     (chunks / "cairn-disk").write_text("cluster 0123\nnode 1\ndisk 4567\n")
     assert "another node or cluster" in server.start()

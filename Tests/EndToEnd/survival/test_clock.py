@@ -77,11 +77,11 @@ def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, n
 
     shift_clock(0)
     eventually(lambda: "ahead of the clock" in server.status().stdout)
-    assert server.status().returncode == 1 and "cairn admin confirm-clock" in server.status().stdout
+    assert server.status().returncode == 1 and "cairn admin clock confirm" in server.status().stdout
     until_done(lambda: cluster.admin("backup", "create", "--backups", archive, "--log-only"))
-    assert "add --yes" in cluster.attempt("confirm-clock").stderr
+    assert "add --yes" in cluster.attempt("clock", "confirm").stderr
     assert [run.returncode for run in server.follow("The clock was wrong")] == [0, 0]
-    assert [row["action"] for row in json.loads(cluster.admin("audit", "--json"))].count("clockConfirmed") == 1
+    assert [row["action"] for row in json.loads(cluster.admin("audit", "list", "--json"))].count("clockConfirmed") == 1
     cluster.kill_and_restart(1)
     eventually(lambda: server.status().returncode == 0)
     assert works() and is_valid(user, session) and link(server, "during", HOUR)()
@@ -91,13 +91,13 @@ def test_all_is_right_again_after_the_clock_was_ahead(start_cluster, tmp_path, n
     server.put("after", 20_000)
     assert before < user.api("GET", f"files/{server.ids['after']}")["created_at"] < date(60)
     assert server.ids["after"] not in earlier and '"after"' in json.dumps(user.api("GET", f"sync/changes?cursor={cursor}"))
-    assert "no backup" in cluster.attempt("export", "--backups", archive, "--to", tmp_path / "early", "--at", before).stderr
+    assert "no backup" in cluster.attempt("backup", "export", "--backups", archive, "--to", tmp_path / "early", "--at", before).stderr
     first, name = (json.loads(cluster.admin("backup", "create", "--backups", archive, "--json"))["backup"] for _ in "12")
     assert first.startswith("r001_") and name > first
     for folder, flags in ("newest", []), ("named", ["--at", name]):
-        export = cluster.admin("export", "--backups", archive, "--to", tmp_path / folder, *flags)
+        export = cluster.admin("backup", "export", "--backups", archive, "--to", tmp_path / folder, *flags)
         assert export.split("as of ")[1] < date(60) and contents(tmp_path / folder / user.name) == server.files
-    assert "no backup" in cluster.attempt("export", "--backups", archive, "--to", tmp_path / "skipped", "--at", before).stderr
+    assert "no backup" in cluster.attempt("backup", "export", "--backups", archive, "--to", tmp_path / "skipped", "--at", before).stderr
     user.cairn("rewind", "/", "--to", before, "--yes")
     assert user.names("root") == ["during", "report"]
     eventually(lambda: not brief_link_works())
@@ -114,7 +114,7 @@ def test_a_server_that_was_off_for_a_year_works_and_deletes_only_when_that_is_co
     assert not server.start()
     assert not works() and not is_valid(server.user, session) and old_data(server) == [1, 2]
     assert "jumped ahead by 400 days" in server.status().stdout and server.status().returncode == 1
-    server.cluster.admin("confirm-clock", "--yes")
+    server.cluster.admin("clock", "confirm", "--yes")
     eventually(lambda: old_data(server) == [0, 1] and server.status().returncode == 0)
 
 
@@ -125,11 +125,11 @@ def test_setting_the_clock_back_revives_nothing(server):
     works = link(server, "report", 600)
     assert presigned()
     shift_clock(HOUR)
-    server.cluster.admin("confirm-clock", "--yes")
+    server.cluster.admin("clock", "confirm", "--yes")
     assert not works()
     shift_clock(-YEAR)
     assert not server.start() and not works() and not presigned()
-    assert "set the clock" in server.cluster.attempt("confirm-clock", "--yes").stderr and not works()
+    assert "set the clock" in server.cluster.attempt("clock", "confirm", "--yes").stderr and not works()
     server.put("meanwhile", 20_000)
     shift_clock(HOUR)
     eventually(lambda: server.status().returncode == 0)
@@ -156,7 +156,7 @@ def test_a_confirmation_revives_no_link_of_an_intruder(server, error):
     cluster.admin("user", "enable", server.user.name)
     shift_clock(0)
     eventually(lambda: "ahead of the clock" in server.status().stdout)
-    cluster.admin("confirm-clock", "--yes")
+    cluster.admin("clock", "confirm", "--yes")
     end = time.monotonic() + 6  # Drives correct their links within two seconds.
     while time.monotonic() < end:
         assert not works()
@@ -166,7 +166,7 @@ def test_an_invitation_from_the_wrong_year_does_not_last_until_then(server):
     cluster, shift_clock = server.cluster, server.control_clocks()
 
     def invite(name):
-        password = json.loads(cluster.admin("user", "add", name, "--json"))["password"]
+        password = json.loads(cluster.admin("user", "create", name, "--json"))["password"]
         body = json.dumps({"name": name, "password": password, "new_password": "a password of my own"})
         return lambda: server.user.request("POST", "/api/v1/login", body, signs_in=False).status
 
@@ -174,7 +174,7 @@ def test_an_invitation_from_the_wrong_year_does_not_last_until_then(server):
     log_in = until_done(lambda: invite("early"))
     shift_clock(0)
     eventually(lambda: "ahead of the clock" in server.status().stdout)
-    cluster.admin("confirm-clock", "--yes")
+    cluster.admin("clock", "confirm", "--yes")
     assert (log_in(), invite("later")()) == (401, 200)
 
 
@@ -182,13 +182,13 @@ def test_a_backup_with_the_wrong_year_is_restored_and_then_gets_the_right_date(s
     cluster, shift_clock = server.cluster, server.control_clocks()
     server.put("before", 20_000)
     shift_clock(3 * YEAR)
-    until_done(lambda: cluster.admin("confirm-clock", "--yes"))
+    until_done(lambda: cluster.admin("clock", "confirm", "--yes"))
     shift_clock(0)
     until_done(lambda: cluster.back_up(tmp_path / "archive"))
     cluster.variables["LOCAL_HEALTH"] = "ready|degraded"
     cluster.restore(tmp_path / "archive")
-    assert "cairn admin confirm-clock" in server.status().stdout
-    cluster.admin("confirm-clock", "--yes", "--force")
+    assert "cairn admin clock confirm" in server.status().stdout
+    cluster.admin("clock", "confirm", "--yes", "--force")
     eventually(lambda: server.status().returncode == 0)
     server.user = cluster.user(server.user.name)
     server.wait_for_all_files()

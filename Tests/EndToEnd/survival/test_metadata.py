@@ -39,12 +39,12 @@ def test_a_store_without_a_second_copy_stays_in_place_and_gives_the_other_files(
     damage_content(server.data / "replicas/state", server.files.pop("small-7"))
     flip_bit(server.data / "replicas/snapshots/1.copy", 100_000)
     assert not server.start()
-    eventually(lambda: not server.is_readable("small-7") and "cairn admin export --data" in server.status().stdout)
+    eventually(lambda: not server.is_readable("small-7") and "cairn admin backup export --data" in server.status().stdout)
     assert server.status().returncode == 1 and not (server.data / "replicas/state-damaged").exists()
     eventually(lambda: server.is_readable("small-8"))
 
     server.cluster.run("down")
-    export = server.cluster.attempt("export", "--data", server.data, "--to", tmp_path / "out")
+    export = server.cluster.attempt("backup", "export", "--data", server.data, "--to", tmp_path / "out")
     assert export.returncode == 1 and f"{server.user.name}/small-7: " in export.stderr
     assert contents(tmp_path / "out" / server.user.name) == server.files
 
@@ -59,7 +59,7 @@ def test_an_export_reads_a_killed_node_and_leaves_it_unchanged(start_cluster, tm
     server.put("note", 100)
     # The node has all three once it can read them without the others.
     eventually(lambda: cluster.attempt("storage", "status").returncode == 0 and server.is_readable("note"))
-    assert "stop it" in cluster.attempt("export", "--data", server.data, "--to", tmp_path / "out").stderr
+    assert "stop it" in cluster.attempt("backup", "export", "--data", server.data, "--to", tmp_path / "out").stderr
     cluster.run("kill", 1)
     flip_bit(min((server.data / "chunks/volumes").iterdir()), 100_000)
     (server.data / "chunks/index/CURRENT").unlink()
@@ -67,7 +67,7 @@ def test_an_export_reads_a_killed_node_and_leaves_it_unchanged(start_cluster, tm
     (server.data / "node.json").unlink()
     before = fingerprint(server.data)
 
-    export = cluster.attempt("export", "--data", server.data, "--to", tmp_path / "out")
+    export = cluster.attempt("backup", "export", "--data", server.data, "--to", tmp_path / "out")
     assert export.returncode == 1 and export.stderr.startswith(f"{server.user.name}/damaged: "), export.stderr
     del server.files["damaged"]
     assert contents(tmp_path / "out" / server.user.name) == server.files
@@ -86,9 +86,9 @@ def test_an_export_reports_a_damaged_log_even_after_a_start_has_cut_it_short(ser
     journal = next((server.data / "replicas/journal").glob("0*"))
     flip_bit(journal, max(journal.read_bytes().find(part) for part in (content[:16], content[-16:])))
     server.cluster.run("restart", 1, LOCAL_HEALTH=".*")
-    eventually(lambda: "cairn admin recover-quorum" in server.status().stdout)
+    eventually(lambda: "cairn admin quorum recover" in server.status().stdout)
     server.cluster.run("kill", 1)
-    export = server.cluster.attempt("export", "--data", server.data, "--to", tmp_path / "out")
+    export = server.cluster.attempt("backup", "export", "--data", server.data, "--to", tmp_path / "out")
     assert export.returncode == 1 and "the last changes of group 1 are missing" in export.stderr
 
 
@@ -96,11 +96,11 @@ def test_an_export_reads_all_disks(server, tmp_path):
     server.put("on the first disk", 300_000)
     server.cluster.run("down")
     (tmp_path / "second").mkdir()
-    server.cluster.run("cairn", "disk", "add", tmp_path / "second", "--data", server.data)
+    server.cluster.run("cairn", "admin", "disk", "add", tmp_path / "second", "--data", server.data)
     assert not server.start()
     for number in range(40):
         server.put(str(number), 300_000)
     server.cluster.run("down")
     assert any((tmp_path / "second/volumes").iterdir())
-    server.cluster.admin("export", "--data", server.data, "--to", tmp_path / "out")
+    server.cluster.admin("backup", "export", "--data", server.data, "--to", tmp_path / "out")
     assert contents(tmp_path / "out" / server.user.name) == server.files

@@ -50,8 +50,8 @@ def start_as_advised(server, may_need_recovery):
     with ThreadPoolExecutor() as pool:
         start = pool.submit(server.start)
         while may_need_recovery and not wait([start], timeout=1).done:
-            if "cairn admin recover-quorum" in server.status().stdout:
-                server.cluster.admin("recover-quorum", "--accept-loss-of", "none")
+            if "cairn admin quorum recover" in server.status().stdout:
+                server.cluster.admin("quorum", "recover", "--accept-loss-of", "none")
         return start.result()
 
 
@@ -70,8 +70,8 @@ def test_all_files_come_back(used, tmp_path, kind, fault, trial):
     {"bit": lambda: flip_bit(path, offset), "truncation": lambda: os.truncate(path, offset), "deletion": path.unlink}[fault]()
     if failure := start_as_advised(server, may_need_recovery=kind == "replicas/journal/*"):
         # The node refuses to run without any journal, because its disk may only be unmounted.
-        assert (kind, fault) == ("replicas/journal/*", "deletion") and "cairn admin export --data" in failure, failure
-        server.cluster.attempt("export", "--data", server.data, "--to", tmp_path)
+        assert (kind, fault) == ("replicas/journal/*", "deletion") and "cairn admin backup export --data" in failure, failure
+        server.cluster.attempt("backup", "export", "--data", server.data, "--to", tmp_path)
         assert contents(tmp_path / server.user.name) == server.files
         return
     server.wait_for_all_files()
@@ -86,8 +86,8 @@ def test_the_advice_about_a_truncated_log_is_the_nodes_own(server):
     with ThreadPoolExecutor() as pool:
         start = pool.submit(server.start)
         try:
-            eventually(lambda: re.search("node 1: the log of groups .* `cairn admin recover-quorum`", server.status().stdout))
+            eventually(lambda: re.search("node 1: the log of groups .* `cairn admin quorum recover`", server.status().stdout))
         finally:
-            server.cluster.admin("recover-quorum", "--accept-loss-of", "none")
+            server.cluster.admin("quorum", "recover", "--accept-loss-of", "none")
         assert not start.result()
     server.wait_for_all_files()

@@ -18,7 +18,7 @@ def test_most_nodes_are_lost(start_cluster, tmp_path):
     server = three_nodes(start_cluster, tmp_path)
     for node in 2, 3:
         server.cluster.run("kill", node)
-    eventually(lambda: "cairn admin recover-quorum" in server.status().stdout)
+    eventually(lambda: "cairn admin quorum recover" in server.status().stdout)
     address = {"10.0.0.1:7402": f"127.0.0.1:{server.cluster.port + 12}"}
     preview, recovery = server.follow("Most nodes are lost", address)
     assert "--accept-loss-of 2,3" in preview.stdout and recovery.returncode == 0, recovery
@@ -54,15 +54,15 @@ def test_a_user_has_overwritten_or_deleted_a_file(server, tmp_path):
     user.put("root", "plan", b"overwritten")
     user.cairn("versions", "plan", "--restore", 1)
     user.cairn("rm", "plan")
-    user.cairn("restore", "plan")
+    user.cairn("trash", "restore", "plan")
     assert server.download("plan") == first
 
     archive = "--backups", tmp_path / "archive"
     moment = json.loads(server.cluster.admin("backup", "create", *archive, "--new", "--json"))["backup"]
     user.cairn("rm", "plan")
-    user.cairn("empty-trash")
+    user.cairn("trash", "empty")
     server.cluster.admin("backup", "create", *archive)
-    server.cluster.admin("export", *archive, "--to", user.home, "--user", user.name, "--at", moment)
+    server.cluster.admin("backup", "export", *archive, "--to", user.home, "--user", user.name, "--at", moment)
     user.cairn("put", f"{user.name}/plan")
     server.ids.clear()
     assert server.download("plan") == first
@@ -82,7 +82,7 @@ def test_backups(server, tmp_path):
 def test_encrypted_backups(server, tmp_path):
     archive, old, new = (tmp_path / name for name in ("archive", "old.key", "new.key"))
     server.put("photo", 300_000)
-    server.cluster.run("cairn", "key", "new", new)
+    server.cluster.run("cairn", "admin", "key", "create", new)
     runs = server.follow("Encrypted backups", {
         "/mnt/backups": archive, "/media/key/backup.key": old, "old.key": old, "new.key": new,
         "ID": lambda: json.loads(server.cluster.admin("backup", "key", "list", "--backups", archive, "--json"))[0]["id"]})
@@ -90,5 +90,5 @@ def test_encrypted_backups(server, tmp_path):
     server.put("later", 300_000)
     server.cluster.admin("backup", "schedule", "run")
     assert "wrong key" in server.cluster.attempt("backup", "list", "--backups", archive, "--key-file", old).stderr
-    server.cluster.admin("export", "--backups", archive, "--key-file", new, "--to", tmp_path / "out")
+    server.cluster.admin("backup", "export", "--backups", archive, "--key-file", new, "--to", tmp_path / "out")
     assert contents(tmp_path / "out" / server.user.name) == server.files

@@ -42,7 +42,7 @@ def test_a_slow_node_is_not_taken_for_dead(start_cluster):
             patient = pool.submit(cluster.attempt, "status", "--timeout", "5m")
             status = cluster.attempt("status", "--timeout", "3s")
             assert status.returncode == 1 and status.stdout.startswith("Unknown: nodes [2] didn't answer in time")
-            assert "--dead" not in status.stdout and "recover-quorum" not in status.stdout
+            assert "--dead" not in status.stdout and "quorum recover" not in status.stdout
             assert "may only be slow" in cluster.attempt("node", "remove", "2", "--dead", "--timeout", "3s").stderr
         assert "unknown" not in patient.result().stdout and "unreachable" not in patient.result().stdout, patient.result().stdout
 
@@ -50,7 +50,7 @@ def test_a_slow_node_is_not_taken_for_dead(start_cluster):
     eventually(lambda: "node 2 (node-2) is unreachable" in cluster.attempt("status").stdout)
     with deaf_to_commands(cluster, 3):
         status = cluster.attempt("status", "--timeout", "3s").stdout
-    assert "(node-3) is unreachable" not in status and "recover-quorum" not in status
+    assert "(node-3) is unreachable" not in status and "quorum recover" not in status
 
 
 def test_one_copy_without_a_backup_is_a_warning(server, tmp_path):

@@ -30,7 +30,7 @@ def test_the_status_remembers_a_stop_until_a_run_succeeds(laptop):
     laptop.run("cairn rm -r $REMOTE")
     laptop.sync(code=1)
     assert laptop.status()["stop"] == "remote_folder_gone"
-    laptop.run("cairn restore $REMOTE")
+    laptop.run("cairn trash restore $REMOTE")
     laptop.sync()
     assert laptop.status()["up_to_date"]
 
@@ -62,4 +62,4 @@ def test_a_service_outlasts_the_session_that_installed_it(new_computer, new_user
         env $(cat .local/state/cairn/sync/*/service.env) cairn sync Cairn --once""")
     laptop.log_in(new_user)
     laptop.run("cairn sync service remove Cairn")
-    assert "sync-" not in laptop.run("cairn api-token list")
+    assert "sync-" not in laptop.run("cairn token list")

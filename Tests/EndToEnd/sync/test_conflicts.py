@@ -35,7 +35,7 @@ def test_a_new_mode_an_edit_and_a_move_all_apply(laptop, desktop, order):
 @pytest.mark.parametrize("other", ["rm a", f"echo y > a; {OLDER} a"], ids=["deletion", "older edit"])
 def test_the_winning_edit_keeps_the_id_of_its_file(laptop, desktop, other, order):
     def file_id():
-        return json.loads(laptop.run("cairn info $REMOTE/a --json"))["id"]
+        return json.loads(laptop.run("cairn file show $REMOTE/a --json"))["id"]
 
     make_changes(laptop, desktop, FILE, "echo x > new; mv new a", other)
     before = file_id()

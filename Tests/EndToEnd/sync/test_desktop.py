@@ -96,7 +96,7 @@ def test_each_cause_raises_one_notification(new_computer, new_user, notification
         time.sleep(3)
 
     for count in 4, 5:
-        cluster.admin("user", "revoke", new_user.name)
+        cluster.admin("user", "token", "revoke", new_user.name)
         eventually(lambda: "not logged in" in laptop.run(f"cairn sync status --wait {folder}", check=False))
         assert "cairn login" in notifications.expect(count)[1]
         laptop.log_in(new_user)
@@ -160,7 +160,7 @@ def test_the_service_of_a_mount_outlasts_its_session_and_a_crash_until_it_is_unl
     assert "new API token" in laptop.run(install)
     assert len(new_user.api("GET", "devices")["items"]) == 1
     laptop.run("cairn mount service remove m")
-    assert "mount-" not in laptop.run("cairn api-token list")
+    assert "mount-" not in laptop.run("cairn token list")
 
 
 def test_link_and_versions_take_local_paths(new_computer, new_user, laptop, remote):

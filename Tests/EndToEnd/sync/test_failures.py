@@ -78,7 +78,7 @@ def guest(laptop, new_computer, new_user, remote):
     laptop.sync()
     laptop.run(f"cairn share $REMOTE --with {new_user.name} --permission write")
     guest = new_computer("guest", new_user, f"anna:{remote[1:]}")
-    eventually(lambda: remote[1:] in guest.run("cairn shared"))  # A share reaches this list asynchronously.
+    eventually(lambda: remote[1:] in guest.run("cairn share list"))  # A share reaches this list asynchronously.
     guest.sync()
     return guest
 

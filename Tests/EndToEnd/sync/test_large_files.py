@@ -92,7 +92,7 @@ def test_a_file_with_more_than_one_page_of_chunks_syncs(laptop, desktop, anna):
     chunk = bytes(range(256)) * 16
     chunk_hash = hashlib.sha256(chunk).hexdigest()
     upload = anna.api("POST", "files/upload/init", {
-        "name": "big", "parent_folder_id": json.loads(laptop.run("cairn info $REMOTE --json"))["id"],
+        "name": "big", "parent_folder_id": json.loads(laptop.run("cairn file show $REMOTE --json"))["id"],
         "size": 1023 * len(chunk), "chunk_hashes": [chunk_hash] * 1023, "chunk_sizes": [len(chunk)] * 1023})
     anna.api("PUT", f"files/upload/{upload['upload_id']}/chunks/{chunk_hash}", chunk)
     file = anna.api("POST", "files/upload/complete", {"upload_id": upload["upload_id"]})["file_id"]

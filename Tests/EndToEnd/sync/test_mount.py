@@ -64,7 +64,7 @@ def test_remote_changes_replace_what_the_kernel_has_cached(computer):
 def test_offline_work_survives_a_kill_and_missing_content_is_an_error(computer):
     computer.run("echo text | tee kept missing; cairn put kept missing $REMOTE")
     computer.mount()
-    computer.run("cairn keep m/kept always")
+    computer.run("cairn mount keep m/kept always")
     with frozen_cluster():
         computer.run("mkdir m/d; echo unsynced > m/d/a")
         computer.stop(signal.SIGKILL)
@@ -103,7 +103,7 @@ def test_the_cache_stays_small_and_online_files_leave_it(computer):
     computer.mount("--cache", "10MB")
     computer.run("cmp big m/big")
     eventually(lambda: computer.cached_byte_count() < 11_000_000)
-    computer.run("cairn keep m online; cmp big m/big")
+    computer.run("cairn mount keep m online; cmp big m/big")
     eventually(lambda: computer.cached_byte_count() < 65536)
 
 
@@ -116,7 +116,7 @@ def test_an_unmount_uploads_the_last_changes(computer):
 
 def test_unusable_folders_are_refused_with_a_reason(computer):
     assert "is not empty" in computer.run("! cairn mount bin")
-    assert "is not in a mount" in computer.run("! cairn keep bin always")
+    assert "is not in a mount" in computer.run("! cairn mount keep bin always")
     computer.mount()
     assert "is already mounted" in computer.run("! cairn mount m")
     assert "not permitted" in computer.run("touch m/a; ! ln m/a m/b")
@@ -130,7 +130,7 @@ def test_a_git_repository_is_intact_after_it_was_evicted(computer):
         git init -q source; (cd source; seq 3000 | split -l 100; git add .; git commit -qm one)
         git clone -q source m/clone; cd m/clone; echo two >> xaa; git commit -qam two; git gc -q""")
     computer.settle()
-    computer.run("cairn keep m online")
+    computer.run("cairn mount keep m online")
     assert computer.run("cd m/clone; git fsck --full; git status --short") == ""
     computer.run("cairn get $REMOTE/clone copy; git -C copy/clone fsck --full")
 
@@ -142,7 +142,7 @@ def test_rsync_finds_nothing_to_do_after_a_copy(computer):
         mkdir -p source/d/empty; cd source; seq 3000 | split -l 100; chmod 750 xaa; ln -s xaa link
         touch -d '2001-02-03 04:05:06.789' xab; rsync -a ./ ../m/copy/""")
     computer.settle()
-    computer.run("cairn keep m online")
+    computer.run("cairn mount keep m online")
     assert computer.run("rsync -aicO --delete source/ m/copy/") == ""
 
 
@@ -150,7 +150,7 @@ def test_rsync_finds_nothing_to_do_after_a_copy(computer):
 @pytest.mark.parametrize("journal", ["delete", "wal"])
 def test_a_database_can_be_changed_after_it_was_evicted(computer, journal):
     computer.mount()
-    computer.run(f"cairn keep m online; sqlite3 m/db 'PRAGMA journal_mode = {journal}; CREATE TABLE t(x)'")
+    computer.run(f"cairn mount keep m online; sqlite3 m/db 'PRAGMA journal_mode = {journal}; CREATE TABLE t(x)'")
     for _ in range(2):
         computer.run("sqlite3 m/db 'INSERT INTO t SELECT randomblob(500) FROM generate_series(1, 2000)'")
         computer.settle()
@@ -164,7 +164,7 @@ def test_fio_verifies_random_writes_after_they_were_evicted(computer, engine):
     fio = f"fio --name=f --directory=m --size=4m --rw=randwrite --ioengine={engine} --verify=sha256"
     computer.run(fio)
     computer.settle()
-    computer.run("cairn keep m online")
+    computer.run("cairn mount keep m online")
     eventually(lambda: computer.cached_byte_count() < 65536)
     computer.run(f"{fio} --verify_only")
 
@@ -181,9 +181,9 @@ def test_a_placeholder_that_stops_syncing_gets_its_content(computer):
         cairn rm $REMOTE/old.log""")
     computer.settle()
     assert computer.run("cairn ls $REMOTE").split() == [".cairnignore", "rotated"]
-    eventually(lambda: '"unsynced":4' in computer.run("cairn keep m --json").replace(" ", ""))
-    computer.run("cairn keep m online")
-    assert computer.run("cairn keep m/rotated") == "online"
+    eventually(lambda: '"unsynced":4' in computer.run("cairn mount keep m --json").replace(" ", ""))
+    computer.run("cairn mount keep m online")
+    assert computer.run("cairn mount keep m/rotated") == "online"
     with frozen_cluster():
         output = computer.run("cd m; cat moved.log rotated.log private/d/inner old.log")
     assert output.split() == ["moved", "rotated", "d/inner", "old.log"]
@@ -216,11 +216,11 @@ def test_a_small_disk_is_never_filled_and_a_full_one_is_freed(computer):
     assert int(computer.run(f"df --output=avail {computer.state} | tail -1")) > 500
     computer.run("rm m/new")
     eventually(lambda: computer.cached_byte_count() < 65536)
-    computer.run("cairn keep m/small always")
+    computer.run("cairn mount keep m/small always")
     computer.stop(signal.SIGKILL)
     computer.run(f"! cat big > {computer.state}/filler")
     computer.mount()
-    computer.run("cairn keep m/small online")
+    computer.run("cairn mount keep m/small online")
     eventually(lambda: computer.cached_byte_count() < 65536)
     computer.run("echo new > m/a")
     computer.settle()
@@ -244,8 +244,8 @@ def test_a_save_that_is_cut_off_becomes_a_copy(computer, how):
 
 def test_keep_survives_a_save_that_renames_the_original(computer):
     computer.mount()
-    computer.run("echo old > m/a; cairn keep m/a always; mv m/a m/a~; echo new > m/a; rm m/a~")
-    eventually(lambda: computer.run("cairn keep m/a") == "always")
+    computer.run("echo old > m/a; cairn mount keep m/a always; mv m/a m/a~; echo new > m/a; rm m/a~")
+    eventually(lambda: computer.run("cairn mount keep m/a") == "always")
 
 
 def test_a_viewer_cannot_change_anything(anna, new_user, new_computer):
@@ -253,7 +253,7 @@ def test_a_viewer_cannot_change_anything(anna, new_user, new_computer):
     anna.put(folder, "a", b"text")
     anna.api("POST", "shares", {"resource_id": folder, "share_with": [new_user.name], "permission": "read"})
     viewer = new_computer("viewer", new_user, f"anna:{new_user.name}")
-    eventually(lambda: new_user.name in viewer.run("cairn shared"))
+    eventually(lambda: new_user.name in viewer.run("cairn share list"))
     viewer.run("echo only > mine")
     viewer.mount()
     for script in ("mv mine m", "rm -f m/a", "echo x >> m/a", "mv m/a m/b", "mkdir m/d", "chmod +x m/a"):

@@ -121,7 +121,7 @@ class Devices:
         for computer in (self.laptop, self.desktop):
             # Without their content, files can be revived only from the server.
             if self.kind != "sync":
-                computer.run("cairn keep m online")
+                computer.run("cairn mount keep m online")
             computer.run(f"cairn sync pause {computer.synced_path}")
             self.work(computer, first, computer.name)
         for computer in order:
@@ -162,7 +162,7 @@ def devices(request, anna, ben):
             if kind == "sync" or os.stat("/dev/fuse").st_mode & 0o006 == 0o006:
                 computer.drop_privileges()
             # A share reaches this list asynchronously.
-            eventually(lambda: computer.environment["REMOTE"][0] == "/" or name in computer.run("cairn shared"))
+            eventually(lambda: computer.environment["REMOTE"][0] == "/" or name in computer.run("cairn share list"))
             if kind == "vault":
                 verb = "create" if computer.name == "laptop" else "unlock"
                 computer.run(f"cairn vault {verb} $REMOTE --passphrase-file passphrase")

@@ -35,7 +35,7 @@ def start_with(owner, ben, script, **shares):
     owner.sync()
     for path, permission in shares.items():
         share(owner, ben, path, permission)
-    eventually(lambda: all(path.split("/")[-1] in ben.run("cairn shared") for path in shares))
+    eventually(lambda: all(path.split("/")[-1] in ben.run("cairn share list") for path in shares))
 
 
 @pytest.mark.smoke
@@ -140,7 +140,7 @@ def test_a_share_cannot_configure_the_programs_that_run_in_other_shares(owner, b
     names = [".git", "conftest.py", "v/vault.cryptomator", "d", "plan.odt"]
     start_with(owner, ben, "mkdir .git d v; touch conftest.py v/vault.cryptomator plan.odt", **dict.fromkeys(names, "read"))
     ben.sync("--shared")
-    mark = f"({owner.run('cairn whoami').split(':')[0]})"
+    mark = f"({owner.run('cairn account show').split(':')[0]})"
     assert ben.files(ben.folder / SHARED).keys() == {
         f".git {mark}/", f"conftest {mark}.py", f"vault {mark}.cryptomator", "d/", "plan.odt"}
 

@@ -15,7 +15,7 @@ def watching(laptop, desktop):
 
 
 def file_id(computer, name):
-    return json.loads(computer.run(f"cairn info $REMOTE/{name} --json"))["id"]
+    return json.loads(computer.run(f"cairn file show $REMOTE/{name} --json"))["id"]
 
 
 @needs("git")

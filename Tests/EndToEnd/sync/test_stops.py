@@ -33,7 +33,7 @@ STOPS = {
     "the marker is deleted": Stop(
         "rm -r Cairn/.cairn", "folder_missing", "cairn sync rejoin", "cairn sync rejoin Cairn"),
     "the remote folder is deleted": Stop(
-        "cairn rm -r $REMOTE", "remote_folder_gone", "cairn restore", "cairn restore $REMOTE"),
+        "cairn rm -r $REMOTE", "remote_folder_gone", "cairn trash restore", "cairn trash restore $REMOTE"),
     "a mass deletion is undone": Stop("rm Cairn/d/*", "mass_deletion", "cairn sync rejoin", "cairn sync rejoin Cairn"),
     "a mass deletion is confirmed": Stop(
         "rm -r Cairn/d", "mass_deletion", "cairn sync confirm", "cairn sync confirm Cairn", {"a": "a"}),
@@ -116,7 +116,7 @@ def test_a_revoked_login_stops_a_client_until_the_next_login(new_computer, new_u
     laptop = new_computer("laptop", new_user)
     laptop.log_in(new_user)
     laptop.watch()
-    cluster.admin("user", "revoke", new_user.name)
+    cluster.admin("user", "token", "revoke", new_user.name)
     eventually(lambda: "not logged in" in laptop.run("cairn sync status --wait Cairn", check=False))
     laptop.work("echo a > a")
     assert "cairn login" in laptop.status()["remedy"]

@@ -18,7 +18,7 @@ PICTURE = b"GIF89a\1\0\1\0\x80\0\0\0\0\0\xff\xff\xff,\0\0\0\0\1\0\1\0\0\2\2D\1\0
 
 
 def audit(*filters):
-    return json.loads(admin_command("audit", "--json", *filters))
+    return json.loads(admin_command("audit", "list", "--json", *filters))
 
 
 def downloads(user):
@@ -86,7 +86,7 @@ def test_follow_prints_each_entry_once_and_a_download_outlasts_a_crash(anna, set
     setting("audit.reads", "true")
     first, second = (anna.put("root", name, b"a") for name in ("first", "second"))
     output = tmp_path / "output"
-    command = [f"{ROOT}/cluster/local", "cairn", "admin", "audit", "--drive", anna.name, "--follow", "--json"]
+    command = [f"{ROOT}/cluster/local", "cairn", "admin", "audit", "list", "--drive", anna.name, "--follow", "--json"]
     follower = subprocess.Popen(command, stdout=output.open("w"), env=os.environ | cluster.variables, start_new_session=True)
     try:
         anna.api("GET", f"files/{first}/download")

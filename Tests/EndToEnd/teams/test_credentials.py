@@ -93,7 +93,7 @@ def test_each_recovery_closes_every_way_in(provider, recovery):
     token = new_token(thief)
     thief.api("POST", "me/access-keys", {"name": "key"})
     thief.api(*begin(provider, thief, "me/sso", sub=subject))
-    admin_command("user", "token", owner.name)
+    admin_command("user", "token", "create", owner.name)
 
     def ways():
         return {item["kind"] for item in admin.api("GET", f"admin/users/{number}/credentials")["items"]}
@@ -104,7 +104,7 @@ def test_each_recovery_closes_every_way_in(provider, recovery):
     elif recovery == "reset":
         admin.api("PATCH", f"admin/users/{number}", {"reset_password": True})
     elif recovery == "command":
-        admin_command("user", "password", owner.name)
+        admin_command("user", "reset-password", owner.name)
     else:
         admin.api("POST", f"admin/users/{number}/contain", {})
         admin_command("user", "enable", owner.name)
@@ -115,10 +115,10 @@ def test_each_recovery_closes_every_way_in(provider, recovery):
 
 def test_a_reset_revokes_tokens_for_cairn_admin():
     owner = Member(is_administrator=True)
-    admin_command("user", "token", owner.name)
-    assert "administrator" in admin_command("user", "tokens", owner.name)
-    admin_command("user", "password", owner.name)
-    assert "administrator" not in admin_command("user", "tokens", owner.name)
+    admin_command("user", "token", "create", owner.name)
+    assert "administrator" in admin_command("user", "token", "list", owner.name)
+    admin_command("user", "reset-password", owner.name)
+    assert "administrator" not in admin_command("user", "token", "list", owner.name)
 
 
 def test_only_what_has_proved_a_second_factor_passes_when_one_is_required(anna, setting):

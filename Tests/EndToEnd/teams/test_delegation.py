@@ -108,7 +108,7 @@ def test_containment_ends_the_intruders_shares(admin, anna, ben, team):
     admin.api("POST", f"admin/users/{anna.api('GET', 'me')['user_id']}/contain", {"since": since})
     eventually(lambda: not reads(ben, new) and not reads(ben, team["root_folder_id"]), seconds=15)
     admin_command("user", "enable", anna.name)
-    first = json.loads(admin_command("user", "password", anna.name, "--json"))["password"]
+    first = json.loads(admin_command("user", "reset-password", anna.name, "--json"))["password"]
     anna.token = anna.api("POST", "login", {"name": anna.name, "password": first, "new_password": unique("new")})["token"]
     assert anna.refusal("PATCH", f"shares/{link['share_id']}", {"download_limit": 5})
     assert reads(ben, old) and guest_status(ben, f"files/{old}?link={link['short_code']}") == 404

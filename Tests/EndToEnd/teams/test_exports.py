@@ -43,17 +43,17 @@ def test_a_takeout_has_everything_both_as_a_folder_and_as_an_archive(anna, ben, 
     anna.api("POST", "shares", {"resource_id": folder, "share_with": [ben.name]})
 
     bag = tmp_path / "bag"
-    anna.cairn("takeout", bag, "--dry-run")
+    anna.cairn("account", "export", bag, "--dry-run")
     assert not bag.exists()
-    anna.cairn("takeout", bag)
+    anna.cairn("account", "export", bag)
     files = validated(bag)
     assert files["files/Docs/plan.txt"] == large and files[f"versions/{file} v1 plan.txt"] == b"draft"
     assert files["trash/Docs/old.txt"] == b"trashed" and (bag / "data/files/Empty").is_dir()
     assert sorted(contents(files).values()) == sorted([large, b"draft", b"", b"trashed", *map(str.encode, ODD_NAMES)])
     assert [comment["text"] for comment in json.loads(files["comments.json"])] == ["Agreed"]
     assert [len(json.loads(files[f"{name}.json"])) for name in ("shares", "audit", "problems")] == [1, 2, 0]
-    assert "takeout" in admin_command("audit", "--drive", anna.name)
-    assert "isn't empty" in anna.cairn("takeout", bag, fails=True)
+    assert "takeout" in admin_command("audit", "list", "--drive", anna.name)
+    assert "isn't empty" in anna.cairn("account", "export", bag, fails=True)
 
     zipfile.ZipFile(io.BytesIO(anna.api("GET", "takeout"))).extractall(tmp_path / "zip")
     (unpacked,) = (tmp_path / "zip").iterdir()
@@ -63,7 +63,7 @@ def test_a_takeout_has_everything_both_as_a_folder_and_as_an_archive(anna, ben, 
 def test_an_interrupted_takeout_is_no_bag_and_resumes(anna, tmp_path):
     first = anna.put("root", "first", b"first")
     anna.put_many("root", {f"{number}": b"%d" % number for number in range(600)})
-    run = subprocess.Popen([CAIRN, "takeout", tmp_path], env=anna.environment)
+    run = subprocess.Popen([CAIRN, "account", "export", tmp_path], env=anna.environment)
     while not (tmp_path / "data/files/1").exists():
         assert run.poll() is None
     run.kill()
@@ -72,7 +72,7 @@ def test_an_interrupted_takeout_is_no_bag_and_resumes(anna, tmp_path):
     anna.api("PATCH", f"files/{first}", {"name": "renamed"})
     (tmp_path / "data/files/0").write_bytes(b"x")
     kept = (tmp_path / "data/files/1").stat().st_ino
-    anna.cairn("takeout", tmp_path)
+    anna.cairn("account", "export", tmp_path)
     files = contents(validated(tmp_path))
     assert len(files) == 601 and files["files/0"] == b"0" and files["files/renamed"] == b"first"
     assert (tmp_path / "data/files/1").stat().st_ino == kept
@@ -96,16 +96,16 @@ def test_the_export_of_a_hold_has_deleted_files_and_lists_unsearched_ones(anna, 
     matches = {
         f"{own}/deleted/Deals/memo.txt": b"nothing here", f"{own}/versions/{memo} v1 memo.txt": b"The ACME merger",
         f"drives/team {team['name']}/files/acme.txt": b"mergers"}
-    auditor.cairn("hold", "export", case, "--to", tmp_path / "all")
+    auditor.cairn("admin", "hold", "export", case, "--to", tmp_path / "all")
     assert contents(validated(tmp_path / "all")) == matches | {
         f"{own}/files/lunch.txt": b"acme soup", f"{own}/files/scan.bin": binary}
-    auditor.cairn("hold", "export", case, "--query", "merger acme", "--to", tmp_path / "some")
+    auditor.cairn("admin", "hold", "export", case, "--query", "merger acme", "--to", tmp_path / "some")
     files = validated(tmp_path / "some")
     assert contents(files) == matches and b"lunch" not in files[f"{own}/items.json"]
     assert [version["name"] for version in json.loads(files[f"{own}/unsearched.json"])] == ["scan.bin"]
 
-    anna.cairn("hold", "export", case, "--to", tmp_path / "forbidden", fails=True)
-    anna.cairn("takeout", tmp_path / "own")
+    anna.cairn("admin", "hold", "export", case, "--to", tmp_path / "forbidden", fails=True)
+    anna.cairn("account", "export", tmp_path / "own")
     assert not any(b"merger" in text or auditor.name.encode() in text for text in validated(tmp_path / "own").values())
 
 

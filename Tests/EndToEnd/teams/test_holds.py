@@ -60,10 +60,10 @@ def delete(user, item):
 
 @pytest.mark.smoke
 def test_an_auditor_reads_what_the_owner_has_deleted(auditor, anna):
-    auditor.cairn("hold", "add", auditor.case, "--user", anna.name, "--dry-run")
+    auditor.cairn("admin", "hold", "add", auditor.case, "--user", anna.name, "--dry-run")
     assert auditor.holds() == {}
-    auditor.cairn("hold", "add", auditor.case, "--user", anna.name)
-    assert anna.name in auditor.cairn("hold", "list")
+    auditor.cairn("admin", "hold", "add", auditor.case, "--user", anna.name)
+    assert anna.name in auditor.cairn("admin", "hold", "list")
     hold, folder = auditor.holds()[anna.name], anna.create_folder("plans")
     contents = [b"the first draft", os.urandom(100_000), os.urandom(5_000_000)]
     for content in contents:
@@ -81,13 +81,13 @@ def test_an_auditor_reads_what_the_owner_has_deleted(auditor, anna):
     assert anna.refusal("GET", auditor.version(file)) == (403, "forbidden")
     assert auditor.refusal("GET", f"holds/another/files/{file}/versions/1") == (404, "no_hold")
     assert auditor.refusal("GET", f"files/{file}/download") == (404, "no_item")
-    for command in "remove", "erase", "purge":
+    for command in "delete", "erase", "purge":
         with pytest.raises(AssertionError, match="legal hold"):
             admin_command("user", command, anna.name, "--yes")
     with pytest.raises(AssertionError, match="legal hold"):
-        admin_command("user", "remove", anna.name, "--to-team", unique("team"), "--manager", auditor.name, "--yes")
+        admin_command("user", "delete", anna.name, "--to-team", unique("team"), "--manager", auditor.name, "--yes")
 
-    auditor.cairn("hold", "release", auditor.case, "--yes")
+    auditor.cairn("admin", "hold", "release", auditor.case, "--yes")
     assert auditor.refusal("GET", auditor.version(file)) == (404, "no_hold")
 
 
@@ -113,13 +113,13 @@ def test_a_purge_drops_earlier_deletions_only(auditor, anna):
 
 def test_a_deleted_team_stays_until_its_hold_is_released(auditor, admin, anna, team, setting):
     file = anna.put(team["root_folder_id"], "a.txt", b"text")
-    auditor.cairn("hold", "add", auditor.case, "--team", team["name"])
+    auditor.cairn("admin", "hold", "add", auditor.case, "--team", team["name"])
     admin.api("DELETE", f"teams/{team['name']}")
     time.sleep(1)
     setting("teams.restore-time", "1s")
     time.sleep(5)
     assert auditor.api("GET", auditor.version(file)) == b"text"
-    auditor.cairn("hold", "release", auditor.case, "--yes")
+    auditor.cairn("admin", "hold", "release", auditor.case, "--yes")
     eventually(lambda: team["name"] not in admin.cairn("team", "list", "--all"))
 
 
@@ -150,7 +150,7 @@ def test_an_erased_account_leaves_its_work_but_no_name_or_address(anna, ben):
     eventually(lambda: anna.refusal("GET", f"files/{own}"))
     eventually(lambda: {event["user_id"] == account: event["address"] for event in anna.api("GET", "audit")["items"]}
                == {True: None, False: "127.0.0.1"})
-    eventually(lambda: ben.name not in admin_command("audit", "--json") + admin_command("user", "list", "--json"))
+    eventually(lambda: ben.name not in admin_command("audit", "list", "--json") + admin_command("user", "list", "--json"))
     # The first gateway remembers the name for a minute.
     assert anna.api("GET", f"files/{file}/comments", node=3)["items"][0]["user_name"] == "Deleted account"
     assert anna.api("GET", f"files/{file}/download") == b"work"

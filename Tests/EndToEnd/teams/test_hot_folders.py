@@ -100,6 +100,6 @@ def test_the_busiest_drive_is_listed(anna):
     def is_listed():
         for _ in range(200):
             anna.api("GET", "files/root")
-        return anna.name in admin_command("shard", "hot")
+        return anna.name in admin_command("shard", "top")
 
     eventually(is_listed)

@@ -13,7 +13,7 @@ def test_rewind_explains_why_it_does_nothing(anna):
 
 def test_a_policy_is_shown_in_days_and_audited_under_the_teams_name(anna, team):
     assert " 7d" in anna.cairn("team", "policy", team["name"], "links.max-age", "7d")
-    assert "links.max-age" in admin_command("audit", "--drive", team["name"])
+    assert "links.max-age" in admin_command("audit", "list", "--drive", team["name"])
 
 
 def test_a_deleted_team_keeps_its_name(admin, anna, team):

@@ -51,7 +51,7 @@ def test_the_command_previews_rewinds_and_undoes(anna):
     assert anna.hashes(folder) == bad
     undo = anna.cairn("rewind", "work", "--to", past, "--yes").split()[-1]
     assert anna.hashes(folder) == good
-    assert "rewound" in anna.cairn("audit")
+    assert "rewound" in anna.cairn("account", "audit", "list")
     assert undo in anna.cairn("rewind", "work")
     anna.cairn("rewind", "work", "--to", undo, "--yes")
     assert anna.hashes(folder) == bad
@@ -112,7 +112,7 @@ def test_one_action_brings_every_device_back_from_ransomware(anna, ben, team, tm
 
     [alert] = eventually(lambda: [item["alert"] for item in anna.api("GET", "notifications")["items"] if "alert" in item])
     assert (alert["kind"], alert["user"]) == ("mass_change", ben.name)
-    eventually(lambda: ben.name in admin_command("alerts"))
+    eventually(lambda: ben.name in admin_command("alert", "list"))
     # The notification's button sends this request.
     rewind = anna.api("POST", f"folders/{alert['item']}/rewind", {"to": alert["since"], "by": f"user:{alert['user_id']}"})
     assert finished(anna, alert["item"], rewind)["skipped"] == 0

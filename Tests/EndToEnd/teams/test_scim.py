@@ -20,7 +20,7 @@ ENTERPRISE = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User"
 
 class SCIMClient:
     def __init__(self, token=None):
-        self.token = token or json.loads(admin_command("sso", "scim-token", "--json"))["token"]
+        self.token = token or json.loads(admin_command("sso", "scim-token", "create", "--json"))["token"]
 
     def __call__(self, method, path, body=None, status=None, node=1, **query):
         connection = http.client.HTTPSConnection("127.0.0.1", PORT + 10 * node, context=TLS, timeout=60)
@@ -54,7 +54,7 @@ def scim():
 
 
 def account(name):
-    return json.loads(admin_command("user", "describe", name, "--json"))
+    return json.loads(admin_command("user", "show", name, "--json"))
 
 
 def test_the_compliance_tester_finds_no_failure(scim):
@@ -112,7 +112,7 @@ def test_deleted_users_do_not_block_a_change_of_members(scim, method):
 
     leaving, joining, deleted, removed = (scim.new_user() for _ in range(4))
     scim("DELETE", f"Users/{deleted}")
-    admin_command("user", "remove", removed, "--yes")
+    admin_command("user", "delete", removed, "--yes")
     name, wanted = unique("staff"), members(deleted, joining, removed, "999")
     group = "Groups/" + scim("POST", "Groups", {"displayName": name, "members": members(leaving, deleted)})["id"]
     assert scim.members(group) == {leaving}
@@ -159,11 +159,11 @@ def test_only_the_latest_token_works_and_only_for_scim(scim, admin, anna):
     SCIMClient(admin.token)("GET", "Users", status=401)
     anna.token = scim.token
     assert anna.refusal("GET", "me")[0] == 401
-    admin_command("sso", "scim-token", "--dry-run")
+    admin_command("sso", "scim-token", "create", "--dry-run")
     scim.patch(scim.path_of(admin), {"op": "add", "path": "externalId", "value": "intruder"}, status=403)
     newer = SCIMClient()
     scim("POST", "Users", {"userName": "intruder"}, status=401, node=2)
-    admin_command("sso", "scim-token", "--revoke")
+    admin_command("sso", "scim-token", "revoke")
     newer("DELETE", "Users/1", status=401, node=3)
 
 
@@ -179,7 +179,7 @@ def test_an_auditor_can_be_deactivated_but_not_taken_over(scim, anna):
 
 def test_names_are_transliterated(scim):
     def groups():
-        return set(re.findall(rf"[\w.-]+-{tag}[\d-]*", admin_command("user", "group", "list")))
+        return set(re.findall(rf"[\w.-]+-{tag}[\d-]*", admin_command("group", "list")))
 
     tag = unique("x")
     for name in "Ärzte", "A\u0308rzte!", "Straße Łódź", "Équipe İzmir":

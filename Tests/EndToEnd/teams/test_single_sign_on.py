@@ -20,12 +20,12 @@ ENDED = 401, "unauthorized"
 @pytest.fixture
 def provider(setting, tmp_path):
     server = ForgingProvider()
-    admin_command("sso", "scim-token", "--revoke")
+    admin_command("sso", "scim-token", "revoke")
     setting("cluster.url", f"https://127.0.0.1:{PORT + 10}")
     (tmp_path / "secret").write_text("hush\n")
     admin_command("sso", "set", server.issuer, "--client", "cairn", "--credentials", tmp_path / "secret")
     yield server
-    admin_command("sso", "off")
+    admin_command("sso", "disable")
     server.shutdown()
 
 
@@ -83,7 +83,7 @@ def test_a_matching_name_or_address_takes_over_nothing(provider, anna, team):
 def test_a_leaver_cannot_log_in_to_the_team_that_has_their_drive(provider, anna):
     leaver = log_in(provider, anna)
     leaver.put("root", "work.txt", b"work")
-    admin_command("user", "remove", leaver.api("GET", "me")["name"], "--to-team", unique("team"), "--manager", anna.name, "--yes")
+    admin_command("user", "delete", leaver.api("GET", "me")["name"], "--to-team", unique("team"), "--manager", anna.name, "--yes")
     assert leaver.refusal("GET", "me") == ENDED
     assert log_in(provider, anna).names("root") == []
 
@@ -121,9 +121,9 @@ def test_an_account_that_scim_has_missed_is_reported_until_it_is_provisioned(pro
     scim("POST", "Users", entry)
     assert name in unmanaged() and f"{name}-2" not in unmanaged()
     with pytest.raises(AssertionError, match="disable these accounts"):
-        admin_command("sso", "check")
+        admin_command("sso", "test")
     user = log_in(provider, anna, sub=subject)
-    admin_command("user", "remove", f"{name}-2", "--yes")
+    admin_command("user", "delete", f"{name}-2", "--yes")
     path = "Users/" + scim("POST", "Users", entry | {"externalId": subject})["id"]
     assert name not in unmanaged() and user.names("root") == ["work.txt"]
     scim("DELETE", path)
@@ -138,7 +138,7 @@ def test_an_outage_logs_nobody_out(provider, anna, admin, setting):
     provider.is_down = True
     assert anna.refusal(*finish) == (409, "provider_failed")
     with pytest.raises(AssertionError, match="status 503"):
-        admin_command("sso", "check")
+        admin_command("sso", "test")
     user.token = user.api("POST", "login/refresh", node=3)["token"]
     user.put("root", "during.txt", b"the outage")
     logins = [anna.refusal("POST", "login", {"name": who.name, "password": who.password}) for who in (anna, admin)]
@@ -160,10 +160,10 @@ def test_the_check_wants_a_password_for_the_local_administrator(provider, settin
     local = Member(is_administrator=True)
     setting("sso.local-administrator", local.name)
     setting("sso.required", "true")
-    admin_command("sso", "check")
-    admin_command("user", "password", local.name)
+    admin_command("sso", "test")
+    admin_command("user", "reset-password", local.name)
     with pytest.raises(AssertionError, match="has no password"):
-        admin_command("sso", "check")
+        admin_command("sso", "test")
     admin_command("sso", "set", "--label", "Still possible")
 
 
@@ -183,10 +183,10 @@ def test_claimed_names_are_transliterated_and_existing_groups_stay(provider, ann
     tag = unique("x")
     claimed = [f"Ärzte {tag}", f"Büro {tag}"]
     new, old = (f"{start}-{tag}-{hashlib.sha256(name.encode()).hexdigest()[:16]}" for start, name in zip(("aerzte", "b-ro"), claimed))
-    admin_command("user", "group", "add", old)
+    admin_command("group", "create", old)
     admin_command("sso", "set", "--groups-claim", "groups")
     log_in(provider, anna, preferred_username=f"Özil.{tag}", groups=claimed)
-    joined = [line for line in admin_command("user", "group", "list").splitlines() if f"oezil.{tag}" in line]
+    joined = [line for line in admin_command("group", "list").splitlines() if f"oezil.{tag}" in line]
     assert len(joined) == 2 and old in str(joined) and new in str(joined)
 
 

@@ -32,7 +32,7 @@ def test_members_work_with_team_paths(admin, anna, ben, tmp_path):
     anna.cairn("rm", f"{path}/final.txt")
     assert f"{path}/final.txt" in ben.cairn("ls", "-l", "--trash", path)
     assert "managers" in ben.cairn("team", "empty-trash", name, fails=True)
-    ben.cairn("restore", f"{path}/final.txt")
+    ben.cairn("trash", "restore", f"{path}/final.txt")
     ben.cairn("cp", f"{path}/final.txt", "/")
     ben.cairn("get", path, f"{tmp_path}/")
     assert (tmp_path / name / "final.txt").read_text() == "a plan"
@@ -61,7 +61,7 @@ def test_managers_hear_of_an_appointment_and_of_a_full_drive(admin, anna, ben):
     name, root = create_team(admin, anna)
     admin.api("POST", f"teams/{name}/managers", {"user": ben.name})
     eventually(lambda: f'{ben.name} was made a manager of the team "{name}" by {admin.name}' in notifications(anna))
-    assert admin.name in ben.cairn("audit", "--team", name)
+    assert admin.name in ben.cairn("account", "audit", "list", "--team", name)
     admin.cairn("team", "set", name, "--quota", "1MB")
     anna.put(root, "large", bytes(950_000))
     eventually(lambda: f'"{name}" is 90% full' in notifications(ben))
@@ -78,7 +78,7 @@ def test_a_deleted_team_can_be_restored_until_its_time_is_over(admin, anna, sett
     for listing in "search?q=plan", "recent", "starred", "sync/changes", "trash/shared":
         assert file not in json.dumps(anna.api("GET", listing))
     with pytest.raises(AssertionError, match="is a team drive"):
-        admin_command("user", "remove", f"team:{name}", "--yes")
+        admin_command("user", "delete", f"team:{name}", "--yes")
     admin.cairn("team", "restore", name)
     assert anna.api("GET", f"files/{file}/download") == b"plan"
     assert anna.api("GET", f"shares/{link['share_id']}/log")["items"] == []
@@ -110,7 +110,7 @@ def test_a_removed_users_drive_keeps_its_ids_and_shares(anna, ben):
     leaver.cairn("share", "/notes.txt", "--with", ben.name)
     ben.cairn("share", "/plan.txt", "--with", leaver.name, "--permission", "write")
     kept, lost = (leaver.api("POST", "shares/public", {"resource_id": file})["short_code"] for file in (own, foreign))
-    remove = "user", "remove", leaver.name, "--to-team", name, "--manager", anna.name
+    remove = "user", "delete", leaver.name, "--to-team", name, "--manager", anna.name
     admin_command(*remove, "--dry-run")
     leaver.api("GET", "me")
     admin_command(*remove, "--yes")
@@ -120,7 +120,7 @@ def test_a_removed_users_drive_keeps_its_ids_and_shares(anna, ben):
     eventually(lambda: name in anna.cairn("team", "list"))
     assert anna.cairn("cat", f"team:{name}/notes.txt") == "notes"
     assert ben.api("GET", f"files/{own}/download") == b"notes"
-    [shared] = json.loads(ben.cairn("shared", "--json"))["items"]
+    [shared] = json.loads(ben.cairn("share", "list", "--json"))["items"]
     assert ben.cairn("cat", shared["full_path"]) == "notes"
     assert [anna.refusal("GET", f"links/{code}") for code in (kept, lost)] == [None, (404, "no_link")]
     assert anna.refusal("GET", f"files/{foreign}")[0] == 404

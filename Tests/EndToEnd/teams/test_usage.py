@@ -13,7 +13,7 @@ from teams.members import admin_command, unique
 
 
 def usage(name, by="user"):
-    rows = json.loads(admin_command("usage", "--by", by, "--json"))["rows"]
+    rows = json.loads(admin_command("usage", "show", "--by", by, "--json"))["rows"]
     return next(row for row in rows if row["name"] == name)
 
 
@@ -46,11 +46,11 @@ def test_teams_and_groups_have_costs_in_every_format(admin, anna, team, setting)
     eventually(lambda: usage(f"team:{team['name']}", "team")["bytes"] == usage(group["name"], "group")["bytes"] == 10**6)
     cost = usage(anna.name)["cost"]
     assert 1 <= float(cost) <= 1.11
-    assert "team:" not in admin_command("usage") and cost in admin_command("usage")
-    for text in admin_command("usage", "--csv"), admin.api("GET", "admin/usage/export").decode():
+    assert "team:" not in admin_command("usage", "show") and cost in admin_command("usage", "show")
+    for text in admin_command("usage", "show", "--csv"), admin.api("GET", "admin/usage/export").decode():
         assert {row["user"]: row["cost"] for row in csv.DictReader(text.splitlines())}[anna.name] == cost
-    assert "Nothing has been measured" in admin_command("usage", "--month", "2001-01")
-    assert "70% full" in admin_command("forecast")
+    assert "Nothing has been measured" in admin_command("usage", "show", "--month", "2001-01")
+    assert "70% full" in admin_command("usage", "forecast")
     today = admin.api("GET", "admin/forecast")["history"][-1]
     assert 10**6 < today["disk_bytes"] < today["capacity"]
     assert admin.refusal("GET", "admin/usage?month=2027-13") == (400, "bad_query")

@@ -38,11 +38,11 @@ class Coded:
         return sum(node.get(field, 0) for node in self.storage("list"))
 
     def convert(self, code, piece_count):
-        self.cluster.admin("storage", "coding", code, "--accept-less")
+        self.cluster.admin("storage", "coding", "set", code, "--accept-less")
         self.wait_for_pieces(piece_count)
 
     def wait_for_pieces(self, count):
-        eventually(lambda: self.storage("tiers", "--now").get("obstacles") == [] and self.total("chunks") == count)
+        eventually(lambda: self.storage("tier", "list", "--now").get("obstacles") == [] and self.total("chunks") == count)
 
     def erase_fragments(self, node):
         """Empties the chunk store of a stopped node."""
@@ -75,7 +75,7 @@ def test_conversions_that_are_killed_halfway_are_finished(start_cluster):
     coded.cluster.admin("settings", "set", "repair.bytes-per-second", 1 << 20)
     for victim, code, piece_count in (2, "4+2", 6), (3, "off", 3):
         before = coded.total("chunks")
-        coded.cluster.admin("storage", "coding", code, "--accept-less")
+        coded.cluster.admin("storage", "coding", "set", code, "--accept-less")
         eventually(lambda: coded.total("chunks") != before)
         coded.cluster.run("kill", victim)
         coded.check_files()

@@ -60,15 +60,15 @@ class Site:
         print(self.admin("cold", "status", code=None))
 
     def disk_bytes(self):
-        tiers = self.json("storage", "tiers")
+        tiers = self.json("storage", "tier", "list")
         return tiers["hot_bytes"] + tiers["warm_bytes"]
 
     def cool(self, left=256 << 10):
         """Moves the large chunks to the cold store. Later reads leave them on the disks."""
         self.admin("settings", "set", "tier.cold-after", "1s")
-        self.wait(lambda tiers: tiers["hot_bytes"] + tiers["warm_bytes"] < left, "storage", "tiers", "--now")
+        self.wait(lambda tiers: tiers["hot_bytes"] + tiers["warm_bytes"] < left, "storage", "tier", "list", "--now")
         self.admin("settings", "set", "tier.cold-after", "1d")
-        self.admin("storage", "tiers", "--now")
+        self.admin("storage", "tier", "list", "--now")
         return self
 
     def objects(self):
@@ -79,7 +79,7 @@ class Site:
         assert (user or self.user).hashes("root") == expected
 
     def warm(self, path):
-        return json.loads(subprocess.check_output([CAIRN, "warm", path, "--json"], env=os.environ | self.user.login))
+        return json.loads(subprocess.check_output([CAIRN, "file", "warm", path, "--json"], env=os.environ | self.user.login))
 
     def remove(self):
         self.admin("cold", "remove")
@@ -119,9 +119,9 @@ def test_coded_files_go_cold_and_survive_a_restart_and_a_new_node(start_cluster,
     site = Site(start_cluster(3), bucket)
     site.contents["large"] = os.urandom(20 << 20)
     large = site.put("large")
-    site.admin("storage", "coding", "4+2", "--accept-less")
+    site.admin("storage", "coding", "set", "4+2", "--accept-less")
     site.admin("settings", "set", "tier.warm-after", "1s")
-    site.wait(lambda tiers: tiers["warm_bytes"] > 19 << 20, "storage", "tiers", "--now")
+    site.wait(lambda tiers: tiers["warm_bytes"] > 19 << 20, "storage", "tier", "list", "--now")
     site.add().cool(left=360_000)
     count = len(site.objects())
     site.wait(lambda status: status["objects"] == count and status["bytes_stored"] < status["bytes"], "cold", "status")
@@ -151,7 +151,7 @@ def test_coded_files_go_cold_and_survive_a_restart_and_a_new_node(start_cluster,
 def test_a_read_brings_a_file_back_and_the_next_move_replaces_its_object(site):
     older = site.add().cool().objects()
     site.check_files()
-    site.wait(lambda tiers: tiers["hot_bytes"] > 690_000, "storage", "tiers")
+    site.wait(lambda tiers: tiers["hot_bytes"] > 690_000, "storage", "tier", "list")
     assert site.objects() == older and site.warm("/") == {"files": 3, "warmed_bytes": 0}
     newer = site.cool().objects()
     assert len(newer) == 2 and not set(newer) & set(older)
@@ -234,12 +234,12 @@ def test_a_lost_object_stops_the_moves_until_its_file_is_back(site):
     print(status := site.admin("status", code=1))
     assert "cold verify" in status
     assert hashlib.sha256(site.contents["random"]).hexdigest() in site.admin("storage", "status", code=1)
-    assert site.admin("storage", "lost", code=1) == "lost: anna: /random\nlost: anna: /text\n"
+    assert site.admin("storage", "lost-file", "list", code=1) == "lost: anna: /random\nlost: anna: /text\n"
     for name in "random", "text":
         site.put(name)
     site.admin("settings", "set", "tier.cold-after", "1s")
     time.sleep(2)
-    site.admin("storage", "tiers", "--now", code=None)
+    site.admin("storage", "tier", "list", "--now", code=None)
     assert site.objects() == [damaged]
     assert "1 repaired, 0 lost" in site.admin("cold", "verify")
     site.cool().wait_for("healthy")
@@ -266,15 +266,15 @@ def test_new_credentials_are_tested_and_never_shown(start_cluster, tmp_path):
     bucket = stores.cairn_bucket(provider)
     site = Site(start_cluster(**bucket.variables), bucket).add().cool()
     wrong = stores.Bucket(tmp_path, bucket.endpoint)
-    assert "check the credentials" in site.admin("cold", "credentials", wrong.credentials, code=1)
+    assert "check the credentials" in site.admin("cold", "set-credentials", wrong.credentials, code=1)
     owner = provider.user("store")
     key = owner.api("POST", "me/access-keys", {"name": "New"})
     new = stores.Bucket(tmp_path, bucket.endpoint, key["access_key_id"], key["secret_access_key"])
-    site.admin("cold", "credentials", new.credentials)
+    site.admin("cold", "set-credentials", new.credentials)
     old = next(token for token in owner.api("GET", "me/tokens")["items"] if token["name"] == "Backups")
     owner.api("DELETE", f"me/tokens/{old['token_id']}")
     until_done(site.check_files)
-    assert "coldCredentialsChanged" in site.admin("audit", "--json")
+    assert "coldCredentialsChanged" in site.admin("audit", "list", "--json")
     site.json("status"), site.json("cold", "status")
     shown = site.output + (site.cluster.folder / "1/log").read_text()
     assert not any(secret in shown for secret in (bucket.secret, wrong.secret, new.secret))
@@ -301,9 +301,9 @@ def test_a_backup_has_the_cold_chunks_and_its_restore_has_no_cold_store(site, pr
 def test_locate_follows_a_chunk_through_the_tiers(start_cluster, bucket, proxy):
     site = Site(start_cluster(3), bucket, proxy.endpoint).add()
     locate = "chunk", "locate", hashlib.sha256(site.contents["random"]).hexdigest()
-    site.admin("storage", "coding", "4+2", "--accept-less")
+    site.admin("storage", "coding", "set", "4+2", "--accept-less")
     site.admin("settings", "set", "tier.warm-after", "1s")
-    site.wait(lambda tiers: tiers["hot_bytes"] < 360_000, "storage", "tiers", "--now")
+    site.wait(lambda tiers: tiers["hot_bytes"] < 360_000, "storage", "tier", "list", "--now")
     site.wait(lambda found: sorted(f["node"] for f in found["fragments"] if f["has_fragment"]) == [1, 1, 2, 2, 3, 3], *locate)
     site.cluster.run("kill", 3)
     print(text := site.admin(*locate))
@@ -320,7 +320,7 @@ def test_a_removal_warns_of_a_store_that_is_down(site, proxy):
     proxy.fault = lambda *_: None
     print(plan := site.admin("cold", "remove", "-n"))
     assert "cold store is unavailable" in plan and re.search(r"would lose up to 5\d\d.* in 2 objects", plan)
-    assert site.admin("storage", "lost", "--check-all", code=1) == "unavailable: anna: /random\nunavailable: anna: /text\n"
+    assert site.admin("storage", "lost-file", "list", "--check-all", code=1) == "unavailable: anna: /random\nunavailable: anna: /text\n"
     site.cluster.run("down")
     site.cluster.run("up", 1)
     site.wait_for("unavailable")
@@ -333,6 +333,6 @@ def test_warming_names_the_store_that_is_down_or_slow(site, proxy):
         (1, "is unavailable", lambda *_: None),
         (0, "can take a while", lambda method, target, forward: time.sleep(3) or forward()),
     ):
-        done = subprocess.run([CAIRN, "warm", "random"], env=os.environ | site.user.login, capture_output=True, text=True)
+        done = subprocess.run([CAIRN, "file", "warm", "random"], env=os.environ | site.user.login, capture_output=True, text=True)
         print(done.stderr)
         assert done.returncode == code and words in done.stderr and "cold store" in done.stderr.splitlines()[0]

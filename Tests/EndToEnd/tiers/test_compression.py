@@ -124,8 +124,8 @@ def test_data_fragments_are_compressed_when_written(start_cluster):
     user, content = cluster.user("ben"), text(12_000_000)
     file = user.put("root", "log", content, "application/octet-stream")
     cluster.admin("settings", "set", "tier.warm-after", "1s")
-    cluster.admin("storage", "coding", "4+2", "--accept-less")
-    eventually(lambda: cluster.admin("storage", "tiers", "--now")
+    cluster.admin("storage", "coding", "set", "4+2", "--accept-less")
+    eventually(lambda: cluster.admin("storage", "tier", "list", "--now")
                and sum(stored_bytes(cluster, node) for node in (1, 2, 3)) <= 1.15 * len(content))
     cluster.run("kill", 3)
     assert user.api("GET", f"files/{file}/download") == content

@@ -51,8 +51,8 @@ class Node:
         self.stop()
         for folder, tier in (hot, "hot"), (warm, "warm"):
             folder.mkdir(exist_ok=True)
-            self.cairn("disk", "add", folder, "--for", tier)
-        self.cairn("disk", "remove", self.own)
+            self.cairn("admin", "disk", "add", folder, "--for", tier)
+        self.cairn("admin", "disk", "remove", self.own)
         self.start()
 
     def upload(self, count, size=300_000):
@@ -93,13 +93,13 @@ def plug(disk):
 def test_a_single_node_loses_nothing_while_a_disk_is_away(start_cluster, tmp_path):
     node, a, b = Node(start_cluster()), tmp_path / "a", tmp_path / "b"
     file = node.upload(3)
-    assert "stop the node" in node.cairn("disk", "add", a, fails=True)
+    assert "stop the node" in node.cairn("admin", "disk", "add", a, fails=True)
     node.use(a, b)
     assert node.disks("pieces") == [3, 0] and not list(node.own.iterdir())
 
     node.stop()
     unplug(a)
-    assert "--dead" in node.cairn("disk", "remove", a, fails=True)
+    assert "--dead" in node.cairn("admin", "disk", "remove", a, fails=True)
     node.start()
     node.upload(2)
     with pytest.raises(AssertionError, match="503"):
@@ -118,30 +118,30 @@ def test_a_single_node_loses_nothing_while_a_disk_is_away(start_cluster, tmp_pat
 
 def test_the_commands_refuse_mistakes_and_take_a_forgotten_disk_back(start_cluster, tmp_path):
     node, a, b, c = Node(start_cluster()), tmp_path / "a", tmp_path / "b", tmp_path / "c"
-    assert "only disk" in node.cairn("disk", "remove", node.own, "--dead", "--yes", fails=True)
+    assert "only disk" in node.cairn("admin", "disk", "remove", node.own, "--dead", "--yes", fails=True)
     node.use(a, b)
     node.upload(3)
     node.stop()
     c.mkdir()
     for words in ("add", c), ("remove", a), ("remove", a, "--dead"):
-        node.cairn("disk", *words, "--dry-run")
-    assert not list(c.iterdir()) and len(json.loads(node.cairn("disk", "list", "--json"))) == 2
+        node.cairn("admin", "disk", *words, "--dry-run")
+    assert not list(c.iterdir()) and len(json.loads(node.cairn("admin", "disk", "list", "--json"))) == 2
     (c / "photo").touch()
-    assert "not empty" in node.cairn("disk", "add", c, fails=True)
+    assert "not empty" in node.cairn("admin", "disk", "add", c, fails=True)
     (c / "cairn-disk").write_text((a / "cairn-disk").read_text().replace("node 1", "node 2"))
-    assert "another node" in node.cairn("disk", "add", c, fails=True)
+    assert "another node" in node.cairn("admin", "disk", "add", c, fails=True)
     (c / "cairn-disk").write_text((a / "cairn-disk").read_text())
-    assert "is a copy" in node.cairn("disk", "add", c, fails=True)
-    assert "overlaps the disk" in node.cairn("disk", "add", a / "volumes", fails=True)
-    assert "data folder" in node.cairn("disk", "add", node.data / "replicas", fails=True)
-    assert "--yes" in node.cairn("disk", "remove", a, "--dead", fails=True)
+    assert "is a copy" in node.cairn("admin", "disk", "add", c, fails=True)
+    assert "overlaps the disk" in node.cairn("admin", "disk", "add", a / "volumes", fails=True)
+    assert "data folder" in node.cairn("admin", "disk", "add", node.data / "replicas", fails=True)
+    assert "--yes" in node.cairn("admin", "disk", "remove", a, "--dead", fails=True)
 
-    node.cairn("disk", "remove", a, "--dead", "--yes")
+    node.cairn("admin", "disk", "remove", a, "--dead", "--yes")
     node.start()
     eventually(lambda: len(node.storage()["lost"]) == 3)
     node.stop()
-    node.cairn("disk", "add", a)
-    node.cairn("disk", "add", a.rename(tmp_path / "a2"))
+    node.cairn("admin", "disk", "add", a)
+    node.cairn("admin", "disk", "add", a.rename(tmp_path / "a2"))
     node.start()
     assert node.disks("pieces") == [3, 0]
     node.check_files()
@@ -159,8 +159,8 @@ def test_a_full_disk_is_passed_over_and_cannot_take_the_chunks_of_another(start_
     node.check_files()
     node.stop()
     os.truncate(a / "filler", 200 << 20)
-    assert "are full" in node.cairn("disk", "remove", b, fails=True)
-    node.cairn("disk", "remove", a)
+    assert "are full" in node.cairn("admin", "disk", "remove", b, fails=True)
+    node.cairn("admin", "disk", "remove", a)
     assert os.listdir(a) == ["filler"]
     node.start()
     node.check_files()
@@ -268,7 +268,7 @@ def test_encryption_covers_fragments_and_waits_for_a_disk_that_is_away(start_clu
     node.use(a, b)
     node.upload(4)
     node.upload(3, size=50_000)
-    node.cluster.admin("storage", "coding", "4+2", "--accept-less")
+    node.cluster.admin("storage", "coding", "set", "4+2", "--accept-less")
     for setting in "tier.warm-after", "tier.interval":
         node.cluster.admin("settings", "set", setting, "2s")
     eventually(lambda: node.disks("pieces") == [3, 8])
@@ -294,16 +294,16 @@ def test_encryption_covers_fragments_and_waits_for_a_disk_that_is_away(start_clu
     eventually(lambda: node.metric("cairn_encrypted") == 1 and node.disks("pieces") == [3, 8])
     assert not is_plain(a) and not is_plain(b) and (a / "notes").read_text() == "The operator's file."
 
-    node.cairn("key", "renew")
+    node.cairn("admin", "key", "renew")
     node.stop()
     before = volumes(a, b)
     node.start()
     eventually(lambda: node.metric("cairn_encrypted") == 1)
     assert not before & volumes(a, b)
 
-    node.cairn("key", "renew")
+    node.cairn("admin", "key", "renew")
     node.stop()
-    assert json.loads(node.cairn("disk", "remove", b, "--json"))["pieces_moved"] == 8
+    assert json.loads(node.cairn("admin", "disk", "remove", b, "--json"))["pieces_moved"] == 8
     assert not is_plain(a)
     node.start()
     node.cluster.run("kill", 3)

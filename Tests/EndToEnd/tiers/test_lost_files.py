@@ -29,11 +29,11 @@ def test_the_list_has_versions_large_files_and_the_trash_of_all_drives(start_clu
         put(anna, f"tiny-{number}", 3_000)
     put(anna, "replaced")
     ben.api("DELETE", f"files/{put(ben, 'trashed')}")
-    assert "No lost files" in cluster.admin("storage", "lost", "--check-all")
+    assert "No lost files" in cluster.admin("storage", "lost-file", "list", "--check-all")
     lose_all_chunks(cluster)
     put(anna, "replaced")
     for flags in [], ["--check-all"]:
-        run = cluster.attempt("storage", "lost", *flags)
+        run = cluster.attempt("storage", "lost-file", "list", *flags)
         assert (run.returncode, sorted(run.stdout.splitlines())) == (1, [
             "lost: anna: /a/b/film", "lost: anna: /replaced (earlier version 1)", "lost: ben: /trashed (in the trash)"])
     assert "storage lost" in cluster.attempt("status").stdout
@@ -46,7 +46,7 @@ def test_an_incomplete_list_says_so(start_cluster):
         put(anna, str(number))
     lose_all_chunks(cluster)
     for flags, expected in {"": (100, False), "--check-all": (110, True), "--check-all --limit 5": (5, False)}.items():
-        found = json.loads(cluster.attempt("storage", "lost", "--json", *flags.split()).stdout)
+        found = json.loads(cluster.attempt("storage", "lost-file", "list", "--json", *flags.split()).stdout)
         assert (len(found["files"]), found["complete"]) == expected
 
 
@@ -61,7 +61,7 @@ def restart(cluster, nodes, erasing):
 
 def search(cluster, *flags):
     """The states of the listed files, and whether the list is complete."""
-    found = json.loads(cluster.attempt("storage", "lost", "--json", *flags).stdout)
+    found = json.loads(cluster.attempt("storage", "lost-file", "list", "--json", *flags).stdout)
     return [file["state"] for file in found["files"]], found["complete"]
 
 

@@ -67,9 +67,9 @@ def download(user, file, node=1):
 def cluster(start_cluster):
     cluster = start_cluster()
     cluster.admin("settings", "set", "shard.settle-time", "1s")
-    cluster.admin("region", "add", "eu", "--yes")
+    cluster.admin("region", "create", "eu", "--yes")
     with refused("can't hold drives yet"):
-        cluster.admin("user", "add", "early", "--region", "eu")
+        cluster.admin("user", "create", "early", "--region", "eu")
     cluster.run("up", "2", **in_eu(cluster))
     eventually(lambda: ask(cluster, "region", "list")[1]["state"] == "ready")
     return cluster
@@ -193,11 +193,11 @@ def test_a_region_has_its_own_code_and_cold_store(cluster, tmp_path):
     cluster.user("anna").put("root", "file", content("default", 600_000), BINARY)
 
     def is_only(tier, region):
-        tiers = ask(cluster, "storage", "tiers", "--now", "--region", region)
+        tiers = ask(cluster, "storage", "tier", "list", "--now", "--region", region)
         return [name for name in ("hot", "warm", "cold") if tiers[f"{name}_bytes"]] == [tier]
 
     cluster.admin("storage", "repair")
-    cluster.admin("storage", "coding", "4+2", "--accept-less", "--region", "eu")
+    cluster.admin("storage", "coding", "set", "4+2", "--accept-less", "--region", "eu")
     with stores.minio(tmp_path) as bucket:
         cluster.admin("cold", "add", *bucket.options("eu")[1:], "--data-region", "eu")
         for tier in "warm", "cold":
@@ -221,7 +221,7 @@ def test_each_region_has_its_own_archive_and_is_restored_alone(cluster, tmp_path
     shutil.rmtree(cluster.folder / "2")
 
     for region, user in users.items():
-        cluster.admin("export", "--backups", tmp_path / region, "--to", tmp_path / f"{region}-files")
+        cluster.admin("backup", "export", "--backups", tmp_path / region, "--to", tmp_path / f"{region}-files")
         assert found(tmp_path / region) == found(tmp_path / f"{region}-files") == {region}
         shutil.rmtree(cluster.data(1))
         restored = ask(cluster, "backup", "restore", "--backups", tmp_path / region, "--data", cluster.data(1))
@@ -229,7 +229,7 @@ def test_each_region_has_its_own_archive_and_is_restored_alone(cluster, tmp_path
         cluster.run("up", 1)
         assert download(cluster.user(user.name), ids[region]) == data[region]
         other, = (other for other in users.values() if other is not user)
-        assert ask(cluster, "user", "describe", other.name)["status"] == "disabled"
+        assert ask(cluster, "user", "show", other.name)["status"] == "disabled"
         cluster.admin("user", "enable", other.name)
         other = cluster.user(other.name)
         assert download(other, other.put("root", "new", data[region], BINARY)) == data[region]
@@ -262,8 +262,8 @@ def test_sync_clients_do_not_refill_other_regions_drives_after_a_restore(cluster
     shutil.rmtree(cluster.data(1))
     places = "--backups", tmp_path / "archive", "--data", cluster.data(1)
     if way == "promote":
-        user.cairn("standby", "follow", "--once", *places)
-    output = user.cairn(*(["standby", "promote", "--yes"] if way == "promote" else ["admin", "backup", "restore"]), *places).stdout
+        user.cairn("admin", "standby", "follow", "--once", *places)
+    output = user.cairn(*(["admin", "standby", "promote", "--yes"] if way == "promote" else ["admin", "backup", "restore"]), *places).stdout
     (cluster.folder / "token").write_text(re.search("CAIRN_ADMIN_TOKEN=(.*)", output)[1])
     cluster.run("up", 1)
     session = cluster.user(user.name)
@@ -277,7 +277,7 @@ def test_sync_clients_do_not_refill_other_regions_drives_after_a_restore(cluster
         assert sync(name).returncode != 0
         assert hashes(user.home / name) == before[name]
     assert not session.names("root") and not found(cluster.folder / "1")
-    assert ask(cluster, "user", "describe", "team:legal")["status"] == "active"
+    assert ask(cluster, "user", "show", "team:legal")["status"] == "active"
     session.put(roots["local"], "new", b"new")
     assert not session.api("GET", "search?q=small")["results"]
     assert "legal" not in user.cairn("team", "list").stdout
@@ -297,7 +297,7 @@ def test_commands_say_which_regions_a_backup_leaves_out(cluster, tmp_path):
         with refused("--data-region eu or --data-region default"):
             cluster.admin(*words, "--region", "eu")
     cluster.admin("backup", "create", *archive, "--new", "--region", "eu", "--data-region", "default")
-    for words in ("backup", "verify"), ("backup", "restore", "-n", "--data", tmp_path / "new"), ("export", "--to", tmp_path / "out"):
+    for words in ("backup", "verify"), ("backup", "restore", "-n", "--data", tmp_path / "new"), ("backup", "export", "--to", tmp_path / "out"):
         run = cluster.attempt(*words, *archive)
         assert run.returncode == 0 and "only the drives of region default, and none of: eu." in run.stderr
     for words in ("backup", "schedule", "set", *archive), ("backup", "schedule", "run"), ("cold", "status"):
@@ -311,7 +311,7 @@ def test_commands_say_which_regions_a_backup_leaves_out(cluster, tmp_path):
 def test_a_region_that_is_down_holds_up_no_other_account(cluster):
     # Accounts are settled in the order of their numbers, which begin with their region's.
     in_us = cluster.variables | {"LOCAL_REGION": "us"}
-    cluster.admin("region", "add", "us", "--yes")
+    cluster.admin("region", "create", "us", "--yes")
     cluster.run("add", "3", **in_us)
     eventually(lambda: ask(cluster, "region", "list")[2]["state"] == "ready")
     eva, uma = User("eva", **in_eu(cluster)), User("uma", **in_us)
@@ -335,7 +335,7 @@ def test_a_region_that_is_down_holds_up_no_other_account(cluster):
 
 def test_account_numbers_survive_a_parser_with_floating_point(cluster):
     account = User("eva", **in_eu(cluster)).api("GET", "me")["user_id"]
-    for words in ("user", "list"), ("user", "describe", "eva"), ("audit",):
+    for words in ("user", "list"), ("user", "show", "eva"), ("audit", "list"):
         numbers, text = [], cluster.attempt(*words, "--json").stdout
         json.loads(text, parse_int=numbers.append)
         assert f'"{account}"' in text and max(map(int, numbers)) < 2**53
@@ -343,13 +343,13 @@ def test_account_numbers_survive_a_parser_with_floating_point(cluster):
 
 
 def test_the_status_names_the_sites_that_the_cluster_depends_on(cluster):
-    assert "can't be renamed or removed" in cluster.attempt("region", "add", "typo", "--dry-run").stdout
-    cluster.admin("region", "add", "typo", "--yes")
+    assert "can't be renamed or removed" in cluster.attempt("region", "create", "typo", "--dry-run").stdout
+    cluster.admin("region", "create", "typo", "--yes")
     with refused("is already used; choose"):
-        cluster.admin("region", "add", "typo", "--yes")
+        cluster.admin("region", "create", "typo", "--yes")
     cluster.run("up", "3")
     cluster.admin("node", "set", 1, "--zone", "rome")
-    cluster.admin("group", "prefer-zone", 1, "rome")
+    cluster.admin("raft", "prefer-zone", 1, "rome")
     for node, zone in (1, "bern"), (2, "oslo"), (3, "oslo"):
         cluster.admin("node", "set", node, "--zone", zone, "--accept-less")
     eventually(lambda: len(ask(cluster, "status")["groups"][0]["voters"]) == 3)

@@ -48,15 +48,15 @@ def test_a_cluster_spans_sites_and_survives_the_loss_of_one(start_cluster, tmp_p
     cluster.admin("storage", "repair")
 
     def leaders():
-        groups = json.loads(cluster.admin("group", "list", "--json", "--address", address(3)[:-1] + "2"))
+        groups = json.loads(cluster.admin("raft", "list", "--json", "--address", address(3)[:-1] + "2"))
         return {group["group"]: ZONES.get(group["leader"]) for group in groups if group["preferred_zone"]}
 
     shards = {0} | {shard["shard"] for shard in json.loads(cluster.admin("shard", "list", "--json"))}
     for zone in "rome", "bern":
         for shard in shards:
-            cluster.admin("group", "prefer-zone", shard, zone)
+            cluster.admin("raft", "prefer-zone", shard, zone)
         eventually(lambda: leaders() == dict.fromkeys(shards, zone))
-    cluster.admin("group", "balance")
+    cluster.admin("raft", "balance")
     assert leaders() == dict.fromkeys(shards, "bern")
 
     def share_from_afar(node):

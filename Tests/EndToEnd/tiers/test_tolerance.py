@@ -20,7 +20,7 @@ def refusal(cluster, *words):
 
 def wait_for_tiers(cluster, condition, *flags):
     def check():
-        run = cluster.attempt("storage", "tiers", "--json", *flags)
+        run = cluster.attempt("storage", "tier", "list", "--json", *flags)
         tiers = json.loads(run.stdout or "{}")
         assert "coding" in tiers and condition(tiers), run.stdout + run.stderr
         return tiers
@@ -43,11 +43,11 @@ def test_a_command_that_lowers_the_tolerance_needs_its_flag(start_cluster):
     assert "metadata would survive the loss of no node" in refusal(cluster, "settings", "set", "shard.replicas", 1)
     cluster.admin("node", "set", 1, "--zone", "attic")
     assert "but no zone" in refusal(cluster, "node", "set", 2, "--zone", "attic")
-    assert "Usable space" in cluster.admin("storage", "coding", "4+2", "--dry-run")
-    assert "coding is off" in cluster.admin("storage", "tiers")
+    assert "Usable space" in cluster.admin("storage", "coding", "set", "4+2", "--dry-run")
+    assert "coding is off" in cluster.admin("storage", "tier", "list")
 
-    cluster.admin("storage", "coding", "4+2", "--accept-less")
-    assert "4+2" in cluster.admin("audit")
+    cluster.admin("storage", "coding", "set", "4+2", "--accept-less")
+    assert "4+2" in cluster.admin("audit", "list")
     assert "fragments need three" in refusal(cluster, "node", "drain", 3, "--accept-less")
 
 
@@ -56,7 +56,7 @@ def test_a_returning_node_or_a_move_of_slots_needs_the_flag_to_depend_on_one_zon
     cluster.admin("settings", "set", "shard.auto", "false")
     for node, zone in enumerate("abca", 1):
         cluster.admin("node", "set", node, "--zone", zone, "--accept-less")
-    shard = json.loads(cluster.admin("shard", "add", "--json"))["shard"]
+    shard = json.loads(cluster.admin("shard", "create", "--json"))["shard"]
     cluster.admin("shard", "place", shard, "--on", "1,2,4", "--accept-less")
 
     def is_refused(*words):
@@ -80,7 +80,7 @@ def test_a_node_that_misses_the_end_of_its_drain_still_hands_off_its_chunks(star
     eventually(chunk_count)
     cluster.admin("node", "drain", 4, "--detach")
     cluster.run("kill", 4)
-    eventually(lambda: json.loads(cluster.admin("node", "describe", 4, "--json"))["state"] == "drained")
+    eventually(lambda: json.loads(cluster.admin("node", "show", 4, "--json"))["state"] == "drained")
     cluster.run("restart", 4, LOCAL_HEALTH="any")
     eventually(lambda: chunk_count() == 0, ignoring=OSError)
     cluster.admin("node", "remove", 4)
@@ -91,7 +91,7 @@ def test_coding_pauses_on_fewer_nodes_and_can_be_turned_off(start_cluster):
     anna, content = cluster.user("anna"), os.urandom(1 << 20)
     file = anna.put("root", "a.bin", content, "application/octet-stream")
     cluster.admin("settings", "set", "tier.warm-after", "1s")
-    cluster.admin("storage", "coding", "2+2")
+    cluster.admin("storage", "coding", "set", "2+2")
     tiers = wait_for_tiers(cluster, lambda tiers: tiers["hot_bytes"] == 0, "--now")
     assert (tiers["file_data_survives"]["nodes"], tiers["survives"]["nodes"]) == (2, 1)
     assert anna.api("GET", "admin/status")["tiers"]["default"]["warm_bytes"] == tiers["warm_bytes"] >= len(content)
@@ -99,10 +99,10 @@ def test_coding_pauses_on_fewer_nodes_and_can_be_turned_off(start_cluster):
     assert "--accept-less" in refusal(cluster, "storage", "drain", 4)
     cluster.run("remove", 4)
     assert "erasure coding is paused" in cluster.attempt("status").stdout
-    cluster.admin("storage", "coding", "2+2", "--accept-less")
+    cluster.admin("storage", "coding", "set", "2+2", "--accept-less")
     assert "erasure coding is paused" not in cluster.attempt("status").stdout
 
-    cluster.admin("storage", "coding", "off")
+    cluster.admin("storage", "coding", "set", "off")
     wait_for_tiers(cluster, lambda tiers: tiers["warm_bytes"] == 0, "--now")
     cluster.run("remove", 3)
     assert anna.api("GET", f"files/{file}/download") == content
@@ -114,7 +114,7 @@ def test_six_nodes_survive_two_losses_and_regain_full_redundancy(start_cluster):
     cluster.admin("settings", "set", "shard.auto", "false")
     cluster.admin("settings", "set", "shard.replicas", 5)
     cluster.admin("settings", "set", "tier.warm-after", "1s")
-    cluster.admin("storage", "coding", "4+2")
+    cluster.admin("storage", "coding", "set", "4+2")
 
     def upload(size):
         content = os.urandom(size)

@@ -16,10 +16,10 @@ def test_warm_files_are_read_copied_and_backed_up_even_with_two_nodes_down(start
     hot = file.speed(1)
 
     def hot_bytes(*flags):
-        return json.loads(cluster.admin("storage", "tiers", "--json", *flags))["hot_bytes"]
+        return json.loads(cluster.admin("storage", "tier", "list", "--json", *flags))["hot_bytes"]
 
-    eventually(lambda: all(len(group["voters"]) >= 5 for group in json.loads(cluster.admin("group", "list", "--json"))))
-    cluster.admin("storage", "coding", "4+2")
+    eventually(lambda: all(len(group["voters"]) >= 5 for group in json.loads(cluster.admin("raft", "list", "--json"))))
+    cluster.admin("storage", "coding", "set", "4+2")
     cluster.admin("settings", "set", "tier.warm-after", "2s")
     cluster.admin("storage", "repair")
     eventually(lambda: hot_bytes("--now") < 256 << 10, seconds=600)

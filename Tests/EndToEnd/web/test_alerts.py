@@ -34,4 +34,4 @@ def test_an_administrator_generates_a_scim_token(open_page):
     headers = {"Authorization": f"Bearer {page.get_by_label('Token', exact=True).input_value()}"}
     assert page.request.get(f"{page.get_by_label('SCIM URL').input_value()}/Users", headers=headers).ok
     assert Axe().run(page).response["violations"] == []
-    cluster.admin("sso", "scim-token", "--revoke")
+    cluster.admin("sso", "scim-token", "revoke")

@@ -159,7 +159,7 @@ def test_a_search_in_a_huge_drive_shows_hits_while_typing(browser, session_of, a
 def test_ten_thousand_dropped_files_arrive(open_page, tmp_path, leader_dies):
     user = User(f"dropper-{uuid.uuid4().hex[:8]}")
     tree = make_tree(tmp_path / "Many", 10_000, 4096)
-    groups = json.loads(cluster.admin("group", "list", "--json"))
+    groups = json.loads(cluster.admin("raft", "list", "--json"))
     leader = next(group["leader"] for group in groups if group["group"] == 1)
     page = open_page(f"{url(leader % 3 + 1)}/drive", user=user)
     expect(page.get_by_text("This folder is empty")).to_be_visible()

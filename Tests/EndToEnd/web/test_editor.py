@@ -206,7 +206,7 @@ def test_three_browsers_type_while_the_leader_is_killed(open_editor, anna, folde
     for place, page in enumerate(pages):
         for _ in range(place):
             page.keyboard.press("ArrowDown")
-    groups = json.loads(cluster.admin("group", "list", "--json"))
+    groups = json.loads(cluster.admin("raft", "list", "--json"))
     leader = str(next(group["leader"] for group in groups if group["group"] == 1))
     with ThreadPoolExecutor() as threads:
         for count, keys in enumerate(zip(*lines)):

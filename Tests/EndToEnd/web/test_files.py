@@ -17,7 +17,7 @@ from web.pages import names, row, url
 
 def test_a_new_user_sets_a_password_and_creates_the_first_folder(open_page):
     name = f"newcomer-{uuid.uuid4().hex[:8]}"
-    made = cluster.admin("user", "add", name, "--json")
+    made = cluster.admin("user", "create", name, "--json")
     password = made.split('"password":"')[1].split('"')[0]
     page = open_page(user=None)
     page.get_by_label("Username").fill(name)

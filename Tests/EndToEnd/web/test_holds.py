@@ -38,7 +38,7 @@ def test_an_auditor_holds_a_drive_and_downloads_a_deleted_file(open_page):
     page.keyboard.press("Escape")
 
     page.get_by_role("button", name=f"Export: {owner.name}").click()
-    expect(page.get_by_label("Export command")).to_have_value("cairn hold export acme --to ./acme")
+    expect(page.get_by_label("Export command")).to_have_value("cairn admin hold export acme --to ./acme")
     assert Axe().run(page).response["violations"] == []
     page.keyboard.press("Escape")
 

@@ -45,7 +45,7 @@ def provider(request, tmp_path, name):
         yield server
     finally:
         server.stop()
-        admin("sso", "off")
+        admin("sso", "disable")
         admin("settings", "reset", "sso.required")
 
 
@@ -92,10 +92,10 @@ def create_token_with_an_old_login(page):
 
 @pytest.mark.parametrize("provider", ["rsa", "ecdsa"], indirect=True)
 def test_the_first_login_creates_an_account_that_outlasts_an_outage(open_page, provider, name, tmp_path):
-    admin("sso", "check")
+    admin("sso", "test")
     admin("settings", "set", "sso.required", "true")
     with pytest.raises(AssertionError, match="the provider works, but the local administrator has no password"):
-        admin("sso", "check")
+        admin("sso", "test")
     page = open_page(f"{SITE}/drive/starred", user=None)
     expect(page.get_by_text("Administrator login")).to_be_visible()
     check_screen(page, tmp_path / "required.png")
@@ -169,7 +169,7 @@ def test_the_command_logs_in_through_the_browser_and_the_provider_ends_the_sessi
 
 
 def test_an_administrator_sets_up_the_provider(open_page, provider, name, tmp_path):
-    admin("sso", "off")
+    admin("sso", "disable")
     user = User(name)
     admin("user", "set", name, "--administrator")
     page = log_in_with_password(open_page, user, "/drive/admin")

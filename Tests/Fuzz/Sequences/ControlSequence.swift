@@ -76,7 +76,7 @@ package struct ControlSequence {
         case 23..<27: try ask(question(&step), mutation)
         case 27: try addNode(&step)
         case 28:
-            let setting = step.pick(Setting.all)
+            let setting = step.pick(SettingDefinition.all)
             try apply(
                 .set(setting.name, step.pick([1, InitialClusterState.second]) &* step.number()))
         case 29 where step.oneIn(4): try planPlacement()

@@ -8,25 +8,25 @@ import Testing
     @Test func `settings can be shown, set, previewed and reset`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let all = try server.cairn("admin", "settings", "get")
+            let all = try server.cairn("admin", "settings", "list")
             #expect(all.output.contains("account.quota"), "\(all.output)\(all.talk)")
             let plan = try server.cairn(
                 "admin", "settings", "set", "account.quota", "20GiB", "--dry-run")
             #expect(plan.output.contains("15GB becomes 20GiB"), "\(plan.output)\(plan.talk)")
             #expect(
-                try server.cairn("admin", "settings", "get", "account.quota").output == "15GB\n")
+                try server.cairn("admin", "settings", "show", "account.quota").output == "15GB\n")
             #expect(
                 try server.cairn("admin", "settings", "set", "account.quota", "20GiB").code == 0)
             #expect(
-                try server.cairn("admin", "settings", "get", "account.quota").output == "20GiB\n")
+                try server.cairn("admin", "settings", "show", "account.quota").output == "20GiB\n")
             #expect(try server.cairn("admin", "settings", "reset", "account.quota").code == 0)
             #expect(
-                try server.cairn("admin", "settings", "get", "account.quota").output == "15GB\n")
+                try server.cairn("admin", "settings", "show", "account.quota").output == "15GB\n")
 
             let bad = try server.cairn("admin", "settings", "set", "account.quota", "much")
             #expect(bad.code == 64)
             #expect(bad.talk.contains("account.quota much: must be a size"), "\(bad.talk)")
-            let unknown = try server.cairn("admin", "settings", "get", "acount.quota")
+            let unknown = try server.cairn("admin", "settings", "show", "acount.quota")
             #expect(unknown.code == 1)
             #expect(unknown.talk.contains("did you mean account.quota?"), "\(unknown.talk)")
             #expect(server.stop() == 0)
@@ -45,7 +45,7 @@ import Testing
             #expect(second.code == 1)
             #expect(second.talk.contains("no longer at 0; read it again"), "\(second.talk)")
             #expect(
-                try server.cairn("admin", "settings", "get", "cluster.title").output == "Ours\n")
+                try server.cairn("admin", "settings", "show", "cluster.title").output == "Ours\n")
             #expect(server.stop() == 0)
         }
     }
@@ -54,17 +54,17 @@ import Testing
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let added = try server.cairn(
-                "admin", "user", "add", "ada", "--display-name", "Ada", "--quota", "1GiB")
+                "admin", "user", "create", "ada", "--display-name", "Ada", "--quota", "1GiB")
             #expect(added.code == 0, "\(added.talk)")
             let long = try server.cairn(
-                "admin", "user", "add", String(repeating: "a", count: 9_999))
+                "admin", "user", "create", String(repeating: "a", count: 9_999))
             #expect(long.code == 1)
             #expect(long.talk.contains("9999 bytes, at most"), "\(long.talk)")
-            let none = try server.cairn("admin", "user", "token", "ada")
+            let none = try server.cairn("admin", "user", "token", "create", "ada")
             #expect(none.code == 1)
             #expect(none.talk.contains("user set ada --administrator"), "\(none.talk)")
             #expect(try server.cairn("admin", "user", "set", "ada", "--administrator").code == 0)
-            let made = try server.cairn("admin", "user", "token", "ada", "--json").output
+            let made = try server.cairn("admin", "user", "token", "create", "ada", "--json").output
             let start = try #require(made.range(of: "cairn-admin-"))
             let token = String(made[start.lowerBound...].prefix { $0 != "\"" })
             #expect(try server.cairn("kv", "put", "a", "1", token: token).code == 0)
@@ -77,7 +77,7 @@ import Testing
             #expect(last.talk.contains("administrator"), "\(last.talk)")
             let list = try server.cairn("admin", "user", "list").output
             #expect(list.contains("ada") && list.contains("disabled"), "\(list)")
-            let audit = try server.cairn("admin", "audit").output
+            let audit = try server.cairn("admin", "audit", "list").output
             #expect(audit.contains("ada"), "\(audit)")
             #expect(server.stop() == 0)
         }
@@ -101,15 +101,16 @@ import Testing
             #expect(try server.cairn("kv", "put", "a", "1", token: token).code == 0)
             // The old token may be in use by other clients, or may have leaked.
             #expect(try server.cairn("kv", "get", "a", token: old).output == "1\n")
-            let tokens = try server.cairn("admin", "user", "tokens", "admin", token: token).output
+            let tokens = try server.cairn("admin", "user", "token", "list", "admin", token: token)
+                .output
             let first = try #require(tokens.split(separator: "\n").dropFirst().first)
             let revoked = try server.cairn(
-                "admin", "user", "revoke", "admin", "--token-number",
+                "admin", "user", "token", "revoke", "admin", "--token-number",
                 String(first.prefix { $0 != " " }), token: token)
             #expect(revoked.code == 0, "\(revoked.talk)")
             let refused = try server.cairn("kv", "get", "a", token: old)
             #expect(refused.talk.contains("user recover NAME"), "\(refused.talk)")
-            let audit = try server.cairn("admin", "audit", token: token).output
+            let audit = try server.cairn("admin", "audit", "list", token: token).output
             #expect(audit.contains("cluster"), "\(audit)")
 
             let nobody = try recover("eve", data)
@@ -126,13 +127,13 @@ import Testing
     @Test func `groups and shards are listed, and impossible changes are refused`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let group = try server.cairn("admin", "group", "describe", "0")
+            let group = try server.cairn("admin", "raft", "show", "0")
             #expect(group.output.contains("led by node 1"), "\(group.output)\(group.talk)")
-            let balance = try server.cairn("admin", "group", "balance", "--dry-run")
+            let balance = try server.cairn("admin", "raft", "balance", "--dry-run")
             #expect(balance.output.contains("leaders are balanced"), "\(balance.output)")
-            let unknown = try server.cairn("admin", "group", "describe", "77")
+            let unknown = try server.cairn("admin", "raft", "show", "77")
             #expect(unknown.code == 1)
-            #expect(unknown.talk.contains("group list"), "\(unknown.talk)")
+            #expect(unknown.talk.contains("raft list"), "\(unknown.talk)")
 
             let shards = try server.cairn("admin", "shard", "list", "--json").output
             #expect(shards.contains(#""slots":4096"#), "\(shards)")
@@ -164,7 +165,7 @@ import Testing
             let codes = children.map { $0.exitCode() }
             let talk = try logs.map { try String(contentsOfFile: $0, encoding: .utf8) }
             #expect(codes == [0, 0, 0], "\(talk)")
-            let node = try two.cairn(at: [0], "admin", "node", "describe", "mill").output
+            let node = try two.cairn(at: [0], "admin", "node", "show", "mill").output
             #expect(node.contains(#""weight": 7"#), "\(node)")
         }
     }
@@ -176,17 +177,18 @@ import Testing
                 try server.cairn(["admin", "node", "set", "1"] + flags)
             }
             #expect(try set(["--name", "mill", "--zone", "attic", "--weight", "7"]).code == 0)
-            let node = try server.cairn("admin", "node", "describe", "mill").output
+            let node = try server.cairn("admin", "node", "show", "mill").output
             #expect(node.contains(#""zone": "attic""#) && node.contains(#""weight": 7"#), "\(node)")
             #expect(try set(["--zone", "cellar", "--dry-run"]).output.contains("the zone cellar"))
             #expect(try set(["--zone", "cellar"]).code == 0)
             #expect(try set(["--zone", "none"]).code == 0)
-            let alone = try server.cairn("admin", "node", "describe", "mill").output
+            let alone = try server.cairn("admin", "node", "show", "mill").output
             #expect(alone.contains(#""zone": null"#), "\(alone)")
             #expect(try set([]).code == 64)
             #expect(try set(["--zone", "attic", "--name", "-"]).code == 1)
 
-            let made = try server.cairn("token", "create", "--roles", "storage,gateway")
+            let made = try server.cairn(
+                "admin", "join-token", "create", "--roles", "storage,gateway")
             #expect(made.output.contains("--roles storage,gateway"), "\(made.output)")
             let token = try #require(made.output.range(of: "cairn-join-"))
             let word = made.output[token.lowerBound...].prefix { !$0.isWhitespace }
@@ -255,13 +257,15 @@ import Testing
     @Test func `a dry run changes nothing, and is refused where the command would be`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let revision = { try server.cairn("admin", "audit", "--json").output }
+            let revision = { try server.cairn("admin", "audit", "list", "--json").output }
             let before = try revision()
             let words = [
-                "token create", "admin node add", "admin node undrain 1", "admin shard add",
-                "admin shard place 1 --on 1", "admin user add ada", "admin user set admin",
-                "admin user revoke admin", "admin user token admin",
-                "admin group transfer-leader 0", "admin node set 1 --name home --zone attic",
+                "admin join-token create", "admin node add", "admin node undrain 1",
+                "admin shard create",
+                "admin shard place 1 --on 1", "admin user create ada",
+                "admin user set admin --quota 1GB",
+                "admin user token revoke admin", "admin user token create admin",
+                "admin raft transfer-leader 0", "admin node set 1 --name home --zone attic",
             ]
             for word in words {
                 let run = try server.cairn(
@@ -271,8 +275,9 @@ import Testing
                     run.output.contains("Dry run: nothing was changed"), "\(word): \(run.output)")
             }
             let refusals = [
-                "admin user remove admin": "last active administrator",
-                "admin shard remove 1": "has 4096 slots", "token revoke 9": "no such token",
+                "admin user delete admin": "last active administrator",
+                "admin shard delete 1": "has 4096 slots",
+                "admin join-token revoke 9": "no such token",
                 "admin shard place 1 --on 7": "no such node",
                 "admin node set 1 --name a/b": "a/b", "admin node set 1 --zone a/b": "a/b",
                 "admin node forget 1": "was not removed",

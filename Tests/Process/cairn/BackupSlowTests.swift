@@ -107,7 +107,10 @@ import Testing
 
             func export(_ flags: String..., to name: String = "plain") throws -> Run {
                 try Run(
-                    ["admin", "export", "--backups", backups, "--to", "\(folder)/\(name)"] + flags)
+                    [
+                        "admin", "backup", "export", "--backups", backups, "--to",
+                        "\(folder)/\(name)",
+                    ] + flags)
             }
             let plain = folder + "/plain/anna/photos/2026"
             let old = try export("--at", moment)
@@ -253,9 +256,9 @@ import Testing
             ])
             #expect(restored.code == 1 && restored.talk.contains("the newest backup, \(name), is"))
             let next = try server.cairn("admin", "backup", "create", "--backups", backups)
-            #expect(next.code == 0 && next.talk.contains("admin backup remove \(name)"))
+            #expect(next.code == 0 && next.talk.contains("admin backup delete \(name)"))
             #expect(
-                try Run(["admin", "backup", "remove", name, "--backups", backups]).code == 0)
+                try Run(["admin", "backup", "delete", name, "--backups", backups]).code == 0)
             #expect(try Run(["admin", "backup", "verify", "--backups", backups]).code == 0)
             #expect(server.stop() == 0)
         }

@@ -87,7 +87,7 @@ import Testing
             let run = try server.cairn("kv", "get", "a", token: other)
             #expect(run.code == 1)
             #expect(run.talk.contains("not signed by this cluster's authority"), "\(run.talk)")
-            let join = try server.cairn("token", "create", "--json").output
+            let join = try server.cairn("admin", "join-token", "create", "--json").output
             let begin = try #require(join.range(of: "cairn-join-"))
             let joining = String(join[begin.lowerBound...].prefix { $0 != "\"" })
             let wrong = try server.cairn("kv", "get", "a", token: joining)

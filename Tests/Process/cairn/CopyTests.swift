@@ -130,7 +130,7 @@ import Testing
         let copied = try shell.run(
             """
             cairn cp team/tree copy &
-            for try in $(seq 500); do cairn info copy && break; done; kill -KILL $!
+            for try in $(seq 500); do cairn file show copy && break; done; kill -KILL $!
             wait $! || cairn cp team/tree copy
             """)
         #expect(copied.code == 0, "\(copied.talk)")

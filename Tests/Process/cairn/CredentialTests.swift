@@ -10,7 +10,7 @@ import Testing
             let server = try RunningServer(folder: folder)
             let anna = try TestUser("anna", of: server)
             func create() throws -> (id: String, token: String) {
-                let made = try anna.cairn("api-token", "create", "backup", "--json").output
+                let made = try anna.cairn("token", "create", "backup", "--json").output
                 return (try value(of: "token_id", in: made), try value(of: "token", in: made))
             }
             func run(_ token: String, _ words: String...) throws -> Run {
@@ -19,12 +19,12 @@ import Testing
             }
             let (id, token) = try create()
             #expect(
-                try anna.cairn("api-token", "list").output.contains("\(id)  backup (API token, "))
-            #expect(try run(token, "whoami").output.hasPrefix("anna: "))
-            #expect(try run(token, "api-token", "create", "more").talk.contains("log in instead"))
-            #expect(try anna.cairn("api-token", "revoke", "other").talk.contains("have no token"))
-            #expect(try anna.cairn("api-token", "revoke", "backup").code == 0)
-            #expect(try run(token, "whoami").code == 1)
+                try anna.cairn("token", "list").output.contains("\(id)  backup (API token, "))
+            #expect(try run(token, "account", "show").output.hasPrefix("anna: "))
+            #expect(try run(token, "token", "create", "more").talk.contains("log in instead"))
+            #expect(try anna.cairn("token", "revoke", "other").talk.contains("have no token"))
+            #expect(try anna.cairn("token", "revoke", "backup").code == 0)
+            #expect(try run(token, "account", "show").code == 1)
             #expect(try anna.client().status("DELETE", "me/tokens/\(id)") == 404)
 
             // Requests with invalid links don't throttle a valid link. A stale cookie is ignored if
@@ -51,8 +51,8 @@ import Testing
                 try guest.status("POST", "login", #"{"name":"anna","password":"guess"}"#) == 401)
             #expect(server.line(with: "login failed", #""user":"anna""#, "127.0.0.1") != nil)
             let last = try create().token
-            #expect(try server.cairn("admin", "user", "password", "anna").code == 0)
-            #expect(try run(last, "whoami").code == 1)
+            #expect(try server.cairn("admin", "user", "reset-password", "anna").code == 0)
+            #expect(try run(last, "account", "show").code == 1)
             #expect(server.stop() == 0)
         }
     }

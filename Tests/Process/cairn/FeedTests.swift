@@ -113,14 +113,19 @@ import Testing
 
         let line = "id:\(file)  team/report.PDF (owned by anna)\n"
         #expect(try scene.bobUser.cairn("search", "--type", "pdf").output == line)
-        #expect(try scene.bobUser.cairn("starred").output == line)
-        #expect(try scene.bobUser.cairn("recent", "--limit", "1").output.hasSuffix(line))
+        #expect(try scene.bobUser.cairn("file", "list", "--starred").output == line)
+        #expect(try scene.bobUser.cairn("file", "list", "--limit", "1").output.hasSuffix(line))
         #expect(
             try scene.bobUser.cairn("search", "report", "--limit", "1").talk.contains("more than 1")
         )
-        #expect(try scene.annaUser.cairn("activity", "/team").output.contains("report.PDF"))
-        #expect(try scene.bobUser.cairn("notifications", "--mark-read").output.contains("unread"))
-        #expect(try !scene.bobUser.cairn("notifications").output.contains("unread"))
+        #expect(
+            try scene.annaUser.cairn("file", "activity", "list", "/team").output.contains(
+                "report.PDF"))
+        #expect(
+            try scene.bobUser.cairn("account", "notification", "list", "--mark-read").output
+                .contains("unread"))
+        #expect(
+            try !scene.bobUser.cairn("account", "notification", "list").output.contains("unread"))
         let newest = try bob.ask("GET", "notifications?limit=1")
         let older = try bob.ask(
             "GET", "notifications?cursor=\(try #require(newest["cursor"]?.string))")
@@ -194,16 +199,16 @@ import Testing
 
     private func followsGroupsAndManyShares(_ scene: Scene) throws {
         func group(_ words: String...) throws {
-            let run = try scene.server.cairn(["admin", "user", "group"] + words)
+            let run = try scene.server.cairn(["admin", "group"] + words)
             try #require(run.code == 0, "\(run.talk)")
         }
-        try group("add", "staff")
+        try group("create", "staff")
         let file = try scene.anna.save("rules", in: "root")
         _ = try scene.share(file, with: "group:staff")
         var feed = try Feed(scene.bob)
-        try group("join", "staff", "bob")
+        try group("member", "add", "staff", "bob")
         #expect(try feed.next(waiting: true) == ["share /rules"])
-        try group("leave", "staff", "bob")
+        try group("member", "remove", "staff", "bob")
         #expect(try feed.next() == ["delete \(file)"])
 
         // The cursor has no space to list this many shares.

@@ -43,7 +43,7 @@ import Testing
             """
             umask 022; echo 1 >a; echo 2 >b; cairn mkdir -p t/x t/y; cairn put -q a b ./t/x/..
             cairn mv t/a new/; cairn cp -r new/a t/b t/x; cairn ls -R t; cairn ls new t/y
-            cairn ls -l new | cut -c-10; cairn info new/a | grep Type
+            cairn ls -l new | cut -c-10; cairn file show new/a | grep Type
             cairn search a --limit 1 2>&1 >/dev/null; cairn rm -rf t/y nosuch
             """)
         #expect(
@@ -68,9 +68,9 @@ import Testing
     private func trashByOriginalPath(_ shell: ShellFolder) throws {
         let listed = try shell.output("cairn rm t/x/a new/a t/x; cairn ls -l --trash /t/x")
         #expect(listed.contains("  /t/x/a\n") && !listed.contains("/new/a"), "\(listed)")
-        try expectFailure(shell, "cairn restore a", "use one of")
-        try expectFailure(shell, "cairn restore t/x/b", "the folder /t/x is in the trash")
-        #expect(try shell.output("cairn restore t/x t/x/a; cairn ls t/x") == "a\nb\n")
+        try expectFailure(shell, "cairn trash restore a", "use one of")
+        try expectFailure(shell, "cairn trash restore t/x/b", "the folder /t/x is in the trash")
+        #expect(try shell.output("cairn trash restore t/x t/x/a; cairn ls t/x") == "a\nb\n")
     }
 
     private func errorsNamePaths(_ shell: ShellFolder) throws {
@@ -89,7 +89,7 @@ import Testing
         let run = try shell.run(
             #"""
             name=$'evil \e[2J\nline'; cairn mkdir "/e/$name"
-            cairn ls e; cairn ls -l e; cairn du e; cairn info "e/$name"; cairn search evil
+            cairn ls e; cairn ls -l e; cairn file size e; cairn file show "e/$name"; cairn search evil
             cairn cat "e/$name"; cairn rm "e/$name"; cairn ls --trash; cairn ls -l --trash
             """#)
         let text = run.output + run.talk
@@ -100,11 +100,11 @@ import Testing
     private func starsTagsAndComments(_ shell: ShellFolder) throws {
         let output = try shell.output(
             """
-            cairn star t/b; cairn info t/b | grep -c Starred; cairn unstar t/b
-            cairn tag t/b --add draft,red >/dev/null; cairn tag t/b --add final --remove Draft
-            cairn comment t/b --message 'Looks good.'; cairn comment t/b | grep -o 'Anna Lee.*'
-            cairn comment t/b --delete $(cairn comment t/b | tail -1 | cut -d' ' -f1)
-            cairn comment t/b; cairn info t/b | grep 'Starred\\|Modified by'
+            cairn file star t/b; cairn file show t/b | grep -c Starred; cairn file unstar t/b
+            cairn file tag t/b --add draft,red >/dev/null; cairn file tag t/b --add final --remove Draft
+            cairn file comment t/b --message 'Looks good.'; cairn file comment t/b | grep -o 'Anna Lee.*'
+            cairn file comment t/b --delete $(cairn file comment t/b | tail -1 | cut -d' ' -f1)
+            cairn file comment t/b; cairn file show t/b | grep 'Starred\\|Modified by'
             """)
         #expect(output == "1\nfinal\nred\nAnna Lee  Looks good.\nModified by:  Anna Lee\n")
     }
@@ -115,7 +115,7 @@ import Testing
             cairn share t --with bob --permission write >/dev/null
             cairn share t --with bob --expires 7d | grep -c 'write (editor)'
             cairn share t --with bob --permission comment --json | grep -c 'expires_at": *"'
-            cairn rm -n t/b; cairn ls t | grep -x b; cairn audit | grep -c 'inbox  *upload'
+            cairn rm -n t/b; cairn ls t | grep -x b; cairn account audit list | grep -c 'inbox  *upload'
             """)
         #expect(output == "1\n1\nwould move to the trash: t/b\nb\n1\n")
         try expectFailure(shell, "cairn link inbox --max-uploads 3", "can't upload")
@@ -153,16 +153,16 @@ import Testing
         _ = try anna.output("cairn share t --with bob --permission write --expires 7d")
         let output = try bob.output(
             """
-            for try in $(seq 100); do cairn shared | grep -q anna: && break; sleep 0.1; done
-            cairn shared | grep -o '^anna:[^ ]*'; cairn put -q a anna:t/sub/; cairn mkdir anna:t/z
+            for try in $(seq 100); do cairn share list | grep -q anna: && break; sleep 0.1; done
+            cairn share list | grep -o '^anna:[^ ]*'; cairn put -q a anna:t/sub/; cairn mkdir anna:t/z
             cairn get -q anna:t shared; cat shared/t/sub/a
-            cairn ls $(cairn shared | grep -o 'id:.*')/sub; cairn ls
+            cairn ls $(cairn share list | grep -o 'id:.*')/sub; cairn ls
             """)
         #expect(output == "anna:t/\n1\na\n")
         let trashed = try bob.output("cairn rm anna:t/sub/a; cairn ls -l --trash")
         #expect(trashed.contains("  anna:t/sub/a\n"), "\(trashed)")
-        #expect(try bob.output("cairn restore anna:t/sub/a; cairn ls anna:t/sub") == "a\n")
-        #expect(try anna.output("cairn info t/sub").contains("bob (editor)"))
+        #expect(try bob.output("cairn trash restore anna:t/sub/a; cairn ls anna:t/sub") == "a\n")
+        #expect(try anna.output("cairn file show t/sub").contains("bob (editor)"))
         try expectFailure(bob, "cairn put a anna:nosuch", "anna shares nothing named")
         try expectFailure(anna, "cairn share t/sub --revoke bob", #"is on the folder "t""#)
         #expect(try !anna.output("cairn share t --revoke bob").contains("bob"))

@@ -74,17 +74,17 @@ import World
             _ = try done("rm", "/x/y")
             #expect(try done("ls", "/x") == "b.txt\n")
             #expect(try done("ls", "--trash") == "y/\n")
-            _ = try done("restore", "y")
+            _ = try done("trash", "restore", "y")
             #expect(try done("ls", "/x/y") == "a.txt\n")
-            #expect(try done("du", "/x").contains("6 bytes"))
-            #expect(try done("whoami").hasPrefix("anna: "))
+            #expect(try done("file", "size", "/x").contains("6 bytes"))
+            #expect(try done("account", "show").hasPrefix("anna: "))
             // Local files are kept.
             let refused = try anna.cairn("get", "/x/y/a.txt", folder)
             #expect(refused.code == 1 && refused.talk.contains("--overwrite"), "\(refused.talk)")
             let missing = try anna.cairn("cat", "/x/z")
             #expect(missing.talk.contains("no such file or folder"), "\(missing.talk)")
             _ = try done("rm", "/x")
-            _ = try done("empty-trash")
+            _ = try done("trash", "empty")
             #expect(try done("ls", "--trash") == "")
             let elsewhere = try anna.cairn("ls", "--url", "http://127.0.0.1:1")
             #expect(elsewhere.code == 1, "the flag counts more than the log-in")
@@ -104,7 +104,7 @@ import World
                 try anna.cairn("put", folder + "/film", "/again").talk.contains("quota")
             }
             #expect(try server.cairn("admin", "user", "set", "anna", "--quota", "3MB").code == 0)
-            for _ in 0..<40 where try !anna.cairn("whoami").output.contains("3.0 MB") {
+            for _ in 0..<40 where try !anna.cairn("account", "show").output.contains("3.0 MB") {
                 usleep(250_000)
             }
             #expect(try isFull())
@@ -117,9 +117,9 @@ import World
                 try server.cairn("admin", "chunk", "locate", chunk).output.contains("Files refer")
             }
             #expect(try isInUse())
-            let unconfirmed = try server.cairn("admin", "user", "remove", "anna")
+            let unconfirmed = try server.cairn("admin", "user", "delete", "anna")
             #expect(unconfirmed.code == 64 && unconfirmed.talk.contains("--yes"), "\(unconfirmed)")
-            #expect(try server.cairn("admin", "user", "remove", "anna", "-y").code == 0)
+            #expect(try server.cairn("admin", "user", "delete", "anna", "-y").code == 0)
             #expect(try anna.cairn("ls").code == 1)
             for _ in 0..<40 where try isInUse() { usleep(250_000) }
             #expect(try !isInUse())

@@ -38,7 +38,7 @@ import World
             }
 
             let made = try server.cairn(
-                "admin", "user", "add", "ada", "--web-url", url + "/", "--json")
+                "admin", "user", "create", "ada", "--web-url", url + "/", "--json")
             let link = try value(of: "login_link", in: made.output)
             #expect(link.hasPrefix(url + "/welcome#"))
             let code = String(link.split(separator: "#")[1])
@@ -55,7 +55,7 @@ import World
 
             let over = try #require(try refusal(code))
             #expect(over.contains("ask an administrator for a new link"))
-            let reset = try server.cairn("admin", "user", "password", "ada", "--json")
+            let reset = try server.cairn("admin", "user", "reset-password", "ada", "--json")
             let second = String(
                 try value(of: "login_link", in: reset.output).split(separator: "#")[1])
             #expect(try refusal(second) == nil)

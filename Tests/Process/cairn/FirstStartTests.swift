@@ -110,7 +110,7 @@ import Testing
             #expect(session == "Logged in as admin.\nhello\n600\n")
 
             // Even a temporary password doesn't bring the link back.
-            let reset = try shell.output("cairn admin user password admin --data data --json")
+            let reset = try shell.output("cairn admin user reset-password admin --data data --json")
             second.kill()
             let third = try Server(data, port: url.split(separator: ":")[2])
             try third.wait { !exists(data + "/setup-pending") }
@@ -220,7 +220,7 @@ import Testing
             let steps = try shell.output("cairn init --data data").split(separator: "\n")
             let server = try Server(folder + "/data")
             try server.wait { server.log.contains(#""message":"ready""#) }
-            let add = try #require(steps.first { $0.contains("cairn admin user add") })
+            let add = try #require(steps.first { $0.contains("cairn admin user create") })
             let added = try shell.output(String(add).replacing("NAME", with: "anna") + " --json")
             let login = try #require(steps.first { $0.contains("cairn login") })
             let link = try value(of: "login_link", in: added)

@@ -30,7 +30,7 @@ import Testing
             #expect(try cluster.cairn("admin", "shard", "place", "1", "--on", "1,2,3").code == 0)
             try #require(
                 try eventually {
-                    try cluster.cairn("admin", "group", "list", "--json").output.contains(
+                    try cluster.cairn("admin", "raft", "list", "--json").output.contains(
                         #""voters":[1,2,3],"#)
                 })
             #expect(try ask("PUT /api/v1/folders/root/files/first").hasPrefix("HTTP/1.1 201"))

@@ -37,7 +37,7 @@ import Testing
             try gateway.metricsAnswer(to: "GET /metrics").contains("cairn_raft_groups_halted 1\n"))
 
         func skip(_ words: String...) throws -> Run {
-            try gateway.cairn(["admin", "group", "skip-entry", "1"] + words)
+            try gateway.cairn(["admin", "raft", "skip-entry", "1"] + words)
         }
         #expect(try skip("1").talk.contains("no node is halted at entry 1"))
         #expect(try skip(entry).talk.contains("--without 3"))
@@ -57,12 +57,13 @@ import Testing
     }
 
     private func skipInControlGroup(_ three: RunningCluster) throws {
-        #expect(try three.cairn("admin", "user", "add", Self.poison, "--timeout", "2s").code == 1)
+        #expect(
+            try three.cairn("admin", "user", "create", Self.poison, "--timeout", "2s").code == 1)
         try three.supervise([0, 1, 2], until: "group 0 is halted")
         let entry = try haltedEntry(of: "0", in: three, at: [0, 1, 2])
-        let done = try three.cairn("admin", "group", "skip-entry", "0", entry)
+        let done = try three.cairn("admin", "raft", "skip-entry", "0", entry)
         try #require(done.code == 0, "\(done.talk)")
-        #expect(try three.cairn("admin", "user", "add", "ben").code == 0)
+        #expect(try three.cairn("admin", "user", "create", "ben").code == 0)
         let users = try three.cairn("admin", "user", "list").output
         #expect(users.contains("ben") && !users.contains(Self.poison), "\(users)")
     }
@@ -78,7 +79,7 @@ import Testing
             guard node == 0 else { continue }
             // Until the node has applied the entry, the command is refused for another reason.
             let isPast = try eventually {
-                let refused = try three.cairn("admin", "group", "skip-entry", Self.map, entry)
+                let refused = try three.cairn("admin", "raft", "skip-entry", Self.map, entry)
                 try #require(refused.code == 1, "\(refused)")
                 return refused.talk.contains("nodes 1 are past")
             }
@@ -95,7 +96,7 @@ import Testing
         let status = try three.cairn(at: nodes, "admin", "status")
         #expect(status.code == 1)
         let command = try #require(
-            status.output.range(of: "cairn admin group skip-entry \(group) "), "\(status)")
+            status.output.range(of: "cairn admin raft skip-entry \(group) "), "\(status)")
         let entry = String(status.output[command.upperBound...].prefix { $0.isNumber })
         let json = try three.cairn(at: nodes, "admin", "status", "--json")
         #expect(json.output.contains(#""halted":[{"entry":\#(entry),"#), "\(json)")

@@ -11,10 +11,10 @@ import Testing
             let server = try RunningServer(folder: folder)
             let anna = try TestUser("anna", of: server)
             let shell = try ShellFolder(in: folder + "/work", variables: ["HOME": anna.home])
-            #expect(try server.cairn("admin", "jobs").output.contains("thumbnail"))
-            #expect(try server.cairn("admin", "jobs", "dead").output == "No job is dead.\n")
-            #expect(try server.cairn("admin", "jobs", "retry").output == "Retrying 0 dead jobs.\n")
-            #expect(try server.cairn("admin", "jobs", "drop", "--kind", "nonsense").code == 1)
+            #expect(try server.cairn("admin", "job", "status").output.contains("thumbnail"))
+            #expect(try server.cairn("admin", "job", "list").output == "No job is dead.\n")
+            #expect(try server.cairn("admin", "job", "retry").output == "Retrying 0 dead jobs.\n")
+            #expect(try server.cairn("admin", "job", "delete", "--kind", "nonsense").code == 1)
 
             // The programs are optional, and a container may forbid the sandbox.
             let made = try shell.run(
@@ -27,7 +27,7 @@ import Testing
             for _ in 0..<300 {
                 listing = try server.answer(
                     to: "GET /api/v1/folders/root/contents", token: anna.token)
-                jobs = try server.cairn("admin", "jobs", "--json").output
+                jobs = try server.cairn("admin", "job", "status", "--json").output
                 if listing.contains("blur_hash"), jobs.contains(idle) { break }
                 usleep(200_000)
             }

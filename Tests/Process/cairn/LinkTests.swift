@@ -161,13 +161,18 @@ import World
         #expect(trail.map(\.action) == [.shared, .linkSaved, .linkSaved])
         #expect(trail.first?.recipient == "bob" && trail.first?.userName == "Anna Owner")
         #expect(try fixture.bob.list(API.ListAuditTrail()).isEmpty)
-        #expect(try fixture.anna.cairn("audit").output.contains("bob, write (editor)"))
-        let log = try fixture.anna.cairn("audit", "--link", links[1].share.id).output
+        #expect(
+            try fixture.anna.cairn("account", "audit", "list").output.contains(
+                "bob, write (editor)"))
+        let log = try fixture.anna.cairn("account", "audit", "list", "--link", links[1].share.id)
+            .output
         #expect(log.ranges(of: "link downloaded").count == 1, "\(log)")
 
         let folderLink = try owner.call(API.CreateLink { $0.item = "root" })
         _ = try fixture.guest.send("GET", "files/\(id)/download?link=\(folderLink.code)")
-        let folderLog = try fixture.anna.cairn("audit", "--link", folderLink.share.id).output
+        let folderLog = try fixture.anna.cairn(
+            "account", "audit", "list", "--link", folderLink.share.id
+        ).output
         #expect(folderLog.contains("logged"), "\(folderLog)")
         _ = try owner.send("DELETE", "shares/\(folderLink.share.id)")
     }
@@ -175,8 +180,8 @@ import World
     /// Bob already has the shared item `logged`. Another item is shared with him through a group,
     /// and a third both directly and through the group.
     private func sharedItemsComeInPages(_ fixture: Fixture, _ server: RunningServer) throws {
-        for words in [["add", "team"], ["join", "team", "bob"]] {
-            try #require(try server.cairn(["admin", "user", "group"] + words).code == 0)
+        for words in [["create", "team"], ["member", "add", "team", "bob"]] {
+            try #require(try server.cairn(["admin", "group"] + words).code == 0)
         }
         for (name, recipients) in [("both", ["bob", "group:team"]), ("team", ["group:team"])] {
             let id = try fixture.file(name)

@@ -8,7 +8,9 @@ import Testing
 /// Gives a stopped node an empty disk for its chunks.
 func replaceChunkDisk(in data: String) throws {
     try FileManager.default.removeItem(atPath: data + "/chunks")
-    let run = try Run(["disk", "remove", data + "/chunks", "--dead", "--yes", "--data", data])
+    let run = try Run([
+        "admin", "disk", "remove", data + "/chunks", "--dead", "--yes", "--data", data,
+    ])
     try #require(run.code == 0, "\(run.talk)")
 }
 

@@ -116,7 +116,7 @@ import World
             for node in [0, 2] { cluster.kill(node) }
             try cluster.move(2)
             let isLeader = try eventually {
-                try cluster.cairn("admin", "group", "transfer-leader", "0", "--to", "3").code == 0
+                try cluster.cairn("admin", "raft", "transfer-leader", "0", "--to", "3").code == 0
             }
             try #require(isLeader)
             try cluster.move(0)
@@ -130,11 +130,11 @@ import World
             let cluster = try RunningCluster(3, in: folder)
             #expect(cluster.servers[1].stop() == 0)
             try cluster.join()
-            var transfer = try cluster.cairn("admin", "group", "transfer-leader", "0", "--to", "4")
+            var transfer = try cluster.cairn("admin", "raft", "transfer-leader", "0", "--to", "4")
             // The node may have to catch up first.
             for _ in 0..<100 where transfer.code != 0 {
                 usleep(100_000)
-                transfer = try cluster.cairn("admin", "group", "transfer-leader", "0", "--to", "4")
+                transfer = try cluster.cairn("admin", "raft", "transfer-leader", "0", "--to", "4")
             }
             #expect(transfer.code == 0, "\(transfer.talk)")
             try cluster.restart(1)
@@ -268,7 +268,8 @@ import World
     @Test func `a full cluster tells the next node why it can't join`() async throws {
         try await withFolder { folder in
             let cluster = try RunningCluster(1, in: folder)
-            let made = try cluster.cairn("token", "create", "--uses", "100", "--json").output
+            let made = try cluster.cairn("admin", "join-token", "create", "--uses", "100", "--json")
+                .output
             let text = try value(of: "token", in: made)
             let door = Endpoint(host: "127.0.0.1", port: try cluster.servers[0].port(of: "admin"))
             let loop = try EventLoop(name: "joining", mayBlock: true)
@@ -383,12 +384,12 @@ import World
             let admin = try ClusterClient(
                 addresses, token: try AccessToken(parsing: cluster.servers[0].made("token")),
                 on: loop)
-            let made = try cluster.cairn("admin", "shard", "add", "--json")
+            let made = try cluster.cairn("admin", "shard", "create", "--json")
             #expect(made.code == 0, "\(made.talk)")
             let shard: UInt64 = 2
             #expect(made.output.contains(#""shard":2,"#), "\(made.output)")
             #expect(try await row(of: shard, by: admin) { $0.state == .serving } != nil)
-            let groups = try cluster.cairn("admin", "group", "list", "--json").output
+            let groups = try cluster.cairn("admin", "raft", "list", "--json").output
             #expect(groups.contains(#""group":\#(shard),"#), "\(groups)")
 
             let range = SlotRange(first: 0, slotCount: 2)
@@ -413,7 +414,7 @@ import World
             #expect(
                 plan.output.contains("group 2 (shard): voters [1] become [2], of which 0 may fail"),
                 "\(plan.output)\(plan.talk)")
-            let full = try cluster.cairn("admin", "shard", "remove", "2")
+            let full = try cluster.cairn("admin", "shard", "delete", "2")
             #expect(full.code == 1 && full.talk.contains("slots"), "\(full.talk)")
 
             // The backup includes all shards.

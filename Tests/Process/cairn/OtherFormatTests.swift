@@ -25,7 +25,7 @@ import Testing
             let shell = try ShellFolder(in: folder, variables: [:])
             _ = try shell.output(
                 """
-                cairn key new key
+                cairn admin key create key
                 cairn init --data data \(isEncrypted ? "--key-file key" : "")
                 sed -i -E 's/("clusterVersion": *)[0-9]+/\\1\(version)/' data/node.json
                 rm data/LOCK
@@ -33,7 +33,7 @@ import Testing
             try expectRefusals(
                 of: [
                     "server --data data", "server --data data --key-file key",
-                    "key renew --data data --key-file key",
+                    "admin key renew --data data --key-file key",
                 ], leaving: "data", in: shell)
         }
     }
@@ -43,7 +43,8 @@ import Testing
             let shell = try ShellFolder(in: folder, variables: [:])
             _ = try shell.output(#"mkdir data backups; echo '{"cut": 1}' >data/standby.json"#)
             try expectRefusals(
-                of: ["standby follow --data data --backups backups"], leaving: "data", in: shell)
+                of: ["admin standby follow --data data --backups backups"], leaving: "data",
+                in: shell)
         }
     }
 
@@ -58,7 +59,7 @@ import Testing
                     made: 1, groups: []))
             let server = try RunningServer(folder: folder)
             let commands = [
-                "list", "verify", "remove \(name)", "restore --data new", "create --data data",
+                "list", "verify", "delete \(name)", "restore --data new", "create --data data",
                 "schedule set --data data",
             ]
             try expectRefusals(

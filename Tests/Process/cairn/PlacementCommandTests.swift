@@ -6,7 +6,7 @@ import Testing
     private func run(_ nodes: String, _ flags: [String] = []) throws -> Run {
         let folder = try ScratchFolder()
         try nodes.write(toFile: folder("nodes"), atomically: true, encoding: .utf8)
-        return try Run(["placement", "simulate", "--nodes", folder("nodes")] + flags)
+        return try Run(["admin", "placement", "simulate", "--nodes", folder("nodes")] + flags)
     }
 
     @Test func `an added node takes its share, and no more moves`() throws {

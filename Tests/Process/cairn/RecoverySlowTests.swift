@@ -10,22 +10,23 @@ import Testing
         try withFolder { folder in
             let three = try RunningCluster(3, in: folder)
             #expect(try three.cairn(at: [0, 1, 2], "kv", "put", "a", "1").code == 0)
-            let well = try three.cairn(at: [2], "admin", "recover-quorum")
+            let well = try three.cairn(at: [2], "admin", "quorum", "recover")
             #expect(well.code == 0 && well.output.contains("nothing to recover"), "\(well.talk)")
             three.kill(1)
             three.kill(2)
 
-            let look = try three.cairn(at: [0], "admin", "recover-quorum")
+            let look = try three.cairn(at: [0], "admin", "quorum", "recover")
             #expect(look.code == 1)
             #expect(look.output.contains("quorum lost"), "\(look.output)\(look.talk)")
             #expect(look.output.contains("--accept-loss-of 2,3"))
             #expect(look.output.contains("cairn server --peers"), "they may only have moved")
-            let wrong = try three.cairn(at: [0], "admin", "recover-quorum", "--accept-loss-of", "3")
+            let wrong = try three.cairn(
+                at: [0], "admin", "quorum", "recover", "--accept-loss-of", "3")
             #expect(wrong.code == 1 && wrong.talk.contains("list exactly the unreachable nodes"))
             #expect(try three.cairn(at: [0], "kv", "put", "a", "2", "--timeout", "1s").code == 1)
 
             let done = try three.cairn(
-                at: [0], "admin", "recover-quorum", "--accept-loss-of", "2,3", "--json")
+                at: [0], "admin", "quorum", "recover", "--accept-loss-of", "2,3", "--json")
             #expect(done.code == 0 && done.output.contains(#""done":true"#), "\(done.talk)")
             #expect(try three.cairn(at: [0], "kv", "get", "a").output == "1\n")
             #expect(try three.cairn(at: [0], "kv", "put", "a", "3").code == 0)
@@ -57,7 +58,7 @@ import Testing
             where groups.components(separatedBy: "[1,2,3]").count < 4
                 || groups.contains(#""is_settled":false"#)
             {
-                groups = try three.cairn(at: [0], "admin", "group", "list", "--json").output
+                groups = try three.cairn(at: [0], "admin", "raft", "list", "--json").output
                 Thread.sleep(forTimeInterval: 0.1)
             }
             #expect(groups.components(separatedBy: "[1,2,3]").count == 4, "\(groups)")
@@ -73,7 +74,8 @@ import Testing
             three.kill(1)
             three.kill(2)
             #expect(
-                try three.cairn(at: [0], "admin", "recover-quorum", "--accept-loss-of", "2,3").code
+                try three.cairn(at: [0], "admin", "quorum", "recover", "--accept-loss-of", "2,3")
+                    .code
                     == 0)
             for node in ["2", "3"] {
                 let removed = try three.cairn(at: [0], "admin", "node", "remove", node, "--dead")
@@ -107,11 +109,11 @@ import Testing
             try Self.damage("needle", in: cluster.servers[0].folder + "/data/replicas/journal")
             try cluster.restart(0, awaiting: #""message":"started""#)
 
-            let look = try cluster.cairn("admin", "recover-quorum")
+            let look = try cluster.cairn("admin", "quorum", "recover")
             #expect(look.code == 1 && look.output.contains("quorum lost"), "\(look.output)")
             #expect(look.output.contains("on a damaged disk"), "\(look.output)")
             #expect(look.output.contains("--accept-loss-of none"), "\(look.output)")
-            let done = try cluster.cairn("admin", "recover-quorum", "--accept-loss-of", "none")
+            let done = try cluster.cairn("admin", "quorum", "recover", "--accept-loss-of", "none")
             #expect(done.code == 0, "\(done.talk)")
             #expect(try cluster.cairn("kv", "put", "b", "1").code == 0)
             #expect(try cluster.cairn("kv", "get", "b").output == "1\n")

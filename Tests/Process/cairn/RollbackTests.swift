@@ -43,7 +43,7 @@ import Testing
         let tokens = try client.ask("GET", "me/tokens")["items"]?.items
         let token = tokens?.first { $0["name"]?.string == word }
         issued.ids.insert(try #require(token?["token_id"]?.string))
-        #expect(try admin("admin", "user", "add", word).code == 0)
+        #expect(try admin("admin", "user", "create", word).code == 0)
         let users = try client.ask("GET", "users?q=\(word)")["items"]?.items
         issued.ids.insert(try #require(users?.first?["user_id"]?.string))
         issued.cursor = try cursor(client)

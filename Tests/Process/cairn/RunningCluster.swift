@@ -38,7 +38,8 @@ final class RunningCluster {
     }
 
     func join(_ ownFlags: [String] = []) throws {
-        let token = try value(of: "token", in: cairn("token", "create", "--json").output)
+        let token = try value(
+            of: "token", in: cairn("admin", "join-token", "create", "--json").output)
         let next = "\(folder)/\(servers.count + 1)"
         try FileManager.default.createDirectory(
             atPath: next, withIntermediateDirectories: true)
@@ -88,7 +89,7 @@ final class RunningCluster {
 
     /// The one-based number of the node that leads the key-value map's Raft group.
     func leader() throws -> Int {
-        let groups = try cairn("admin", "group", "list", "--json").output
+        let groups = try cairn("admin", "raft", "list", "--json").output
         let map = try #require(groups.range(of: #""group":4294967296,"leader":"#))
         return try #require(Int(groups[map.upperBound...].prefix { $0.isNumber }))
     }

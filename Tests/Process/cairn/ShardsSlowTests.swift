@@ -46,7 +46,7 @@ import Testing
                 #expect(backup.code == 0, "\(backup.talk)")
             }
 
-            #expect(try cluster.cairn("admin", "shard", "add").code == 0)
+            #expect(try cluster.cairn("admin", "shard", "create").code == 0)
             try waitForStatus(#""count":3,"target":2,"automatic":false,"settled":true"#)
         }
     }

@@ -165,7 +165,7 @@ import Testing
                 try shared("?cursor=\(cursor)")["items"]?.items.first?["name"]?.string == "plan.txt"
             )
 
-            let listed = try owner.cairn("shared", "--by-me").output
+            let listed = try owner.cairn("share", "list", "--by-me").output
             #expect(listed.contains("plan.txt") && listed.contains("bob"), "\(listed)")
             for share in shares {
                 _ = try client.ask("DELETE", "shares/\(share["share_id"]?.string ?? "")")
@@ -182,24 +182,25 @@ import Testing
             let bob = try TestUser("bob", of: server).client()
             let id = try Self.save("plan.txt", in: "root", owner.client())
             func status(after words: String...) throws -> Int {
-                let run = try server.cairn(["admin", "user"] + words)
+                let run = try server.cairn(["admin"] + words)
                 #expect(run.code == 0, "\(run.talk)")
                 return try bob.status("GET", "files/\(id)")
             }
-            #expect(try status(after: "group", "add", "family") == 404)
+            #expect(try status(after: "group", "create", "family") == 404)
             #expect(try owner.cairn("share", "/plan.txt", "--with", "group:family").code == 0)
-            #expect(try status(after: "group", "join", "family", "bob", "--dry-run") == 404)
-            #expect(try status(after: "group", "join", "family", "bob") == 200)
             #expect(
-                try server.cairn("admin", "user", "group", "list").output.contains("family  bob"))
-            #expect(try status(after: "group", "leave", "family", "bob") == 404)
-            #expect(try status(after: "group", "join", "family", "bob") == 200)
-            #expect(try status(after: "group", "remove", "family") == 404)
+                try status(after: "group", "member", "add", "family", "bob", "--dry-run") == 404)
+            #expect(try status(after: "group", "member", "add", "family", "bob") == 200)
+            #expect(
+                try server.cairn("admin", "group", "list").output.contains("family  bob"))
+            #expect(try status(after: "group", "member", "remove", "family", "bob") == 404)
+            #expect(try status(after: "group", "member", "add", "family", "bob") == 200)
+            #expect(try status(after: "group", "delete", "family") == 404)
 
             #expect(try owner.cairn("share", "/plan.txt", "--with", "domain:example.org").code == 1)
             #expect(try status(after: "domain", "add", "example.org") == 404)
             #expect(try owner.cairn("share", "/plan.txt", "--with", "domain:example.org").code == 0)
-            #expect(try status(after: "set", "bob", "--email", "bob@example.org") == 200)
+            #expect(try status(after: "user", "set", "bob", "--email", "bob@example.org") == 200)
             #expect(try status(after: "domain", "remove", "example.org") == 404)
         }
     }

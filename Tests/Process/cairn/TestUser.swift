@@ -22,7 +22,7 @@ struct TestUser {
         url = "\(isPlain ? "http" : "https")://127.0.0.1:\(try server.port(of: "clients"))"
         authority = isPlain ? nil : server.folder + "/data/tls/authority.crt"
         let made = try server.cairn(
-            ["admin", "user", "add", name, "--json"]
+            ["admin", "user", "create", name, "--json"]
                 + (displayName.map { ["--display-name", $0] } ?? []))
         let login = try Run(
             ["login", url, "--user", name] + (authority.map { ["--ca", $0] } ?? []),

@@ -69,7 +69,7 @@ import Testing
             #expect(dead.contains("`cairn admin node remove 2 --dead`, or start it"), "\(dead)")
             #expect(try nodes.cairn("admin", "node", "remove", "2", "--dead").code == 0)
             #expect(try nodes.cairn("admin", "node", "forget", "2").code == 0)
-            #expect(try nodes.cairn("admin", "node", "describe", "2").code == 1)
+            #expect(try nodes.cairn("admin", "node", "show", "2").code == 1)
         }
     }
 
@@ -77,8 +77,8 @@ import Testing
         try withFolder { folder in
             let nodes = try RunningCluster(1, in: folder)
             let token = try value(
-                of: "token", in: nodes.cairn("token", "create", "--json").output)
-            #expect(try nodes.cairn("token", "revoke", "1").code == 0)
+                of: "token", in: nodes.cairn("admin", "join-token", "create", "--json").output)
+            #expect(try nodes.cairn("admin", "join-token", "revoke", "1").code == 0)
             let port = try nodes.servers[0].port(of: "admin")
             let run = try Run([
                 "server", "--data", folder + "/late", "--join", "127.0.0.1:\(port)", "--token",
@@ -98,7 +98,7 @@ import Testing
         try withFolder { folder in
             let nodes = try RunningCluster(1, in: folder)
             let token = try value(
-                of: "token", in: nodes.cairn("token", "create", "--json").output)
+                of: "token", in: nodes.cairn("admin", "join-token", "create", "--json").output)
             let native = try nodes.servers[0].port(of: "admin")
             let taken = try nodes.servers[0].port(of: "nodes")
             func join(_ flags: [String]) throws -> Run {

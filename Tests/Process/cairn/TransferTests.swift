@@ -104,7 +104,7 @@ import Testing
         }
         let touched = try shell.run("touch -d @1700000001.123456789 big; cairn put big")
         #expect(touched.code == 0 && touched.talk.contains("1 unchanged"), "\(touched)")
-        let info = try shell.output("cairn info /big --json")
+        let info = try shell.output("cairn file show /big --json")
         #expect(info.contains(#""version":2"#) && info.contains(":21.123456789Z"), "\(info)")
     }
 
@@ -174,7 +174,7 @@ import Testing
             touch -d @1700000000.123456789 tree/{a,b,large}
             cairn put tree >/dev/null; cairn get /tree out >/dev/null; diff -r tree out/tree
             stat -c %.9Y out/tree/{a,b,large} | uniq
-            cairn info /tree/large | grep -c $(sha256sum <tree/large | cut -c-64)
+            cairn file show /tree/large | grep -c $(sha256sum <tree/large | cut -c-64)
             cairn get /tree out 2>&1
             """)
         #expect(output == "1700000000.123456789\n1\n0 files downloaded, 3 unchanged\n")

@@ -67,14 +67,14 @@ import Testing
             #expect(try anna.cairn("ls").talk.contains("run `cairn login`"))
             #expect(try login(nil).code == 0)
 
-            func cairn(_ word: String) throws -> Run {
-                try Run([word], variables: ["HOME": folder + "/elsewhere"])
+            func cairn(_ words: String...) throws -> Run {
+                try Run(words, variables: ["HOME": folder + "/elsewhere"])
             }
             #expect(try cairn("ls").code == 0)
             let all = ["admin", "settings", "set", "account.require-two-factor", "true"]
             #expect(try server.cairn(all).code == 0)
             #expect(try cairn("ls").talk.contains("two-factor authentication is required"))
-            #expect(try cairn("whoami").output.contains("anna"))
+            #expect(try cairn("account", "show").output.contains("anna"))
             #expect(server.stop() == 0)
         }
     }
@@ -83,7 +83,7 @@ import Testing
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let client = try TestUser("anna", of: server).client()
-            let made = try server.cairn("admin", "user", "add", "bob", "--json")
+            let made = try server.cairn("admin", "user", "create", "bob", "--json")
             let temporary = try value(of: "password", in: made.output)
             #expect(
                 try server.cairn("admin", "settings", "set", "account.login-failures", "3").code

@@ -159,9 +159,11 @@ import Testing
         #expect(try client.call(API.GetMe()).quota?.reserved == 0)
 
         try client.call(start("forgotten.bin", [(.zero, 6_000_000)]))
-        #expect(try anna.cairn("whoami").output.contains("reserved 6.0 MB"))
-        #expect(try anna.cairn("uploads").output.contains("forgotten.bin"))
-        #expect(try anna.cairn("uploads", "--cancel", "all").output.contains("Cancelled 1 upload."))
+        #expect(try anna.cairn("account", "show").output.contains("reserved 6.0 MB"))
+        #expect(try anna.cairn("account", "upload", "list").output.contains("forgotten.bin"))
+        #expect(
+            try anna.cairn("account", "upload", "cancel", "all").output.contains(
+                "Cancelled 1 upload."))
         #expect(try client.call(API.GetMe()).quota?.reserved == 0)
     }
 

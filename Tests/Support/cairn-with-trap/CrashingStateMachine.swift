@@ -1,18 +1,20 @@
 internal import KeyValue
 internal import Replication
 
-/// A state machine with a bug, for tests with real nodes. It traps on every operation that contains
-/// `poison-pill`.
+/// A state machine with bugs, for tests with real nodes. It traps on every operation that contains
+/// `poison-pill`, and writes a row of a drive that doesn't exist for each that contains `stray-row`.
 struct CrashingStateMachine: StateMachine {
     let machine: any StateMachine
-    private let text = Array("poison-pill".utf8)
 
     func apply(
         _ operation: ArraySlice<UInt8>, index: UInt64, time: UInt64,
         to state: inout MutableStateMachineView
     ) throws(StoreError) -> [UInt8] {
-        let isHit = operation.indices.contains { operation[$0...].starts(with: text) }
-        precondition(!isHit, "injected trap")
+        func contains(_ text: String) -> Bool {
+            operation.indices.contains { operation[$0...].starts(with: text.utf8) }
+        }
+        precondition(!contains("poison-pill"), "injected trap")
+        if contains("stray-row") { try state.put([UInt8](repeating: 1, count: 18), [1]) }
         return try machine.apply(operation, index: index, time: time, to: &state)
     }
 

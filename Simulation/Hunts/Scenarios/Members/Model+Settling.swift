@@ -1,6 +1,5 @@
 internal import ControlModel
 internal import Schema
-internal import Servers
 
 extension Model {
     /// What the cluster has done to its shards. The simulated operator's commands name an origin.

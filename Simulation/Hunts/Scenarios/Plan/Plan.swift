@@ -1,5 +1,5 @@
-package import VirtualWorld
 package import Servers
+package import VirtualWorld
 internal import World
 
 /// The cluster, callers, probabilities and scheduled faults of one run. The same plan always gives

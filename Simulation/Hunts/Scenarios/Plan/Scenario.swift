@@ -1,5 +1,4 @@
 internal import VirtualWorld
-internal import World
 
 /// A named family of faults. Each seed generates its own plan within it.
 package enum Scenario: String, CaseIterable, Sendable {

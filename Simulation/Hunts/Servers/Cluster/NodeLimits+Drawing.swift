@@ -1,6 +1,5 @@
 internal import Accounts
 internal import Assembly
-internal import Chunks
 internal import Drive
 internal import Files
 internal import Jobs

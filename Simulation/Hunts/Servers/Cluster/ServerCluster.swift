@@ -6,13 +6,11 @@ internal import Cluster
 internal import Crypto
 internal import Identity
 internal import Journal
-internal import KeyValue
 internal import NativeClient
 internal import Raft
 internal import Replication
 package import Schema
 internal import StorageMachines
-internal import Supervisor
 package import VirtualWorld
 internal import World
 

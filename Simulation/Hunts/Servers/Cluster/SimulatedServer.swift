@@ -79,14 +79,20 @@ package final class SimulatedServer: @unchecked Sendable {
         return disk
     }
 
-    func checkDisks() throws {
+    /// Looks for plaintext, and does what `cairn admin check` does.
+    func checkDisks() async {
         if let flaw = machine.plaintextFlaw { cluster.fail(.access, flaw) }
-        for (group, leader) in cluster.leaders.sorted(by: { $0.key < $1.key })
-        where leader === self && StateMachineFactory.hasDrives(group) {
-            let state = ReadOnlyStateMachineView(of: group, in: MemoryStore(on: rows))
-            let problem = try ConsistencyChecker.problems(in: state, limits: cluster.limits.drive)
-                .first
-            if let problem { cluster.fail(.data, "group \(group) on \(name): \(problem)") }
+        for group in cluster.leaders.keys.sorted()
+        where cluster.leaders[group] === self && group != StateMachineFactory.map {
+            // The group may have been removed, or have another leader by now.
+            guard
+                case .done(let done)? = try? await cluster.ask(
+                    .check(ClientCheck(group: group)), of: self)
+            else { continue }
+            cluster.count("groups checked")
+            guard !done.answer.isEmpty else { continue }
+            cluster.fail(
+                .data, "group \(group) on \(name): \(String(decoding: done.answer, as: UTF8.self))")
         }
     }
 
@@ -96,7 +102,7 @@ package final class SimulatedServer: @unchecked Sendable {
         machine.files = EncryptedFileSystem(machine.disk, keys: keys, random: salts)
     }
 
-    /// As `cairn key renew`, and a restart.
+    /// As `cairn admin key renew`, and a restart.
     func renewKey() {
         guard let old = keys, running != nil else { return }
         simulator.note("the operator renews the data key of \(name)")

@@ -1,6 +1,7 @@
 internal import Assembly
 internal import Backup
 internal import Cluster
+internal import Control
 internal import KeyValue
 internal import NativeClient
 internal import Raft
@@ -61,6 +62,9 @@ final class VirtualPlatform: NodePlatform, NodeMonitor, LogSink, @unchecked Send
         }
         return MemoryStore(on: server.rows)
     }
+
+    func storeSnapshot() -> (any StoreSnapshot)? { MemoryStore(on: server.rows).snapshot() }
+    func problem(with text: String, as format: SettingDefinition.Format) -> String? { nil }
 
     func openDisks(_ logger: Logger) throws -> (
         places: [StorageNode.Disk], unavailable: [DiskReport]

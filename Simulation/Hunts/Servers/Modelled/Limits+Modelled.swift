@@ -4,7 +4,6 @@ internal import Files
 internal import RandomDraws
 internal import StorageMachines
 internal import VirtualWorld
-internal import World
 
 extension Files.Settings {
     mutating func drawForSync(_ random: inout SeededGenerator) {

@@ -6,7 +6,6 @@ internal import Identity
 internal import Reconcile
 internal import Sync
 internal import SyncDevices
-internal import VirtualWorld
 internal import World
 
 /// The synced folder in a simulated cluster. It calls the file service as the API's handlers do.

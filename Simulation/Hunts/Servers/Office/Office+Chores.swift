@@ -1,8 +1,6 @@
 internal import Accounts
 internal import Assembly
 internal import Cluster
-internal import Control
-internal import Files
 internal import Identity
 internal import Replication
 internal import Schema

@@ -5,7 +5,6 @@ internal import Files
 internal import Identity
 internal import Schema
 internal import VirtualWorld
-internal import World
 
 // Background jobs, whose handlers are `SimulatedHandler`s.
 extension Office {

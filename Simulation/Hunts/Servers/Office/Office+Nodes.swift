@@ -1,6 +1,5 @@
 internal import Assembly
 internal import Cluster
-internal import Control
 internal import Identity
 internal import Raft
 internal import Schema

@@ -6,7 +6,6 @@ internal import Raft
 internal import Schema
 internal import Storage
 internal import Supervisor
-internal import VirtualWorld
 internal import World
 
 // The check of the third promise.

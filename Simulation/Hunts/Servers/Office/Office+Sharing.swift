@@ -1,7 +1,6 @@
 internal import Assembly
 internal import Files
 internal import Identity
-internal import VirtualWorld
 internal import World
 
 // How users give and take away rights.

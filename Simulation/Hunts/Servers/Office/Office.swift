@@ -1,6 +1,5 @@
 internal import Accounts
 internal import Assembly
-internal import Cluster
 internal import Drive
 internal import Files
 internal import Identity
@@ -191,7 +190,9 @@ final class Office: @unchecked Sendable {
             note("\(person.name) is refused: \(error.error)")
             if error.mayHaveHappened { forget() }
             // A simulated upload expires after seconds, which a clock may skip.
-            if cluster.hasWrongClocks, error.error.code == DriveErrorCode.noUpload.name { return nil }
+            if cluster.hasWrongClocks, error.error.code == DriveErrorCode.noUpload.name {
+                return nil
+            }
             if mustSucceed, drive.isUsable, !error.mayHaveHappened,
                 keeperChanges == drives.first(where: { $0.keeper === person })?.accountChanged
             {

@@ -28,7 +28,7 @@ struct SimulatedHandler: JobHandler {
     static func text(ofSize byteCount: some BinaryInteger) -> String { "document size\(byteCount)" }
 
     func isEnabled(by settings: SettingsAnswer) -> Bool {
-        kind != .maintenance && settings[.thumbnailsInAdvance].flag == true
+        kind != .maintenance && settings[.thumbnailsInAdvance]
     }
 
     func obstacle() async -> String? { isFaulty(0.1) ? "a program is missing" : nil }

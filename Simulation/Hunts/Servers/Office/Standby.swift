@@ -7,7 +7,7 @@ internal import Supervisor
 internal import VirtualWorld
 internal import World
 
-/// A machine that follows the archive as `cairn standby follow` does, and loses power at times.
+/// A machine that follows the archive as `cairn admin standby follow` does, and loses power at times.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class Standby: @unchecked Sendable {

@@ -7,7 +7,6 @@ internal import StorageMachines
 internal import Sync
 internal import SyncDevices
 internal import VirtualWorld
-internal import World
 
 /// Three devices sync a folder, which is their user's or shared with that user. `SyncHunt` supplies
 /// their users, faults and checkers.

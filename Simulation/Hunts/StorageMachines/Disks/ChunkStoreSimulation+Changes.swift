@@ -1,7 +1,6 @@
 internal import Chunks
 internal import Crypto
 internal import VirtualWorld
-internal import World
 
 // The operations that change chunks, and what each must do.
 extension ChunkStoreSimulation {

@@ -1,7 +1,5 @@
 internal import Chunks
-internal import Crypto
 internal import VirtualWorld
-internal import World
 
 // Damage to the disk. Data is lost only after a checkpoint, so that exactly its chunks are affected.
 extension ChunkStoreSimulation {

@@ -1,7 +1,5 @@
 internal import Chunks
-internal import Crypto
 internal import VirtualWorld
-internal import World
 
 // The operations for tiers and compression, and what each must do.
 extension ChunkStoreSimulation {

@@ -5,7 +5,6 @@ internal import KeyValue
 internal import Placement
 internal import Storage
 internal import VirtualWorld
-internal import World
 
 /// Runs one `ChunkStore` without threads or a network, so that it crashes thousands of times a
 /// second. Any call to its volumes or index may fail, or be the last one of its process.

@@ -1,7 +1,6 @@
 internal import KeyValue
 internal import Storage
 internal import VirtualWorld
-internal import World
 
 /// Injects the faults of storage disks that must lose no data: errors, power cuts at chosen
 /// moments, and the loss of an index. Each run has some of them, on one node at a time.

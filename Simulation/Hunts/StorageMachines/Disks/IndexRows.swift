@@ -2,7 +2,6 @@ internal import Chunks
 internal import Crypto
 internal import KeyValue
 internal import Placement
-internal import World
 
 /// The rows of a chunk index, parsed without the store's own code. `ChunkIndex` has the layout.
 struct IndexRows {

@@ -4,7 +4,6 @@ internal import Crypto
 internal import Schema
 internal import Storage
 internal import VirtualWorld
-internal import World
 
 // The calls of the storage protocol, and what each reply must be.
 extension StorageNodeSimulation {

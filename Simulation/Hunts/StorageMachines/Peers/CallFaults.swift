@@ -1,4 +1,3 @@
-internal import Crypto
 internal import Schema
 internal import VirtualWorld
 internal import World

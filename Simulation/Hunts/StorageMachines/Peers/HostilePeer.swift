@@ -1,6 +1,5 @@
 internal import Chunks
 internal import Crypto
-internal import KeyValue
 internal import Schema
 internal import Storage
 internal import VirtualWorld

@@ -3,7 +3,6 @@ internal import Placement
 internal import Schema
 internal import Storage
 internal import VirtualWorld
-internal import World
 
 // The state that a cluster must reach without faults and users.
 extension TierSimulation {

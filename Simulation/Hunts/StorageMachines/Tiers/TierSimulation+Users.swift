@@ -1,7 +1,6 @@
 internal import Chunks
 internal import Crypto
 internal import KeyValue
-internal import Placement
 internal import Schema
 internal import Storage
 internal import VirtualWorld

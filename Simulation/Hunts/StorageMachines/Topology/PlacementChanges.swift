@@ -1,7 +1,6 @@
 internal import Placement
 internal import Storage
 internal import VirtualWorld
-internal import World
 
 /// Changes the placement as an operator does: adds, drains and replaces nodes, and changes their
 /// weights and zones.

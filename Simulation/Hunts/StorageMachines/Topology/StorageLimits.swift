@@ -1,6 +1,5 @@
 package import Storage
 package import VirtualWorld
-internal import World
 
 /// The settings of storage clients and of maintenance in one run.
 package struct StorageLimits {

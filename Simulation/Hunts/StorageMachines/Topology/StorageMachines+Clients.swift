@@ -1,4 +1,3 @@
-internal import Crypto
 package import Storage
 package import VirtualWorld
 package import World

@@ -105,7 +105,7 @@ extension APIClient {
             return isGatewayFrozen()
         }
         var response = try connection.send(request, to: sink, isDead: isDead)
-        for _ in 0..<120 where supervision.retries == .patient {
+        for seconds in 0..<120 where supervision.retries == .patient {
             guard response.status == 429 || response.status == 503 else { break }
             let code = Self.code(of: response)
             if code == "scan_pending", scanWaitCount > 0 {
@@ -113,6 +113,7 @@ extension APIClient {
             } else if code != "too_many_requests", code != "too_many_uploads" {
                 break
             }
+            if .seconds(seconds) > Self.reportTime { reportWait?(gateways[0], false) }
             usleep(1_000_000)
             response = try connection.send(request, to: sink, isDead: isDead)
         }

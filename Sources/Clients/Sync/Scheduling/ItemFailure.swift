@@ -83,7 +83,7 @@ struct ItemFailure: Error, Equatable {
             remedy = "Ask the folder's owner for access."
         case .locked:
             reason = String(reason.prefix { $0 != ";" })
-            remedy = "Wait until the other program has closed it, or run `cairn unlock`."
+            remedy = "Wait until the other program has closed it, or run `cairn file unlock`."
         case .noSpace:
             remedy = "Empty the trash, delete files, or ask for a larger quota."
             // The server's own advice also fits full disks and unfinished uploads.

@@ -51,7 +51,7 @@ struct ServiceToken {
                 _ = try RESTSyncServer.withClient(login) { try $0.call(API.LogOut()) }
             } catch let error as ServerError where error.kind == .unauthenticated {}
         } catch {
-            let command = "cairn api-token revoke \(Self.name(for: pairing))"
+            let command = "cairn token revoke \(Self.name(for: pairing))"
             Terminal.say(
                 Terminal.escaped("To revoke the service's token, run `\(command)`.") + "\n")
         }

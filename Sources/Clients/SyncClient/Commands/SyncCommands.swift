@@ -41,13 +41,13 @@ package enum SyncCommands {
             Example("cairn sync service install ~/Cairn", "Keep syncing in the background."),
         ],
         arguments: [folder],
-        sections: [HelpSection("Options", [once, FileCommands.dryRun])] + SyncOptions.pairing,
-        commands: subcommands, action: CommandAction { try await sync($0) }
-    ).listed(under: "File commands")
+        sections: [HelpSection("Options", [once, Terminal.dryRun])] + SyncOptions.pairing,
+        commands: subcommands, action: CommandAction { try await sync($0) })
 
     private static let subcommands: [Command<CommandAction>] = [
         Command(
-            "status", summary: "Show what isn't synced, and why.", arguments: [path],
+            "status", summary: "Show what isn't synced, and why.",
+            examples: ["cairn sync status"], arguments: [path],
             sections: [HelpSection("Options", [wait]), FileCommands.connection],
             action: CommandAction { try await FolderCommands($0).status() }),
         control("pause", "Stop syncing a folder until it is resumed.", folder) {
@@ -89,13 +89,14 @@ package enum SyncCommands {
         _ body: @escaping @Sendable (FolderCommands) async throws -> Void
     ) -> Command<CommandAction> {
         Command(
-            name, summary: summary, arguments: [argument], sections: [FileCommands.connection],
+            name, summary: summary, examples: [Example("cairn sync \(name) ~/Cairn/Talks", "")],
+            arguments: [argument], sections: [FileCommands.connection],
             action: CommandAction { try await body(FolderCommands($0)) })
     }
 
     private static func sync(_ settings: Settings) async throws {
         try refuseMistypedCommand(settings[folder])
-        if settings[FileCommands.dryRun] { return try await dryRun(settings) }
+        if settings.isDryRun { return try await dryRun(settings) }
         let session = try SyncSession(folder: settings[folder], kind: .sync, settings)
         let engine = try session.makeEngine(folder: LinuxFolder(path: session.path))
         guard settings[once] else { return try await session.watch(engine) }

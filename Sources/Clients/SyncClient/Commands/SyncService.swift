@@ -35,6 +35,7 @@ package struct SyncService {
             commands: [
                 Command(
                     "install", summary: "Install and start a systemd user unit for a folder.",
+                    examples: [Example("cairn \(kind) service install ~/Cairn", "")],
                     arguments: [folder],
                     sections: options + SyncOptions.pairing + [APITokenCommands.confirmation],
                     action: CommandAction {
@@ -42,6 +43,7 @@ package struct SyncService {
                     }),
                 Command(
                     "remove", summary: "Stop and remove a folder's unit, and keep its files.",
+                    examples: [Example("cairn \(kind) service remove ~/Cairn", "")],
                     arguments: [folder], sections: [FileCommands.connection],
                     action: CommandAction { settings in
                         let service = try Self(RealPath(settings[folder]), kind: kind)

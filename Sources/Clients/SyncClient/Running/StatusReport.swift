@@ -79,7 +79,7 @@ struct StatusReport {
                 "stopped", "remote_folder_gone",
                 "the remote folder \(pairing.currentRemote) was deleted or is no longer shared "
                     + "with you",
-                "restore it with `cairn restore`, have it shared again, or run "
+                "restore it with `cairn trash restore`, have it shared again, or run "
                     + "\(command("forget")), which keeps the local files"
             )
         case .stopped(.massDeletion(let deleted, let total)):

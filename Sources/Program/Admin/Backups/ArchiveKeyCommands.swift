@@ -14,8 +14,9 @@ struct ArchiveKeyCommands {
         commands: [
             Command(
                 "list", summary: "List the IDs of the keys that unlock an archive.",
+                examples: ["cairn admin backup key list --backups /mnt/backups"],
                 sections: [ArchiveFlags.section, HelpSection("Output", [Terminal.json])],
-                action: .backupKeyList),
+                action: AdminAction { settings, _ in try Self(settings: settings).list() }),
             Command(
                 "add", summary: "Let another key unlock an archive, up to four.",
                 discussion:
@@ -27,34 +28,44 @@ struct ArchiveKeyCommands {
                             + "--new-key-file new.key", "Add a key.")
                 ],
                 sections: [ArchiveFlags.section, HelpSection("Key", added.keys + [Terminal.json])],
-                action: .backupKeyAdd),
+                action: AdminAction { settings, _ in try await Self(settings: settings).add() }),
             Command(
                 "remove", summary: "Stop a key from unlocking an archive.",
                 discussion: "Unlock the archive with a key that stays. If the removed key has "
                     + "leaked together with a copy of the archive, start a new archive.",
+                examples: [
+                    "cairn admin backup key remove 1a2b3c4d5e6f7a8b --backups /mnt/backups --key-file new.key"
+                ],
                 arguments: [id],
                 sections: [ArchiveFlags.section, HelpSection("Output", [Terminal.json])],
-                action: .backupKeyRemove),
+                asksBecauseIt: "stops the key from unlocking the archive",
+                action: AdminAction { settings, _ in try await Self(settings: settings).remove() }),
         ])
 
     let settings: Settings
 
-    func run(_ job: AdminSubcommand) async throws {
+    private func list() throws {
         let storage = ArchiveStorage(try ArchiveFlags.location(settings))
-        let key = try ArchiveFlags.key(settings)
-        if job == .backupKeyList { return show(try keyring(of: storage), marking: key) }
-        _ = try keyring(of: storage)
-        guard let key else { throw ArchiveError.needsKey(storage.location) }
-        try storage.requireFormat(key: key)
-        let lock = try await storage.waitForLock()
-        defer { lock.release() }
-        var keyring = try keyring(of: storage)
-        if job == .backupKeyAdd {
+        show(try keyring(of: storage), marking: try ArchiveFlags.key(settings))
+    }
+
+    private func add() async throws {
+        let advice =
+            "Added the key. Before you remove the old one, give the new one to `cairn admin "
+            + "backup schedule set` and to each standby."
+        try await changeKeyring(thenSay: advice) { keyring, key in
             guard let added = try Self.added.source(settings)?.read() else {
                 throw UsageError(description: "add --new-key-file or --new-key-command")
             }
             try keyring.add(added, unlockingWith: key)
-        } else {
+        }
+    }
+
+    private func remove() async throws {
+        let advice =
+            "Removed the key. Scheduled backups and standbys that still use it fail, until "
+            + "you give them another one."
+        try await changeKeyring(thenSay: advice) { keyring, key in
             _ = try keyring.unlock(with: key)
             guard let id = KeyID(settings[Self.id]), id != key.id else {
                 throw UsageError(
@@ -63,15 +74,23 @@ struct ArchiveKeyCommands {
             }
             try keyring.remove(unlockKey: id)
         }
+    }
+
+    private func changeKeyring(
+        thenSay advice: String, _ change: (inout Keyring, UnlockKey) throws -> Void
+    ) async throws {
+        let storage = ArchiveStorage(try ArchiveFlags.location(settings))
+        let key = try ArchiveFlags.key(settings)
+        _ = try keyring(of: storage)
+        guard let key else { throw ArchiveError.needsKey(storage.location) }
+        try storage.requireFormat(key: key)
+        let lock = try await storage.waitForLock()
+        defer { lock.release() }
+        var keyring = try keyring(of: storage)
+        try change(&keyring, key)
         try storage.write(keyring)
         show(keyring, marking: key)
-        guard !settings[Terminal.json] else { return }
-        Terminal.say(
-            job == .backupKeyAdd
-                ? "Added the key. Before you remove the old one, give the new one to `cairn admin "
-                    + "backup schedule set` and to each standby.\n"
-                : "Removed the key. Scheduled backups and standbys that still use it fail, until "
-                    + "you give them another one.\n")
+        if !settings[Terminal.json] { Terminal.say(advice + "\n") }
     }
 
     private func keyring(of storage: ArchiveStorage) throws -> Keyring {

@@ -77,29 +77,33 @@ struct BackupCommands {
                         "Backup",
                         [
                             new, plain, logOnly, keep, unverified, RegionFlag.dataKey,
-                            AdminCommands.dryRun,
+                            Terminal.dryRun,
                         ]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .backupCreate),
+                action: AdminAction { try await Self($0, $1).create() }),
             Command(
                 "list", summary: "List the backups in an archive.",
+                examples: ["cairn admin backup list --backups /mnt/backups"],
                 sections: [ArchiveFlags.section, HelpSection("Backup", [Terminal.json])],
-                action: .backupList),
+                action: AdminAction { try Self($0, $1).list() }),
             Command(
                 "verify", summary: "Verify a backup; exit code 1 if it is damaged.",
                 discussion: "Damaged files are renamed to NAME.damaged, so that the next backup "
                     + "stores them again.",
+                examples: ["cairn admin backup verify --backups /mnt/backups"],
                 sections: [ArchiveFlags.section, HelpSection("Backup", [backup, Terminal.json])],
-                action: .backupVerify),
+                action: AdminAction { try await Self($0, $1).verify() }),
             Command(
-                "remove", summary: "Remove a backup, and the data that no other backup needs.",
+                "delete", summary: "Delete a backup, and the data that no other backup needs.",
+                examples: ["cairn admin backup delete NAME --backups /mnt/backups"],
                 arguments: [name],
                 sections: [
                     ArchiveFlags.section,
-                    HelpSection("Backup", [AdminCommands.dryRun, Terminal.json]),
+                    HelpSection("Backup", [Terminal.dryRun, Terminal.json]),
                 ],
-                action: .backupRemove),
+                asksBecauseIt: "permanently deletes the backup",
+                action: AdminAction { try await Self($0, $1).remove() }),
             Command(
                 "restore", summary: "Restore a backup as a single-node cluster in an empty folder.",
                 discussion: "The result is a new cluster with its own certificate authority. A new "
@@ -114,23 +118,24 @@ struct BackupCommands {
                         "Restore the newest backup.")
                 ],
                 sections: [
-                    ArchiveFlags.section, HelpSection("Backup", [at, AdminCommands.dryRun]),
+                    ArchiveFlags.section, HelpSection("Backup", [at, Terminal.dryRun]),
                     HelpSection("Cluster", [InitFlags.data, InitFlags.name, Terminal.json]),
                     HelpSection("Encryption of the new node", InitFlags.nodeKey.keys),
                 ],
-                action: .backupRestore),
+                action: AdminAction { try await Self($0, $1).restore() }),
             Command(
                 "unfence", summary: "Let the cluster accept changes again after a promotion.",
                 discussion:
-                    "Removes the mark of `cairn standby promote` from the archive, and ends "
+                    "Removes the mark of `cairn admin standby promote` from the archive, and ends "
                     + "the read-only mode. Stop the promoted cluster first: nothing merges the two.",
+                examples: ["cairn admin backup unfence --backups /mnt/backups"],
                 sections: [
                     ArchiveFlags.section,
-                    HelpSection("Options", [Terminal.yes, AdminCommands.dryRun]),
+                    HelpSection("Options", [Terminal.yes, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .backupUnfence),
-            ArchiveKeyCommands.command,
+                action: AdminAction { try await Self($0, $1).unfence() }),
+            export, ArchiveKeyCommands.command,
         ])
 
     private static let to = Key(
@@ -146,7 +151,7 @@ struct BackupCommands {
         help: "The data folder of a stopped node, instead of --backups. It may be damaged, and is "
             + "left unchanged. --key-file is then the node's key.", reach: .flag)
 
-    static let export = AdminCLICommand(
+    private static let export = AdminCLICommand(
         "export", summary: "Export plain files from a backup, or from a stopped node.",
         discussion:
             "The cluster doesn't need to be running. Existing files are skipped, so repeating the "
@@ -154,21 +159,21 @@ struct BackupCommands {
             + "the exit code is then 1.",
         examples: [
             Example(
-                "cairn admin export --backups /mnt/backups --to /mnt/files",
+                "cairn admin backup export --backups /mnt/backups --to /mnt/files",
                 "Export all files of all accounts."),
             Example(
-                "cairn admin export --backups /mnt/backups --to . --user anna --path Photos "
+                "cairn admin backup export --backups /mnt/backups --to . --user anna --path Photos "
                     + "--at 2026-11-21T20:15:00Z",
                 "Export a folder as it was at that time, even if it has been deleted since."),
             Example(
-                "cairn admin export --data /var/lib/cairn/data --to /mnt/files",
+                "cairn admin backup export --data /var/lib/cairn/data --to /mnt/files",
                 "Export the files of a server that no longer starts."),
         ],
         sections: [
             HelpSection("Options", [exportedNode, at, to, user, path, Terminal.json]),
             ArchiveFlags.optionalSection,
         ],
-        action: .backupExport)
+        action: AdminAction { try await exportFiles($0, $1) })
 
     private let settings: Settings
     private let nodeFolders: any NodeDataFolders
@@ -178,17 +183,6 @@ struct BackupCommands {
         storage = ArchiveStorage(try ArchiveFlags.location(settings))
         self.settings = settings
         nodeFolders = folders
-    }
-
-    func run(_ job: AdminSubcommand) async throws {
-        switch job {
-        case .backupCreate: try await create()
-        case .backupList: try list()
-        case .backupVerify: try await verify()
-        case .backupRemove: try await remove()
-        case .backupUnfence: try await unfence()
-        default: try await restore()
-        }
     }
 
     private func archive() throws -> BackupArchive {
@@ -325,7 +319,7 @@ struct BackupCommands {
         for name in damaged {
             Terminal.say(
                 "Backup \(name) is damaged, and unused data is not pruned while it exists; remove "
-                    + "it with `cairn admin backup remove \(name)`\n")
+                    + "it with `cairn admin backup delete \(name)`\n")
         }
         return count
     }
@@ -460,7 +454,9 @@ struct BackupCommands {
             : try archive.backup(forSecond: time, now: now)
     }
 
-    static func export(_ settings: Settings, _ folders: any NodeDataFolders) async throws {
+    private static func exportFiles(_ settings: Settings, _ folders: any NodeDataFolders)
+        async throws
+    {
         guard let data = settings[exportedNode] else {
             guard settings[ArchiveFlags.optionalBackups] != nil else {
                 throw UsageError(description: "specify --backups or --data")
@@ -559,7 +555,7 @@ struct BackupCommands {
             3. Schedule backups to a new archive, and add nodes (`cairn admin node add`).
 
             Admin commands on this machine need only --data \(path). Elsewhere, they need the token
-            of \(made.administrator). Other administrators get theirs from `cairn admin user token NAME`.
+            of \(made.administrator). Other administrators get theirs from `cairn admin user token create NAME`.
 
                 export CAIRN_ADMIN_TOKEN=\(made.token.text)
             """,

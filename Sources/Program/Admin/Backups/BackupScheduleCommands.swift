@@ -12,7 +12,7 @@ internal import Schema
 internal import World
 
 /// Commands that let the cluster make its backups by itself.
-struct BackupScheduleCommands {
+struct BackupScheduleCommands: ConnectedCommands {
     private static let node = Key(
         optional: "node", .string,
         help: "The ID or name of the only node that makes backups. A folder needs this if the "
@@ -50,23 +50,30 @@ struct BackupScheduleCommands {
                         ] + ArchiveFlags.unlock.keys),
                     HelpSection(
                         "Backup",
-                        [BackupCommands.new, BackupCommands.plain, node, AdminCommands.dryRun]),
+                        [BackupCommands.new, BackupCommands.plain, node, Terminal.dryRun]),
                     scope, ClusterConnectionFlags.section,
-                ], action: .backupScheduleSet),
+                ], action: perform { try await $0.set() }),
             Command(
                 "show", summary: "Show the schedule, the last backup and the last error.",
-                sections: [scope, ClusterConnectionFlags.section], action: .backupScheduleShow),
+                examples: ["cairn admin backup schedule show"],
+                sections: [scope, ClusterConnectionFlags.section],
+                action: perform { try await $0.show() }),
             Command(
                 "run", summary: "Make a full backup now, and wait for it; exit code 1 if it fails.",
+                examples: ["cairn admin backup schedule run"],
                 sections: [
-                    HelpSection("Options", [verify, AdminCommands.dryRun]),
+                    HelpSection("Options", [verify, Terminal.dryRun]),
                     scope, ClusterConnectionFlags.section,
-                ], action: .backupScheduleRun),
+                ],
+                action: perform {
+                    try await $0.runNow($0.admin.cluster.backupSchedule(of: $0.region))
+                }),
             Command(
-                "off", summary: "Stop making backups, and forget the credentials and the key.",
+                "disable", summary: "Stop making backups, and forget the credentials and the key.",
                 discussion: "The archive stays as it is.",
+                examples: ["cairn admin backup schedule disable"],
                 sections: [AdminCommands.how, scope, ClusterConnectionFlags.section],
-                action: .backupScheduleOff),
+                action: perform { try await $0.disable() }),
         ])
 
     let admin: AdminCommands
@@ -76,20 +83,13 @@ struct BackupScheduleCommands {
     init(admin: AdminCommands) async throws {
         self.admin = admin
         region = try await RegionFlag.region(admin.settings, admin.cluster, key: RegionFlag.dataKey)
+        try await RegionFlag.noteOtherRegions(settings, admin.cluster)
     }
 
-    func run(_ job: AdminSubcommand) async throws {
-        let schedule = try await admin.cluster.backupSchedule(of: region)
-        try await RegionFlag.noteOtherRegions(settings, admin.cluster)
-        switch job {
-        case .backupScheduleSet: try await set()
-        case .backupScheduleRun: try await runNow(schedule)
-        case .backupScheduleOff:
-            let off = command(.set(SetBackupDestination()))
-            guard try await admin.change(off, "stop making backups") != nil else { return }
-            try await show()
-        default: try await show()
-        }
+    private func disable() async throws {
+        let off = command(.set(SetBackupDestination()))
+        guard try await admin.change(off, "stop making backups") != nil else { return }
+        try await show()
     }
 
     private func command(_ step: ChangeBackupScheduleStep) -> ControlCommandBody {

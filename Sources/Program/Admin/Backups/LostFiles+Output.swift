@@ -20,6 +20,6 @@ extension LostFiles {
         for drive in unsearched { Terminal.say("not checked for lost files: \(drive)\n") }
         Terminal.say(
             "The backup lacks the content of these files, so they can't be read in the new "
-                + "cluster. Another backup may have them: `cairn admin export --at TIME`\n")
+                + "cluster. Another backup may have them: `cairn admin backup export --at TIME`\n")
     }
 }

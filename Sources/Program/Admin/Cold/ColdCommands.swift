@@ -10,7 +10,7 @@ internal import Storage
 internal import World
 
 /// Commands for the S3 store that holds chunks which nobody has used for long.
-struct ColdCommands {
+struct ColdCommands: ConnectedCommands {
     private static let url = Key(required: "location", .string, help: "s3://BUCKET/PREFIX")
     private static let endpoint = Key(
         required: "endpoint", .string, help: "The URL of the S3 store.", reach: .flag)
@@ -30,7 +30,7 @@ struct ColdCommands {
         help: "End a removal that can't finish. The chunks that are still in the store are lost.")
 
     private static let common = [
-        HelpSection("Options", [RegionFlag.dataKey, AdminCommands.dryRun]),
+        HelpSection("Options", [RegionFlag.dataKey, Terminal.dryRun]),
         ClusterConnectionFlags.section,
     ]
 
@@ -52,50 +52,58 @@ struct ColdCommands {
                     HelpSection(
                         "Store", [endpoint, ArchiveFlags.region, credentials, storageClass])
                 ] + common,
-                action: .coldAdd),
+                action: perform { try await $0.add(to: $0.region()) }),
             Command(
                 "status",
                 summary: "Show the store's state and size; exit code 1 if it has a problem.",
+                examples: ["cairn admin cold status"],
                 sections: [
                     HelpSection("Options", [RegionFlag.dataKey]), ClusterConnectionFlags.section,
-                ], action: .coldStatus),
+                ], action: perform { try await $0.showStatus() }),
             Command(
                 "verify",
                 summary: "Check that no cold data is lost or damaged; exit code 1 if some is.",
                 discussion:
                     "A provider may charge for the downloads. Missing objects are found without them. "
                     + "The verification continues if this command ends.",
-                sections: [HelpSection("Verification", [percent])] + common, action: .coldVerify),
+                examples: ["cairn admin cold verify"],
+                sections: [HelpSection("Verification", [percent])] + common,
+                action: perform { try await $0.verify($0.store()) }),
             Command(
-                "credentials", summary: "Test new credentials for the store, and use them.",
-                arguments: [file], sections: common, action: .coldCredentials),
+                "set-credentials", summary: "Test new credentials for the store, and use them.",
+                examples: ["cairn admin cold set-credentials s3.credentials"],
+                arguments: [file], sections: common,
+                action: perform { try await $0.changeCredentials($0.store()) }),
             Command(
                 "remove", summary: "Bring all data back to the disks, and then forget the store.",
                 discussion:
                     "Keep the bucket until `cairn admin cold status` says that there is no cold store.",
+                examples: ["cairn admin cold remove"],
                 sections: [HelpSection("Removal", [cancel, acceptLoss])] + common,
-                action: .coldRemove),
+                asksBecauseIt: "takes the cold store out of use",
+                action: perform { try await $0.remove($0.store()) }),
         ])
 
     let admin: AdminCommands
     private var settings: Settings { admin.settings }
 
-    func run(_ job: AdminSubcommand) async throws {
+    private func region() async throws -> UInt32? {
         let region = try await RegionFlag.region(settings, admin.cluster, key: RegionFlag.dataKey)
         try await RegionFlag.noteOtherRegions(settings, admin.cluster)
-        if case .coldAdd = job { return try await add(to: region) }
-        guard let status = try await ColdStatus.take(admin.cluster, region) else {
-            guard case .coldStatus = job else { throw ControlError(code: .noColdStore) }
-            return show(nil)
+        return region
+    }
+
+    private func store() async throws -> ColdStatus {
+        guard let status = try await ColdStatus.take(admin.cluster, region()) else {
+            throw ControlError(code: .noColdStore)
         }
-        switch job {
-        case .coldVerify: try await verify(status)
-        case .coldCredentials: try await changeCredentials(status)
-        case .coldRemove: try await remove(status)
-        default:
-            show(status)
-            if !status.problems.isEmpty { Terminal.exit(.failed) }
-        }
+        return status
+    }
+
+    private func showStatus() async throws {
+        let status = try await ColdStatus.take(admin.cluster, region())
+        show(status)
+        if status?.problems.isEmpty == false { Terminal.exit(.failed) }
     }
 
     private func show(_ status: ColdStatus?) {
@@ -221,7 +229,7 @@ struct ColdCommands {
     // MARK: Removing
 
     private static let filesAdvice =
-        "`cairn admin storage lost --check-all` lists the affected files"
+        "`cairn admin storage lost-file list --check-all` lists the affected files"
 
     private func warnOfObstacles(_ status: ColdStatus) async throws {
         for problem in status.problems { Terminal.say("warning: \(problem)\n") }

@@ -73,7 +73,7 @@ struct ColdStatus {
 
     var problems: [String] {
         let loss = row.loss.map {
-            "\(Terminal.escaped($0)), so no chunks move to the store; `cairn admin storage lost` lists the "
+            "\(Terminal.escaped($0)), so no chunks move to the store; `cairn admin storage lost-file list` lists the "
                 + "affected files. Restore or delete them, and run `cairn admin cold verify`"
         }
         return failures + slowness + [loss].compactMap(\.self)

@@ -4,10 +4,10 @@ internal import Schema
 internal import World
 
 /// Commands for replica groups and their leaders.
-struct GroupCommands {
+struct GroupCommands: ConnectedCommands {
     private static let group = Key(
         required: "group", .integer(0...Int.max),
-        help: "The group's ID, from `cairn admin group list`.")
+        help: "The group's ID, from `cairn admin raft list`.")
     private static let to = Key(
         optional: "to", .string, help: "The new leader. Defaults to the best-suited voter.",
         reach: .flag)
@@ -15,48 +15,49 @@ struct GroupCommands {
         required: "zone", .string, help: "The zone's name, or “none” to let any zone lead.")
 
     static let command = AdminCLICommand(
-        group: "group", summary: "Manage Raft groups.",
+        group: "raft", summary: "Manage the Raft groups and their leaders.",
         commands: [
             Command(
                 "list", summary: "List the groups, their leaders and members.",
-                sections: [ClusterConnectionFlags.section], action: .groupList),
+                examples: ["cairn admin raft list"],
+                sections: [ClusterConnectionFlags.section], action: perform { try await $0.list() }),
             Command(
-                "describe", summary: "Show a group's state on each of its members.",
+                "show", summary: "Show a group's state on each of its members.",
+                examples: ["cairn admin raft show 1"],
                 arguments: [group], sections: [ClusterConnectionFlags.section],
-                action: .groupDescribe),
+                action: perform { try await $0.describe($0.look()) }),
             Command(
                 "transfer-leader", summary: "Transfer a group's leadership to another member.",
+                examples: ["cairn admin raft transfer-leader 1 --to 3"],
                 arguments: [group],
                 sections: [
-                    HelpSection("Options", [to, AdminCommands.dryRun]),
+                    HelpSection("Options", [to, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .groupTransfer),
+                action: perform { try await $0.transfer($0.look()) }),
             Command(
                 "balance", summary: "Spread the leaders evenly over the nodes.",
                 discussion: "Nodes also do this automatically, but more slowly.",
+                examples: ["cairn admin raft balance"],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                action: .groupBalance),
+                action: perform { try await $0.balance($0.look()) }),
             Command(
                 "prefer-zone", summary: "Keep a group's leader in a zone.",
                 discussion: "Another zone leads while no member in this one can.",
+                examples: ["cairn admin raft prefer-zone 1 attic"],
                 arguments: [group, zone],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                action: .groupPreferZone),
+                action: perform { try await $0.preferZone($0.look()) }),
             SkipEntryCommand.command,
         ])
 
     let admin: AdminCommands
 
-    func run(_ job: AdminSubcommand) async throws {
-        let look = try await ClusterStatus.take(admin.cluster)
-        switch job {
-        case .groupList: admin.say(look.groupTable, JSONValue(array(look.groups.map(\.json))))
-        case .groupDescribe: try describe(look)
-        case .groupTransfer: try await transfer(look)
-        case .groupPreferZone: try await preferZone(look)
-        default: try await balance(look)
-        }
+    private func look() async throws -> ClusterStatus { try await .take(admin.cluster) }
+
+    private func list() async throws {
+        let look = try await look()
+        admin.say(look.groupTable, JSONValue(array(look.groups.map(\.json))))
     }
 
     private func describe(_ look: ClusterStatus) throws {

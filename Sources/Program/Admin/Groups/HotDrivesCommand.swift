@@ -5,12 +5,13 @@ internal import JSON
 internal import Schema
 
 /// Lists the busiest drives, each with the move that would relieve its shard.
-struct HotDrivesCommand {
+struct HotDrivesCommand: ConnectedCommands {
     static let command = AdminCLICommand(
-        "hot", summary: "List the busiest drives, and the move that would help.",
+        "top", summary: "List the busiest drives, and the move that would help.",
         discussion: "Each gateway reports the busiest drive of each shard, over ten seconds. Make "
             + "one move at a time, and then look again.",
-        sections: [ClusterConnectionFlags.section], action: .shardHot)
+        examples: ["cairn admin shard top"],
+        sections: [ClusterConnectionFlags.section], action: perform { try await $0.run() })
 
     let admin: AdminCommands
 
@@ -28,7 +29,7 @@ struct HotDrivesCommand {
                 switch hot.remedy(among: shards, loads) {
                 case .notNeeded: "the shard isn't busy"
                 case .move(let shard): "`cairn admin shard move \(slot) --to \(shard)`"
-                case .addShard: "`cairn admin shard add`, and move slot \(slot) there"
+                case .addShard: "`cairn admin shard create`, and move slot \(slot) there"
                 case .noMove: "moving this drive would not help"
                 }
             table.add([

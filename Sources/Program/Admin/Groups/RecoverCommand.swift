@@ -23,22 +23,27 @@ struct RecoverCommand {
         reach: .flag)
 
     static let command = AdminCLICommand(
-        "recover-quorum",
-        summary: "Recover groups that have permanently lost their quorum.",
-        discussion: "Queries all nodes, and shows which groups have lost their quorum and what "
-            + "data may be lost. Nothing changes without --accept-loss-of. With it, the "
-            + "surviving members of each such group continue in a new epoch, and the lost nodes "
-            + "are drained. If a lost node returns, you can undrain it, and it catches up.",
-        examples: [
-            Example(
-                "cairn admin recover-quorum --address 10.0.0.1:7402",
-                "Show the situation. One surviving node's address is enough."),
-            Example(
-                "cairn admin recover-quorum --address 10.0.0.1:7402 --accept-loss-of 2,3",
-                "Continue without nodes 2 and 3."),
-        ],
-        sections: [HelpSection("Recovery", [accepted]), ClusterConnectionFlags.section],
-        action: .recoverQuorum)
+        group: "quorum", summary: "Recover from the loss of a majority of the nodes.",
+        commands: [
+            AdminCLICommand(
+                "recover",
+                summary: "Recover groups that have permanently lost their quorum.",
+                discussion:
+                    "Queries all nodes, and shows which groups have lost their quorum and what "
+                    + "data may be lost. Nothing changes without --accept-loss-of. With it, the "
+                    + "surviving members of each such group continue in a new epoch, and the lost nodes "
+                    + "are drained. If a lost node returns, you can undrain it, and it catches up.",
+                examples: [
+                    Example(
+                        "cairn admin quorum recover --address 10.0.0.1:7402",
+                        "Show the situation. One surviving node's address is enough."),
+                    Example(
+                        "cairn admin quorum recover --address 10.0.0.1:7402 --accept-loss-of 2,3",
+                        "Continue without nodes 2 and 3."),
+                ],
+                sections: [HelpSection("Recovery", [accepted]), ClusterConnectionFlags.section],
+                action: AdminAction { settings, _ in try await Self(settings).run() })
+        ])
 
     /// The time that an idle leader needs to notice that it has no quorum.
     private static let noticeDuration: Duration = .seconds(2)
@@ -335,7 +340,7 @@ struct RecoverCommand {
                 (snapshot.lost.isEmpty
                     ? "The groups are recovered. "
                     : "The groups are recovered without nodes \(lost). ")
-                    + "Add nodes now (`cairn token create`): with fewer than three, the cluster "
+                    + "Add nodes now (`cairn admin join-token create`): with fewer than three, the cluster "
                     + "can't tolerate another failure.")
         } else if recovered.isEmpty {
             lines.append(
@@ -360,7 +365,7 @@ struct RecoverCommand {
             lines.append("")
             let seedAddress = snapshot.reports.sorted { $0.key < $1.key }.first?.value.endpoint
             let address = seedAddress.map { " --address \($0)" } ?? ""
-            lines.append("    cairn admin recover-quorum\(address) --accept-loss-of \(lost)")
+            lines.append("    cairn admin quorum recover\(address) --accept-loss-of \(lost)")
         }
         let json = object([
             ("groups", array(items)),

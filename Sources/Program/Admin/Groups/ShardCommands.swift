@@ -7,7 +7,7 @@ internal import Schema
 internal import World
 
 /// Commands for shards and the slots that they hold.
-struct ShardCommands {
+struct ShardCommands: ConnectedCommands {
     private static let shard = Key(
         required: "shard", .integer(1...Int.max),
         help: "The shard's ID, from `cairn admin shard list`.")
@@ -27,46 +27,53 @@ struct ShardCommands {
         commands: [
             Command(
                 "list", summary: "List the shards, their slots, members and moves.",
-                sections: [ClusterConnectionFlags.section], action: .shardList),
+                examples: ["cairn admin shard list"],
+                sections: [ClusterConnectionFlags.section], action: perform { try await $0.list() }),
             HotDrivesCommand.command,
             Command(
-                "add", summary: "Create an empty shard.",
+                "create", summary: "Create an empty shard.",
                 discussion: "The shard starts on the node with the fewest replicas, grows to "
                     + "`shard.replicas` voters, and then serves requests. More shards spread the "
                     + "drives over more nodes and CPU cores. Like every change of shards or slots "
                     + "by hand, this sets `shard.auto` to false.",
+                examples: ["cairn admin shard create"],
                 sections: [
-                    HelpSection("Options", [RegionFlag.key, AdminCommands.dryRun]),
+                    HelpSection("Options", [RegionFlag.key, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
-                ], action: .shardAdd),
+                ], action: perform { try await $0.add() }),
             Command(
-                "remove", summary: "Remove a shard that has no slots.",
+                "delete", summary: "Delete a shard that has no slots.",
+                examples: ["cairn admin shard delete 2"],
                 arguments: [shard], sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                action: .shardRemove),
+                asksBecauseIt: "deletes the shard",
+                action: perform { try await $0.remove() }),
             Command(
                 "split", summary: "Move the upper half of a shard's slots to another one.",
+                examples: ["cairn admin shard split 1 --to 2"],
                 arguments: [shard],
                 sections: [
-                    HelpSection("Options", [to, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
+                    HelpSection("Options", [to, ToleranceCheck.acceptLess, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .shardSplit),
+                action: perform { try await $0.split() }),
             Command(
                 "move", summary: "Move slots to another shard, online.",
+                examples: ["cairn admin shard move 100-199 --to 2"],
                 arguments: [slots],
                 sections: [
-                    HelpSection("Options", [to, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
+                    HelpSection("Options", [to, ToleranceCheck.acceptLess, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .shardMove),
+                action: perform { try await $0.move() }),
             Command(
                 "cancel-move",
                 summary: "Cancel moves, so that the slots stay in their current shard.",
                 discussion:
                     "Use this if the destination shard has lost its nodes. A slot is unavailable "
                     + "during the last step of its move.",
+                examples: ["cairn admin shard cancel-move 100-199"],
                 arguments: [slots], sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                action: .shardKeep),
+                action: perform { try await $0.keep() }),
             Command(
                 "place", summary: "Pin a shard's replicas to specific nodes.",
                 discussion:
@@ -80,25 +87,15 @@ struct ShardCommands {
                     Example("cairn admin shard place 2 --on any", "Let the cluster choose again."),
                 ], arguments: [shard],
                 sections: [
-                    HelpSection("Options", [on, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
+                    HelpSection("Options", [on, ToleranceCheck.acceptLess, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .shardPlace),
+                action: perform { commands in
+                    try await commands.admin.retryingOnConflict { try await commands.place() }
+                }),
         ])
 
     let admin: AdminCommands
-
-    func run(_ job: AdminSubcommand) async throws {
-        switch job {
-        case .shardList: try await list()
-        case .shardAdd: try await add()
-        case .shardRemove: try await remove()
-        case .shardSplit: try await split()
-        case .shardKeep: try await keep()
-        case .shardPlace: try await admin.retryingOnConflict { try await place() }
-        default: try await move()
-        }
-    }
 
     private func list() async throws {
         let shards = try await admin.cluster.shards().filter { $0.shard != 0 }

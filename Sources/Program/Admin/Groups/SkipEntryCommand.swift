@@ -10,7 +10,7 @@ internal import World
 ///
 /// The halted group may be the control group. So the group's leader is asked directly, and checks the
 /// administrator's token against its local data.
-struct SkipEntryCommand {
+struct SkipEntryCommand: ConnectedCommands {
     private static let group = Key(
         required: "group", .integer(0...Int.max), help: "The group that is halted.")
     private static let entry = Key(
@@ -27,15 +27,15 @@ struct SkipEntryCommand {
             + "This command makes all replicas refuse the entry's request, and cannot be undone. "
             + "It is refused if a member has applied the entry.",
         examples: [
-            Example("cairn admin group skip-entry 1 5012 --dry-run", "Check, and change nothing."),
+            Example("cairn admin raft skip-entry 1 5012 --dry-run", "Check, and change nothing."),
             Example(
-                "cairn admin group skip-entry 1 5012 --without 3", "Skip while node 3 is down."),
+                "cairn admin raft skip-entry 1 5012 --without 3", "Skip while node 3 is down."),
         ],
         arguments: [group, entry],
         sections: [
-            HelpSection("Options", [without, AdminCommands.dryRun]), ClusterConnectionFlags.section,
+            HelpSection("Options", [without, Terminal.dryRun]), ClusterConnectionFlags.section,
         ],
-        action: .groupSkipEntry)
+        action: perform { try await $0.run() })
 
     /// Thirty seconds of attempts, which allows for elections and restarts.
     private static let attemptCountMax = 150

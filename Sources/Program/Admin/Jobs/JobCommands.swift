@@ -6,42 +6,49 @@ internal import Requests
 internal import Schema
 
 /// Commands that show background jobs, and retry or drop those that have failed too often.
-struct JobCommands {
+struct JobCommands: ConnectedCommands {
     private static let kind = Key(
         optional: "kind", .string, help: "Only jobs of this kind, such as thumbnail.", reach: .flag)
     private static let limit = Key(
         "limit", .integer(1...100_000), default: 100, help: "The maximum number of jobs.",
         reach: .flag)
 
-    static let command: AdminCLICommand = {
-        let changing = [
-            HelpSection("Options", [kind, AdminCommands.dryRun]), ClusterConnectionFlags.section,
-        ]
-        return Command(
-            "jobs", summary: "Show background jobs, and what blocks them.",
-            discussion: "Gateways run jobs such as thumbnails and text extraction. A job that has "
-                + "failed eight times is dead, and stays until it is retried or dropped.",
-            sections: [ClusterConnectionFlags.section],
-            commands: [
-                Command(
-                    "dead", summary: "List the dead jobs, with their errors.",
-                    sections: [
-                        HelpSection("Filter", [kind, limit]), ClusterConnectionFlags.section,
-                    ],
-                    action: .jobsDead),
-                Command(
-                    "retry", summary: "Run the dead jobs again.", sections: changing,
-                    action: .jobsRetry),
-                Command(
-                    "drop", summary: "Remove the dead jobs. Their files stay as they are.",
-                    sections: changing, action: .jobsDrop),
-            ], action: .jobs)
-    }()
+    private static let changing = [
+        HelpSection("Options", [kind, Terminal.dryRun]), ClusterConnectionFlags.section,
+    ]
+
+    static let command = AdminCLICommand(
+        group: "job", summary: "Inspect background jobs, such as thumbnails.",
+        discussion: "Gateways run jobs such as thumbnails and text extraction. A job that has "
+            + "failed eight times is dead, and stays until it is retried or deleted.",
+        commands: [
+            Command(
+                "status", summary: "Count the jobs, and show what blocks them.",
+                examples: ["cairn admin job status"], sections: [ClusterConnectionFlags.section],
+                action: perform { try await $0.show($0.summaries(of: nil)) }),
+            Command(
+                "list", summary: "List the dead jobs, with their errors.",
+                examples: ["cairn admin job list --kind thumbnail"],
+                sections: [HelpSection("Filter", [kind, limit]), ClusterConnectionFlags.section],
+                action: perform { try await $0.listDead($0.chosenSummaries()) }),
+            Command(
+                "retry", summary: "Run the dead jobs again.",
+                examples: ["cairn admin job retry"], sections: changing,
+                action: perform { try await $0.change($0.chosenSummaries(), isRetry: true) }),
+            Command(
+                "delete", summary: "Delete the dead jobs. Their files stay as they are.",
+                examples: ["cairn admin job delete --kind thumbnail"], sections: changing,
+                asksBecauseIt: "deletes the dead jobs, so that they never run",
+                action: perform { try await $0.change($0.chosenSummaries(), isRetry: false) }),
+        ])
 
     let admin: AdminCommands
 
-    func run(_ action: AdminSubcommand) async throws {
-        let wanted = action == .jobs ? nil : admin.settings[Self.kind]
+    private func chosenSummaries() async throws -> [JobSummary] {
+        try await summaries(of: admin.settings[Self.kind])
+    }
+
+    private func summaries(of wanted: String?) async throws -> [JobSummary] {
         let names = JobKind.allCases.map { "\($0)" }
         if let wanted, !names.contains(wanted) {
             throw AdminCommands.Refused(
@@ -49,13 +56,8 @@ struct JobCommands {
                     "there are no \(wanted) jobs; use one of \(names.joined(separator: ", "))")
         }
         let status = try await ClusterStatus.take(admin.cluster)
-        let summaries = try await JobSummary.all(in: status, isComplete: true)
+        return try await JobSummary.all(in: status, isComplete: true)
             .filter { wanted == nil || wanted == "\($0.kind)" }
-        switch action {
-        case .jobsDead: try await listDead(summaries)
-        case .jobsRetry, .jobsDrop: try await change(summaries, isRetry: action == .jobsRetry)
-        default: show(summaries)
-        }
     }
 
     private func show(_ summaries: [JobSummary]) {
@@ -137,9 +139,7 @@ struct JobCommands {
 
 extension ClusterConnection {
     func slots() async throws -> SlotMap {
-        guard case .slots(let answer) = try await control(.slots(SlotsQuery())) else {
-            throw ControlError(code: .malformed)
-        }
+        let answer = try await ask(SlotsQuery())
         var slots = SlotMap { _ in StateMachineFactory.firstShard }
         slots.take(answer)
         return slots

@@ -28,7 +28,7 @@ extension JobSummary {
         if deadCount > 0 {
             advice.append(
                 "\(deadCount) \(kind) \(deadCount == 1 ? "job has" : "jobs have") failed too "
-                    + "often: see `cairn admin jobs dead`")
+                    + "often: see `cairn admin job list`")
         }
         return advice
     }

@@ -7,7 +7,7 @@ internal import Requests
 internal import Schema
 
 /// Commands that list the versions in which the scan has found a virus, and decide about them.
-struct QuarantineCommands {
+struct QuarantineCommands: ConnectedCommands {
     private static let idHelp =
         "A file's ID and a version, as `list` shows them, such as 9e3779b97f4a7c15-17@2."
     private static let id = Key(required: "id", .string, help: idHelp)
@@ -26,20 +26,28 @@ struct QuarantineCommands {
             commands: [
                 Command(
                     "list", summary: "List the infected versions.",
+                    examples: ["cairn admin quarantine list"],
                     sections: [HelpSection("Filter", [limit]), ClusterConnectionFlags.section],
-                    action: .quarantineList),
+                    action: perform { try await $0.list() }),
                 Command(
                     "release", summary: "Make an infected or held version readable.",
-                    arguments: [id], sections: changing, action: .quarantineRelease),
+                    examples: ["cairn admin quarantine release ID"],
+                    arguments: [id], sections: changing,
+                    action: perform { try await $0.decide(.release) }),
                 Command(
                     "delete", summary: "Delete an infected version permanently.",
                     discussion: "The last version that isn't infected becomes the current one. If "
                         + "there is none, the file is deleted.",
-                    arguments: [id], sections: changing, action: .quarantineDelete),
+                    examples: ["cairn admin quarantine delete ID"],
+                    arguments: [id], sections: changing,
+                    asksBecauseIt: "permanently deletes the version",
+                    action: perform { try await $0.decide(.delete) }),
                 Command(
                     "rescan", summary: "Scan again, such as after an update of the signatures.",
                     discussion: "An infected version stays blocked unless it is now found clean.",
-                    arguments: [optionalID], sections: changing, action: .quarantineRescan),
+                    examples: ["cairn admin quarantine rescan"],
+                    arguments: [optionalID], sections: changing,
+                    action: perform { try await $0.rescan() }),
             ])
     }()
 
@@ -53,15 +61,6 @@ struct QuarantineCommands {
     }
 
     let admin: AdminCommands
-
-    func run(_ action: AdminSubcommand) async throws {
-        switch action {
-        case .quarantineRelease: try await decide(.release)
-        case .quarantineDelete: try await decide(.delete)
-        case .quarantineRescan: try await rescan()
-        default: try await list()
-        }
-    }
 
     private func list() async throws {
         let names = ["id", "owner", "uploader", "saved", "virus", "name"]
@@ -99,7 +98,7 @@ struct QuarantineCommands {
     private func rescan() async throws {
         let query = ControlQueryQuestion.settings(SettingsQuery())
         guard case .settings(let settings) = try await admin.cluster.control(query),
-            settings[.scanMode].text != "off"
+            settings[.scanMode] != "off"
         else {
             throw AdminCommands.Refused(
                 description: "scanning is off; run `cairn admin settings set scan.mode flag`")

@@ -11,7 +11,7 @@ package struct UnlockKeyFlags: Sendable {
     package init(prefix: String = "", purpose: String) {
         file = Key(
             optional: prefix + "key-file", .path,
-            help: "A file with the key that \(purpose). `cairn key new` creates one.")
+            help: "A file with the key that \(purpose). `cairn admin key create` creates one.")
         command = Key(
             optional: prefix + "key-command", .string,
             help: "A shell command that prints that key within \(UnlockKeySource.secondsMax) "

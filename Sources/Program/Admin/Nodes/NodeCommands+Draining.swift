@@ -36,7 +36,7 @@ extension NodeCommands {
             guard state == .draining else {
                 throw AdminCommands.Refused(
                     description: "another command has changed node \(node) to \(state); see `cairn "
-                        + "admin audit`")
+                        + "admin audit list`")
             }
             try await Task.sleep(for: .milliseconds(200))
         }
@@ -68,7 +68,7 @@ extension NodeCommands {
                 throw AdminCommands.Refused(
                     description: "a disk of node \(node.node) is out of service, and may have the "
                         + "last replicas of chunks; bring it back, and repeat this command. If it is "
-                        + "permanently lost, use `cairn disk remove --dead` or `node remove --dead`"
+                        + "permanently lost, use `cairn admin disk remove --dead` or `node remove --dead`"
                 )
             }
             if least == .max {

@@ -7,7 +7,7 @@ internal import CommandLine
 internal import Schema
 
 /// Commands that list, add, change and remove nodes.
-struct NodeCommands {
+struct NodeCommands: ConnectedCommands {
     private static let dead = Key(
         "dead", .boolean, default: false,
         help:
@@ -34,27 +34,33 @@ struct NodeCommands {
     private static let node = AdminCommands.node
     private static let removed = Key(
         required: "number", .integer(1...Int.max),
-        help: "The removed node's ID, from `cairn admin audit`. Its name may have been reused.")
-    private static let dryRun = AdminCommands.dryRun
+        help: "The removed node's ID, from `cairn admin audit list`. Its name may have been reused."
+    )
     private static let acceptLess = ToleranceCheck.acceptLess
 
     static let command = AdminCLICommand(
-        group: "node", summary: "Manage nodes.",
+        group: "node", summary: "Add, remove, replace and drain the cluster's members.",
         commands: [
             Command(
-                "list", summary: "List the nodes.", sections: [ClusterConnectionFlags.section],
-                action: .nodeList),
+                "list", summary: "List the nodes.",
+                examples: ["cairn admin node list"], sections: [ClusterConnectionFlags.section],
+                action: perform { try await $0.list() }),
             Command(
-                "describe", summary: "Show a node's details.", arguments: [node],
-                sections: [ClusterConnectionFlags.section], action: .nodeDescribe),
+                "show", summary: "Show a node's details.",
+                examples: ["cairn admin node show 3"], arguments: [node],
+                sections: [ClusterConnectionFlags.section],
+                action: perform { try await $0.describe() }),
             Command(
                 "add", summary: "Create a join token, and show how to start the new node.",
                 discussion: "The node joins each group as a learner, and becomes a voter once it "
-                    + "has caught up. `cairn token create` does the same with more options.",
+                    + "has caught up. `cairn admin join-token create` does the same with more options.",
+                examples: ["cairn admin node add"],
                 sections: [
-                    HelpSection("Options", [RegionFlag.key, dryRun]),
+                    HelpSection("Options", [RegionFlag.key, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
-                ], action: .nodeAdd),
+                ],
+                action: perform { try await $0.add(to: RegionFlag.region($0.settings, $0.cluster)) }
+            ),
             Command(
                 "set", summary: "Change a node's name, zone or weight.",
                 discussion: "A node's roles are set when it joins, with `cairn server --roles`.",
@@ -64,10 +70,12 @@ struct NodeCommands {
                         "Put node 3 in the zone “attic”.")
                 ], arguments: [node],
                 sections: [
-                    HelpSection("Node", [name, zone, weight, acceptLess, dryRun]),
+                    HelpSection("Node", [name, zone, weight, acceptLess, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .nodeSet),
+                action: perform { commands in
+                    try await commands.admin.retryingOnConflict { try await commands.set() }
+                }),
             Command(
                 "remove", summary: "Remove a node from the cluster permanently.",
                 discussion: "The node leaves its groups one at a time. Afterwards you can stop it "
@@ -80,67 +88,69 @@ struct NodeCommands {
                 ],
                 arguments: [node],
                 sections: [
-                    HelpSection("Options", [dead, acceptLess, dryRun]),
+                    HelpSection("Options", [dead, acceptLess, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .nodeRemove),
+                asksBecauseIt: "permanently removes the node from the cluster",
+                action: perform { commands in
+                    try await commands.admin.retryingOnConflict {
+                        try await commands.withAllAddresses().remove()
+                    }
+                }),
             Command(
                 "forget", summary: "Delete the record of a removed node.",
                 discussion: "The cluster keeps at most \(ControlLimits().nodeCountMax) node "
                     + "records. Removed nodes count, although `cairn admin node list` hides them.",
+                examples: ["cairn admin node forget 3"],
                 arguments: [removed],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                action: .nodeForget),
+                action: perform { try await $0.forget() }),
             Command(
                 "replace", summary: "Replace a node with another.",
                 discussion: "The new node joins before the old one is drained and removed, so no "
                     + "group has fewer replicas in the meantime.",
+                examples: ["cairn admin node replace 3 --dead"],
                 arguments: [node],
                 sections: [
-                    HelpSection("Options", [by, dead, acceptLess, dryRun]),
+                    HelpSection("Options", [by, dead, acceptLess, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .nodeReplace),
+                asksBecauseIt: "permanently removes the node, once its replacement has joined",
+                action: perform { commands in
+                    try await commands.admin.retryingOnConflict {
+                        try await commands.withAllAddresses().replace()
+                    }
+                }),
             Command(
                 "drain", summary: "Move all data and leadership off a node, without removing it.",
                 discussion: "Use this for long maintenance. A restart needs no drain: a node "
-                    + "transfers its leadership when it stops.", arguments: [node],
+                    + "transfers its leadership when it stops.",
+                examples: ["cairn admin node drain 3"], arguments: [node],
                 sections: [
-                    HelpSection("Options", [detach, acceptLess, dryRun]),
+                    HelpSection("Options", [detach, acceptLess, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .nodeDrain),
+                action: perform { commands in
+                    try await commands.admin.retryingOnConflict {
+                        try await commands.withAllAddresses().drain()
+                    }
+                }),
             Command(
-                "undrain", summary: "Return a drained node to service.", arguments: [node],
+                "undrain", summary: "Return a drained node to service.",
+                examples: ["cairn admin node undrain 3"], arguments: [node],
                 sections: [ToleranceCheck.options, ClusterConnectionFlags.section],
-                action: .nodeUndrain),
+                action: perform { commands in
+                    try await commands.admin.retryingOnConflict { try await commands.undrain() }
+                }),
         ])
 
     let admin: AdminCommands
     private var settings: Settings { admin.settings }
     var cluster: ClusterConnection { admin.cluster }
 
-    init(admin: AdminCommands) {
-        self.admin = admin
-    }
-
-    func run(_ job: AdminSubcommand) async throws {
-        switch job {
-        case .nodeList:
-            let look = try await ClusterStatus.take(cluster)
-            admin.say(look.nodeTable, JSONValue(array(look.nodes.map(\.json))))
-        case .nodeDescribe: try await describe()
-        case .nodeAdd: try await add(to: RegionFlag.region(settings, cluster))
-        case .nodeSet: try await admin.retryingOnConflict { try await set() }
-        case .nodeRemove:
-            try await admin.retryingOnConflict { try await withAllAddresses().remove() }
-        case .nodeForget: try await forget()
-        case .nodeReplace:
-            try await admin.retryingOnConflict { try await withAllAddresses().replace() }
-        case .nodeDrain:
-            try await admin.retryingOnConflict { try await withAllAddresses().drain() }
-        default: try await admin.retryingOnConflict { try await undrain() }
-        }
+    private func list() async throws {
+        let look = try await ClusterStatus.take(cluster)
+        admin.say(look.nodeTable, JSONValue(array(look.nodes.map(\.json))))
     }
 
     /// Adds the addresses of all nodes. The departing node may be the only one given, and will soon
@@ -464,7 +474,7 @@ struct NodeCommands {
                     description: "group \(before.name) can't be changed: \(before.answering.count) "
                         + "of its \(before.voters.count) voters \(before.voters) are reachable, "
                         + "and it needs \(before.quorum); start the others, or, if they are "
-                        + "lost, see `cairn admin recover-quorum`")
+                        + "lost, see `cairn admin quorum recover`")
             }
             guard after.answering.count >= after.quorum else {
                 throw AdminCommands.Refused(

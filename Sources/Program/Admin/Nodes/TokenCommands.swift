@@ -9,7 +9,7 @@ internal import Schema
 internal import World
 
 /// Commands for join tokens.
-struct TokenCommands {
+struct TokenCommands: ConnectedCommands {
     private static let uses = Key(
         "uses", .integer(1...1000), default: 1, help: "How many nodes may join with the token.",
         reach: .flag)
@@ -25,52 +25,54 @@ struct TokenCommands {
         "notes", .string, default: "", help: "A description, shown in the list of tokens.",
         reach: .flag)
     private static let tokenNumber = Key(
-        required: "number", .integer(1...Int.max), help: "The token's ID, from `cairn token list`.")
+        required: "number", .integer(1...Int.max),
+        help: "The token's ID, from `cairn admin join-token list`.")
 
     static let command = AdminCLICommand(
-        group: "token", summary: "Manage join tokens.",
+        group: "join-token", summary: "Manage the tokens with which new nodes join.",
         commands: [
             Command(
                 "create", summary: "Create a join token for new nodes.",
                 examples: [
-                    Example("cairn token create --ttl 1h", "Let one node join within an hour.")
+                    Example(
+                        "cairn admin join-token create --ttl 1h",
+                        "Let one node join within an hour.")
                 ],
                 sections: [
                     HelpSection(
                         "Token",
-                        [uses, lifetime, roles, notes, RegionFlag.key, AdminCommands.dryRun]),
+                        [uses, lifetime, roles, notes, RegionFlag.key, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .tokenCreate),
+                action: perform { try await $0.create() }),
             Command(
                 "list", summary: "List the join tokens.",
-                sections: [ClusterConnectionFlags.section], action: .tokenList),
+                examples: ["cairn admin join-token list"],
+                sections: [ClusterConnectionFlags.section], action: perform { try await $0.list() }),
             Command(
                 "revoke", summary: "Revoke a token. Nodes that have already joined stay.",
+                examples: ["cairn admin join-token revoke 2"],
                 arguments: [tokenNumber],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                action: .tokenRevoke),
+                action: perform { try await $0.revoke() }),
         ])
 
     let admin: AdminCommands
     private var settings: Settings { admin.settings }
     private var cluster: ClusterConnection { admin.cluster }
 
-    func run(_ job: AdminSubcommand) async throws {
-        switch job {
-        case .tokenCreate:
-            try await create(
-                useCount: settings[Self.uses], lifetime: settings[Self.lifetime],
-                roles: settings[Self.roles], notes: settings[Self.notes],
-                region: RegionFlag.region(settings, cluster))
-        case .tokenList: try await list()
-        default:
-            let number = UInt64(settings[Self.tokenNumber])
-            let revoke = ControlCommandBody.revokeToken(RevokeToken(token: number))
-            guard try await admin.change(revoke, "revoke token \(number)") != nil else { return }
-            admin.say(
-                "Revoked token \(number).", object([("revoked", .boolean(true))]))
-        }
+    private func create() async throws {
+        try await create(
+            useCount: settings[Self.uses], lifetime: settings[Self.lifetime],
+            roles: settings[Self.roles], notes: settings[Self.notes],
+            region: RegionFlag.region(settings, cluster))
+    }
+
+    private func revoke() async throws {
+        let number = UInt64(settings[Self.tokenNumber])
+        let revoke = ControlCommandBody.revokeToken(RevokeToken(token: number))
+        guard try await admin.change(revoke, "revoke token \(number)") != nil else { return }
+        admin.say("Revoked token \(number).", object([("revoked", .boolean(true))]))
     }
 
     func create(
@@ -143,10 +145,7 @@ struct TokenCommands {
     }
 
     private func list() async throws {
-        guard
-            case .tokens(let page) = try await cluster.control(
-                .tokens(TokensQuery(after: 0, countMax: 1000)))
-        else { return }
+        let page = try await cluster.ask(TokensQuery(after: 0, countMax: 1000))
         let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
         let state = { (token: JoinTokenInfo) in
             token.isRevoked

@@ -7,7 +7,7 @@ internal import Replication
 internal import Schema
 
 /// Commands that show the nodes' releases and the format version that they allow.
-struct UpgradeCommands {
+struct UpgradeCommands: ConnectedCommands {
     static let command = AdminCLICommand(
         group: "upgrade", summary: "Manage rolling upgrades.",
         discussion: "To upgrade a node, restart it with the new release. Once all nodes are "
@@ -17,21 +17,17 @@ struct UpgradeCommands {
         commands: [
             Command(
                 "status", summary: "Show the format versions that each node supports.",
-                sections: [ClusterConnectionFlags.section], action: .upgradeStatus),
+                examples: ["cairn admin upgrade status"],
+                sections: [ClusterConnectionFlags.section],
+                action: perform { try await $0.status() }),
             Command(
                 "finish", summary: "Raise the format version, if upgrades are manual.",
+                examples: ["cairn admin upgrade finish"],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                action: .upgradeFinish),
+                action: perform { try await $0.finish() }),
         ])
 
     let admin: AdminCommands
-
-    func run(_ job: AdminSubcommand) async throws {
-        switch job {
-        case .upgradeStatus: try await status()
-        default: try await finish()
-        }
-    }
 
     private func status() async throws {
         let upgrade = try await UpgradeStatus.look(admin.cluster)
@@ -80,14 +76,11 @@ struct UpgradeStatus {
     let isManual: Bool
 
     static func look(_ connection: ClusterConnection) async throws -> UpgradeStatus {
-        guard case .cluster(let cluster) = try await connection.control(.cluster(ClusterQuery())),
-            case .settings(let settings) = try await connection.control(.settings(SettingsQuery()))
-        else { throw ControlError(code: .noCluster) }
-        let byHand = settings.settings.first { $0.name == Setting.manualUpgrades.name }
+        let cluster = try await connection.ask(ClusterQuery())
         return UpgradeStatus(
             cluster: cluster,
             nodes: try await connection.nodes().filter { $0.row.state != .removed },
-            isManual: byHand?.value.flag ?? false)
+            isManual: try await connection.settings()[.manualUpgrades])
     }
 
     var version: UInt32 { cluster.cluster.formatVersion }

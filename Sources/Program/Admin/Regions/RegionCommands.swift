@@ -4,7 +4,7 @@ internal import JSON
 internal import Schema
 
 /// Commands that add and list regions.
-struct RegionCommands {
+struct RegionCommands: ConnectedCommands {
     private static let name = Key(
         required: "name", .string, help: "The region's name: lowercase letters, digits and hyphens."
     )
@@ -13,20 +13,22 @@ struct RegionCommands {
         group: "region", summary: "Keep drives on the nodes of one region.",
         commands: [
             Command(
-                "add", summary: "Create a region.",
+                "create", summary: "Create a region.",
                 discussion:
                     "Then add nodes, users and teams to it with --region. Existing ones stay "
                     + "in the default region. A region can't be renamed or removed. It needs its own "
                     + "backups, which restore only as a separate cluster.",
+                examples: ["cairn admin region create eu"],
                 arguments: [name],
                 sections: [
-                    HelpSection("Options", [Terminal.yes, AdminCommands.dryRun]),
+                    HelpSection("Options", [Terminal.yes, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
                 ],
-                action: .regionAdd),
+                action: perform { try await $0.add() }),
             Command(
                 "list", summary: "List the regions, and what each still needs.",
-                sections: [ClusterConnectionFlags.section], action: .regionList),
+                examples: ["cairn admin region list"],
+                sections: [ClusterConnectionFlags.section], action: perform { try await $0.list() }),
         ])
 
     let admin: AdminCommands

@@ -1,26 +1,31 @@
+internal import Cluster
 internal import CommandLine
 internal import Control
 internal import JSON
 internal import Schema
 
 /// Lists security alerts.
-struct AlertsCommand {
+struct AlertsCommand: ConnectedCommands {
     private static let limit = Key(
         "limit", .integer(1...2000), default: 50, help: "The maximum number of alerts.",
         reach: .flag)
 
     static let command = AdminCLICommand(
-        "alerts", summary: "List security alerts, newest first.",
-        discussion: "If an account was taken over, stop it with `cairn admin user contain`.",
-        sections: [HelpSection("Filter", [limit]), ClusterConnectionFlags.section], action: .alerts)
+        group: "alert", summary: "List security alerts.",
+        commands: [
+            AdminCLICommand(
+                "list", summary: "List security alerts, newest first.",
+                discussion:
+                    "If an account was taken over, stop it with `cairn admin user contain`.",
+                examples: ["cairn admin alert list"],
+                sections: [HelpSection("Filter", [limit]), ClusterConnectionFlags.section],
+                action: perform { try await $0.run() })
+        ])
 
     let admin: AdminCommands
 
     func run() async throws {
-        guard
-            case .alerts(let found) = try await admin.cluster.control(
-                .alerts(AlertsQuery(after: 0)))
-        else { throw ControlError(code: .malformed) }
+        let found = try await admin.cluster.ask(AlertsQuery(after: 0))
         var table = Table(["time", "kind", "alert"])
         var items: [JSONValue] = []
         for alert in found.alerts.reversed().prefix(admin.settings[Self.limit]).map(\.alert) {

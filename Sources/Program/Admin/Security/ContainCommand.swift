@@ -8,7 +8,7 @@ internal import Schema
 internal import World
 
 /// Stops an account that may have been taken over, or returns it to its owner.
-struct ContainCommand {
+struct ContainCommand: ConnectedCommands {
     private static let since = Key(
         "since", .duration(.seconds(1) ... .seconds(365 * 86_400)), default: .seconds(86_400),
         help: "How long ago the takeover may have begun.", reach: .flag)
@@ -22,12 +22,13 @@ struct ContainCommand {
         discussion: "Disables the account and its links, revokes its credentials, and prints the "
             + "rewinds that would undo its changes. After --undo, only the links from before the "
             + "takeover work again.",
+        examples: ["cairn admin user contain anna"],
         arguments: [UserCommands.user],
         sections: [
-            HelpSection("Options", [since, undo, UserCommands.page, AdminCommands.dryRun]),
+            HelpSection("Options", [since, undo, UserCommands.page, Terminal.dryRun]),
             ClusterConnectionFlags.section,
         ],
-        action: .userContain)
+        action: perform { try await $0.run() })
 
     let admin: AdminCommands
     private var users: UserCommands { UserCommands(admin: admin) }
@@ -69,7 +70,7 @@ struct ContainCommand {
             """
             Contained \(name): the account and its links are disabled, and its credentials are revoked.
             Its shares from the suspect period end. To see what else it has done, such as creating
-            accounts or turning on two-factor authentication: cairn admin audit --user \(name)
+            accounts or turning on two-factor authentication: cairn admin audit list --user \(name)
             \(advice)
 
             To return the account to its owner: cairn admin user contain \(name) --undo

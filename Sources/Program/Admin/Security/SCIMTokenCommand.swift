@@ -4,27 +4,32 @@ internal import JSON
 internal import Schema
 
 /// Creates or revokes the token with which an identity provider manages users and groups.
-struct SCIMTokenCommand {
-    private static let revoke = Key(
-        "revoke", .boolean, default: false, help: "Revoke the token, and create no new one.",
-        reach: .flag)
-
+struct SCIMTokenCommand: ConnectedCommands {
     static let command = AdminCLICommand(
-        "scim-token", summary: "Create the token for provisioning users and groups with SCIM.",
-        discussion: "The previous token stops working.",
-        sections: [
-            HelpSection("Options", [revoke, UserCommands.page, AdminCommands.dryRun]),
-            ClusterConnectionFlags.section,
-        ],
-        action: .scimToken)
+        group: "scim-token", summary: "Let the provider manage users and groups with SCIM.",
+        commands: [
+            Command(
+                "create", summary: "Create the provider's token. The previous one stops working.",
+                examples: ["cairn admin sso scim-token create"],
+                sections: [
+                    HelpSection("Options", [UserCommands.page, Terminal.dryRun]),
+                    ClusterConnectionFlags.section,
+                ], action: perform { try await $0.create() }),
+            Command(
+                "revoke", summary: "Revoke the token, which ends the provisioning.",
+                examples: ["cairn admin sso scim-token revoke"],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: perform { try await $0.revoke() }),
+        ])
 
     let admin: AdminCommands
 
-    func run() async throws {
-        guard !admin.settings[Self.revoke] else {
-            guard try await store(nil, "revoke the SCIM token") else { return }
-            return admin.say("Revoked the SCIM token.", object([("done", .boolean(true))]))
-        }
+    private func revoke() async throws {
+        guard try await store(nil, "revoke the SCIM token") else { return }
+        admin.say("Revoked the SCIM token.", object([("done", .boolean(true))]))
+    }
+
+    private func create() async throws {
         let url = "\(try await UserCommands(admin: admin).pageAddress() ?? "")/scim/v2"
         let token = try BearerToken.draw { try Secrets.draw(byteCount: $0) }
         guard try await store(token, "create a SCIM token, and revoke the previous one") else {
@@ -37,7 +42,7 @@ struct SCIMTokenCommand {
                 URL:    \(url)
                 Token:  \(token.text)
 
-            Logins no longer create accounts. After the first sync, run `cairn admin sso check`.
+            Logins no longer create accounts. After the first sync, run `cairn admin sso test`.
             """, object([("url", .string(url)), ("token", .string(token.text))]))
     }
 

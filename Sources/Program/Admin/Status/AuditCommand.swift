@@ -9,7 +9,7 @@ internal import Schema
 internal import World
 
 /// Shows the audit log of the cluster and of all drives.
-struct AuditCommand {
+struct AuditCommand: ConnectedCommands {
     private static let user = Key(
         optional: "user", .string, help: "Show only what this user did: a name, or user:ID.",
         reach: .flag)
@@ -32,12 +32,18 @@ struct AuditCommand {
         help: "Print the oldest entry first, and wait for new ones. --json prints one per line.")
 
     static let command = AdminCLICommand(
-        "audit", summary: "Show the audit log of the cluster and all drives, newest first.",
-        discussion: "It lists all downloads while the setting audit.reads is on.",
-        sections: [
-            HelpSection("Filter", [user, drive, file, since, until, clusterOnly, limit, follow]),
-            ClusterConnectionFlags.section,
-        ], action: .audit)
+        group: "audit", summary: "Read the audit log.",
+        commands: [
+            AdminCLICommand(
+                "list", summary: "List the audit log of the cluster and all drives, newest first.",
+                discussion: "It lists all downloads while the setting audit.reads is on.",
+                examples: ["cairn admin audit list --user anna --since 7d"],
+                sections: [
+                    HelpSection(
+                        "Filter", [user, drive, file, since, until, clusterOnly, limit, follow]),
+                    ClusterConnectionFlags.section,
+                ], action: perform { try await $0.run() })
+        ])
 
     /// How far each poll looks back, in nanoseconds. An entry appears only when it is committed,
     /// and each group has its own clock.

@@ -31,9 +31,7 @@ struct Checkup {
     private var findings: [Finding] = []
 
     init(_ look: ClusterStatus) async throws {
-        guard
-            case .settings(let settings) = try await look.source.control(.settings(SettingsQuery()))
-        else { throw ControlError(code: .malformed) }
+        let settings = try await look.source.settings()
         let cluster = try await look.source.cluster().cluster.array
         findings = await PublicAddressCheck(settings, cluster: cluster).run()
         add(.certificate, look.nodeAdvice { $0 == "certificate" })
@@ -86,7 +84,7 @@ struct Checkup {
             return add(.mail, [text], as: .note)
         }
         add(.mail, look.jobs.filter { $0.kind == .mail }.flatMap(\.advice))
-        let server = settings[.mailServer].text ?? ""
+        let server = settings[.mailServer]
         add(
             .mail, ["it goes to \(server); try that with `cairn admin mail test ADDRESS`"],
             as: .note)

@@ -31,7 +31,7 @@ extension ClusterStatus {
             else { throw ControlError(code: .malformed) }
             regionStorage = try await RegionStorage.all(cluster, shards)
             policy = ShardPolicy(settings)
-            readOnlyReason = settings[.readOnlyReason].text ?? ""
+            readOnlyReason = settings[.readOnlyReason]
             shardCount = shards.count { $0.shard != StateMachineFactory.control }
             let planners = ShardPlanner.all(policy, nodes: nodes, shards: shards, slots: slots)
             shardCountWanted = planners.reduce(0) { $0 + $1.target }
@@ -161,7 +161,7 @@ extension ClusterStatus {
                 "Hot drive: \(String(hot.drive, radix: 16))\(owner.map { " (user \($0))" } ?? "") "
                     + "gets \(hot.rate) of the \(hot.shardRate) requests per second of shard "
                     + "\(hot.shard). The setting `requests.per-minute-account` limits every user. "
-                    + "See `cairn admin shard hot`."
+                    + "See `cairn admin shard top`."
             }
     }
 

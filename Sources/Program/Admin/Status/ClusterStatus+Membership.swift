@@ -37,11 +37,7 @@ extension ClusterStatus {
             view.members[item.shard] = NodeSet(item.row.members.map { NodeID($0.node) })
             view.homes[item.shard] = NodeSet(item.row.homes.map { NodeID($0.node) })
         }
-        if case .settings(let answer) = try await source.control(.settings(SettingsQuery())),
-            let item = answer.settings.first(where: { $0.name == Setting.replicaCount.name })
-        {
-            view.shardVoterCountMax = Int(clamping: item.value.number ?? 1)
-        }
+        view.shardVoterCountMax = Int(clamping: try await source.settings()[.replicaCount])
         return view
     }
 }

@@ -77,7 +77,7 @@ extension ClusterStatus.Group {
     var haltAdvice: [String] {
         halted.sorted { $0.key < $1.key }.map { index, nodes in
             "group \(name) is halted on nodes \(nodes), because entry \(index) of its log crashes "
-                + "them: restart them with a release that fixes the bug, or run `cairn admin group "
+                + "them: restart them with a release that fixes the bug, or run `cairn admin raft "
                 + "skip-entry \(number) \(index) --dry-run`"
         }
     }

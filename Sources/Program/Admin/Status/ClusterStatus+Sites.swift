@@ -34,7 +34,7 @@ extension ClusterStatus {
             guard let zone = group.preferredZone, !zones.contains(zone) else { return nil }
             return
                 "group \(group.name) prefers zone \(Terminal.escaped(zone)), which has no active "
-                + "metadata node; change that with `cairn admin group prefer-zone`"
+                + "metadata node; change that with `cairn admin raft prefer-zone`"
         }
     }
 }

@@ -23,10 +23,7 @@ extension ClusterStatus {
             var all: [Self] = []
             for number in table.numbers {
                 let query = PlacementQuery(region: number)
-                guard case .placement(let placement) = try await cluster.ask(.placement(query))
-                else {
-                    throw ControlError(code: .malformed)
-                }
+                let placement = try await cluster.ask(query)
                 let groups = shards.filter {
                     $0.shard == StateMachineFactory.control
                         || $0.row.region == number && $0.row.state != .starting

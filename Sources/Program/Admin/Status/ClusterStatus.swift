@@ -150,7 +150,7 @@ struct ClusterStatus: Sendable {
         look.jobs = (try? await JobSummary.all(in: look, isComplete: false)) ?? []
         // Counting reads the row of every drive, so it is done only while scanning is on.
         if case .settings(let settings)? = try? await cluster.control(.settings(SettingsQuery())),
-            settings[.scanMode].text != "off"
+            settings[.scanMode] != "off"
         {
             let counts = try? await cluster.infectedCounts(in: look)
             look.infectedCount = counts?.values.reduce(0, &+) ?? 0
@@ -324,14 +324,14 @@ struct ClusterStatus: Sendable {
             guard !group.isStarting else {
                 advice.append(
                     "shard \(group.number) can't start: start nodes \(missing), or `cairn admin "
-                        + "shard remove \(group.number)` and add another")
+                        + "shard delete \(group.number)` and add another")
                 continue
             }
             advice.append(
                 "group \(group.name) has no leader: it needs \(group.quorum) of its nodes "
                     + "\(group.voters), but \(missing) are unreachable. Start them, with --peers "
                     + "if most addresses have changed; if they are permanently lost, see `cairn "
-                    + "admin recover-quorum`")
+                    + "admin quorum recover`")
         }
         for node in nodes where node.report == nil && !node.isDrained && !node.isUnknown {
             let isJoining = node.node.row.state == .joining
@@ -397,7 +397,7 @@ struct ClusterStatus: Sendable {
     }
 
     var forecastAdvice: [String] {
-        forecastWarning.map { ["\($0): add disk space; see `cairn admin forecast`"] } ?? []
+        forecastWarning.map { ["\($0): add disk space; see `cairn admin usage forecast`"] } ?? []
     }
 
     var backupAdvice: [String] { (backups?.problems ?? []).map { Terminal.escaped($0) } }
@@ -405,7 +405,7 @@ struct ClusterStatus: Sendable {
     func group(_ number: UInt64) throws -> Group {
         guard let group = groups.first(where: { $0.number == number }) else {
             throw AdminCommands.Refused(
-                description: "there is no group \(number); `cairn admin group list` lists them")
+                description: "there is no group \(number); `cairn admin raft list` lists them")
         }
         return group
     }

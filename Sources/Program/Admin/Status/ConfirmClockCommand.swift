@@ -8,20 +8,26 @@ internal import Schema
 internal import World
 
 /// Makes the cluster's date follow the nodes' clocks, after these were wrong (`ClockState`).
-struct ConfirmClockCommand {
+struct ConfirmClockCommand: ConnectedCommands {
     private static let yes = Key(flag: "yes", help: "Confirm the date that the command shows.")
     private static let force = Key(
         flag: "force", help: "Go back even if expired links and tokens may then work again.")
 
     static let command = AdminCLICommand(
-        "confirm-clock", summary: "Confirm that the clocks are right, after they have jumped.",
-        discussion: "If a clock was ahead, this sets the cluster's date back. If the cluster was "
-            + "switched off, that time then counts for deleting old data.",
-        sections: [
-            HelpSection("Options", [yes, force, AdminCommands.dryRun]),
-            ClusterConnectionFlags.section,
-        ],
-        action: .confirmClock)
+        group: "clock", summary: "Confirm the date after the clocks have jumped.",
+        commands: [
+            AdminCLICommand(
+                "confirm", summary: "Confirm that the clocks are right, after they have jumped.",
+                discussion:
+                    "If a clock was ahead, this sets the cluster's date back. If the cluster was "
+                    + "switched off, that time then counts for deleting old data.",
+                examples: ["cairn admin clock confirm"],
+                sections: [
+                    HelpSection("Options", [yes, force, Terminal.dryRun]),
+                    ClusterConnectionFlags.section,
+                ],
+                action: perform { try await $0.run() })
+        ])
 
     let admin: AdminCommands
 

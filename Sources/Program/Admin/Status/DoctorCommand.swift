@@ -7,7 +7,7 @@ internal import Schema
 internal import World
 
 /// Collects the information needed for remote support.
-struct DoctorCommand {
+struct DoctorCommand: ConnectedCommands {
     private static let to = Key(
         optional: "to", .path,
         help: "Write the full report to this file, as JSON that only its owner can read.",
@@ -26,7 +26,8 @@ struct DoctorCommand {
                 "cairn admin doctor --to report.json",
                 "Write a report to attach to a support request.")
         ],
-        sections: [HelpSection("Report", [to]), ClusterConnectionFlags.section], action: .doctor)
+        sections: [HelpSection("Report", [to]), ClusterConnectionFlags.section],
+        action: perform { try await $0.run() })
 
     let admin: AdminCommands
 

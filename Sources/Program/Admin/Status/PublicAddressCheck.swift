@@ -18,8 +18,8 @@ struct PublicAddressCheck {
     private let cluster: String
 
     init(_ settings: SettingsAnswer, cluster: [UInt8]) {
-        site = WebOrigin(settings[.clusterURL].text ?? "")
-        trustedProxies = IPNetwork.list(settings[.trustedProxies].text ?? "") ?? []
+        site = WebOrigin(settings[.clusterURL])
+        trustedProxies = IPNetwork.list(settings[.trustedProxies]) ?? []
         self.cluster = cluster.map { (byte: UInt8) -> String in
             (byte < 16 ? "0" : "") + String(byte, radix: 16)
         }.joined()

@@ -6,7 +6,7 @@ internal import Schema
 internal import World
 
 /// Commands that show and rebuild the gateways' search indexes.
-struct SearchIndexCommands {
+struct SearchIndexCommands: ConnectedCommands {
     private static let user = Key(
         optional: "user", .string, help: "The user whose index is rebuilt. Defaults to all users.")
 
@@ -18,15 +18,18 @@ struct SearchIndexCommands {
                 discussion:
                     "Two gateways index each drive. Exit code 1 if a gateway is unreachable, or "
                     + "an index makes no progress.",
-                sections: [ClusterConnectionFlags.section], action: .searchStatus),
+                examples: ["cairn admin search status"],
+                sections: [ClusterConnectionFlags.section],
+                action: perform { try await $0.status() }),
             Command(
                 "rebuild", summary: "Discard indexes, and build them again.",
                 discussion:
                     "No text is extracted again. Until an index is rebuilt, searches find all "
                     + "names but only part of the content. A damaged index is rebuilt "
                     + "automatically.",
+                examples: ["cairn admin search rebuild anna"],
                 arguments: [user], sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                action: .searchRebuild),
+                action: perform { try await $0.rebuild() }),
         ])
 
     let admin: AdminCommands
@@ -88,9 +91,8 @@ struct SearchIndexCommands {
     }
 
     private func isEnabled() async throws -> Bool {
-        guard case .settings(let all) = try await admin.cluster.ask(.settings(SettingsQuery()))
-        else { throw ControlError(code: .malformed) }
-        return all[.searchEnabled].flag == true
+        let all = try await admin.cluster.settings()
+        return all[.searchEnabled]
     }
 
     /// Sends the request to each active gateway. An unreachable one has no report.

@@ -7,7 +7,7 @@ internal import Platform
 internal import World
 
 /// Shows the cluster on one screen, once or repeatedly.
-struct StatusCommands {
+struct StatusCommands: ConnectedCommands {
     private static let every = Key(
         "interval", .duration(.milliseconds(200) ... .seconds(3600)), default: .seconds(2),
         help: "The time between updates.", reach: .flag)
@@ -18,12 +18,14 @@ struct StatusCommands {
     static let commands = [
         AdminCLICommand(
             "status", summary: "Show the cluster's status; exit code 1 unless it is healthy.",
-            sections: [ClusterConnectionFlags.section], action: .status),
+            examples: ["cairn admin status"],
+            sections: [ClusterConnectionFlags.section], action: perform { try await $0.status() }),
         AdminCLICommand(
             "watch", summary: "Show the status continuously, with commit rates, until Ctrl-C.",
             discussion: "With --json, each update is one line.",
+            examples: ["cairn admin watch"],
             sections: [HelpSection("Options", [every, count]), ClusterConnectionFlags.section],
-            action: .watch),
+            action: perform { try await $0.watch() }),
     ]
 
     let admin: AdminCommands

@@ -4,7 +4,7 @@ internal import Schema
 internal import Usage
 
 /// Commands that show who uses the storage, and how long it will last.
-struct UsageCommands {
+struct UsageCommands: ConnectedCommands {
     private static let grouping = Key(
         "by", .choice("KIND"), default: UsageReport.Grouping.user,
         help: "What each row stands for.", reach: .flag)
@@ -12,19 +12,25 @@ struct UsageCommands {
         optional: "month", .string, help: "Such as 2027-01. Defaults to the latest.", reach: .flag)
     private static let csv = Key(flag: "csv", help: "Print CSV, with sizes in bytes.")
 
-    static let commands = [
-        AdminCLICommand(
-            "usage", summary: "Show a month's storage, downloads and cost.",
-            discussion: "SERVED is what anyone has downloaded from a drive. DOWNLOADED is what an "
-                + "account and its guests have downloaded. The setting `cost.per-gb-month` has "
-                + "the price.",
-            sections: [
-                HelpSection("Options", [grouping, month, csv]), ClusterConnectionFlags.section,
-            ], action: .usage),
-        AdminCLICommand(
-            "forecast", summary: "Show when the disks will be 70% and 90% full.",
-            sections: [ClusterConnectionFlags.section], action: .forecast),
-    ]
+    static let command = AdminCLICommand(
+        group: "usage", summary: "Report storage use and cost, and forecast full disks.",
+        commands: [
+            AdminCLICommand(
+                "show", summary: "Show a month's storage, downloads and cost.",
+                discussion:
+                    "SERVED is what anyone has downloaded from a drive. DOWNLOADED is what an "
+                    + "account and its guests have downloaded. The setting `cost.per-gb-month` has "
+                    + "the price.",
+                examples: ["cairn admin usage show"],
+                sections: [
+                    HelpSection("Options", [grouping, month, csv]), ClusterConnectionFlags.section,
+                ], action: perform { try await $0.usage() }),
+            AdminCLICommand(
+                "forecast", summary: "Show when the disks will be 70% and 90% full.",
+                examples: ["cairn admin usage forecast"],
+                sections: [ClusterConnectionFlags.section],
+                action: perform { try await $0.forecast() }),
+        ])
 
     private static let schedule =
         "Measurements follow the setting `usage.interval`, hourly by default."

@@ -6,15 +6,16 @@ internal import Placement
 internal import Schema
 
 /// `cairn admin chunk locate`: shows a chunk's replicas, fragments and cold object.
-struct LocateCommand {
+struct LocateCommand: ConnectedCommands {
     private static let chunk = Key(
         required: "hash", .string, help: "The chunk's SHA-256, as 64 hex digits.")
 
     static let command = AdminCLICommand(
         "locate", summary: "Show where a chunk is stored, and whether files refer to it.",
+        examples: ["cairn admin chunk locate SHA256"],
         arguments: [chunk],
         sections: [HelpSection("Options", [RegionFlag.key]), ClusterConnectionFlags.section],
-        action: .chunkLocate)
+        action: perform { try await $0.run() })
 
     let admin: AdminCommands
 

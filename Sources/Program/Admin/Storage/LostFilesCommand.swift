@@ -8,8 +8,8 @@ internal import Requests
 internal import Schema
 internal import Storage
 
-/// `cairn admin storage lost`: lists the files that need a lost chunk.
-struct LostFilesCommand {
+/// `cairn admin storage lost-file list`: lists the files that need a lost chunk.
+struct LostFilesCommand: ConnectedCommands {
     private static let checkAll = Key(
         flag: "check-all",
         help: "Look for every chunk of every file now. This reads all warm and cold data.")
@@ -18,11 +18,19 @@ struct LostFilesCommand {
         help: "The maximum number of versions.", reach: .flag)
 
     static let command = AdminCLICommand(
-        "lost", summary: "List the files whose chunks are lost.",
-        discussion: "The list includes earlier versions and the trash. Exit code 1 if a file is "
-            + "affected, or if the list may be incomplete.",
-        sections: [HelpSection("Options", [checkAll, limit]), ClusterConnectionFlags.section],
-        action: .storageLost)
+        group: "lost-file", summary: "Find the files whose chunks are lost.",
+        commands: [
+            AdminCLICommand(
+                "list", summary: "List the files whose chunks are lost.",
+                discussion:
+                    "The list includes earlier versions and the trash. Exit code 1 if a file is "
+                    + "affected, or if the list may be incomplete.",
+                examples: ["cairn admin storage lost-file list"],
+                sections: [
+                    HelpSection("Options", [checkAll, limit]), ClusterConnectionFlags.section,
+                ],
+                action: perform { try await $0.run() })
+        ])
 
     private struct Report {
         var found: [LostFileSearch.Finding] = []

@@ -1,3 +1,4 @@
+internal import Cluster
 internal import CommandLine
 internal import Control
 internal import Placement
@@ -54,10 +55,9 @@ struct RebalanceForecast {
     static func repairRates(_ cluster: ClusterConnection) async throws -> (
         quiet: Double, busy: Double
     ) {
-        guard case .settings(let settings) = try await cluster.control(.settings(SettingsQuery()))
-        else { throw ControlError(code: .malformed) }
-        let quiet = Double(settings[.repairRate].number ?? 1)
-        return (quiet, min(quiet, Double(settings[.repairRateBusy].number ?? 1)))
+        let settings = try await cluster.settings()
+        let quiet = Double(settings[.repairRate])
+        return (quiet, min(quiet, Double(settings[.repairRateBusy])))
     }
 }
 

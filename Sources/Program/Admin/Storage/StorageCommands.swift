@@ -7,7 +7,7 @@ internal import Schema
 internal import World
 
 /// Commands that show replica health and locate chunks.
-struct StorageCommands {
+struct StorageCommands: ConnectedCommands {
     private static let node = Key(
         "node", .string, default: "", help: "The node's ID or name. Defaults to all nodes.")
 
@@ -19,7 +19,7 @@ struct StorageCommands {
 
     static let commands = [
         AdminCLICommand(
-            group: "storage", summary: "Manage chunk storage.",
+            group: "storage", summary: "Inspect, repair and scrub the stored file contents.",
             commands: [
                 Command(
                     "status", summary: "Show whether all chunks are fully replicated.",
@@ -27,40 +27,61 @@ struct StorageCommands {
                         "A chunk is fully replicated only if each of its owners has confirmed its "
                         + "replica. Exit code 1 if replicas are missing or being repaired, "
                         + "or if the check hasn't finished within ten seconds.",
-                    sections: [ClusterConnectionFlags.section], action: .storageStatus),
+                    examples: ["cairn admin storage status"],
+                    sections: [ClusterConnectionFlags.section],
+                    action: perform {
+                        try await $0.show(
+                            ClusterStatus.takeAfterReplicaCheck($0.admin.cluster).storage)
+                    }),
                 Command(
                     "list", summary: "Show each node's disk usage, repair and scrub statistics.",
-                    sections: [ClusterConnectionFlags.section], action: .storageList),
+                    examples: ["cairn admin storage list"],
+                    sections: [ClusterConnectionFlags.section],
+                    action: perform { try await $0.list($0.storageNodes()) }),
                 LostFilesCommand.command, TierCommands.tiers, TierCommands.coding,
                 Command(
-                    "weight", summary: "Change a node's share of the chunks.",
+                    "reweight", summary: "Change a node's share of the chunks.",
+                    examples: ["cairn admin storage reweight 3 50"],
                     arguments: [AdminCommands.node, weight], sections: lowering,
-                    action: .storageWeight),
+                    action: perform { try await $0.reweight(to: UInt32($0.admin.settings[weight])) }
+                ),
                 Command(
                     "drain",
                     summary: "Move all chunks away from a node, for example to change its disk.",
                     discussion:
                         "Sets the node's weight to 0. It keeps its metadata and still serves "
                         + "users; `cairn admin node drain` stops that too.",
-                    arguments: [AdminCommands.node], sections: lowering, action: .storageDrain),
+                    examples: ["cairn admin storage drain 3"],
+                    arguments: [AdminCommands.node], sections: lowering,
+                    action: perform { try await $0.reweight(to: 0) }),
                 Command(
                     "repair",
                     summary: "Show repair progress until all chunks are fully replicated.",
                     discussion:
                         "Repair is automatic, and limited by the `repair.…` settings. Exit code 1 "
                         + "if a node is unreachable, or chunks are lost.",
-                    sections: changing, action: .storageRepair),
+                    examples: ["cairn admin storage repair"],
+                    sections: changing, action: perform { try await $0.repair() }),
                 Command(
                     "scrub", summary: "Verify all chunks now, and replace damaged replicas.",
                     discussion:
                         "Nodes also scrub in the background, once per `scrub.interval`. This "
                         + "takes as long as reading the whole disk, and longer under user "
                         + "load. Exit code 1 if a replica was damaged.",
-                    arguments: [node], sections: changing, action: .storageVerify),
+                    examples: ["cairn admin storage scrub"],
+                    arguments: [node], sections: changing,
+                    action: perform { try await $0.verify($0.storageNodes()) }),
                 Command(
-                    "garbage", summary: "Show deleted chunks, and when their space is freed.",
-                    discussion: "`cairn admin chunk locate HASH` shows this for a single chunk.",
-                    sections: [ClusterConnectionFlags.section], action: .storageGarbage),
+                    group: "garbage", summary: "Show what garbage collection will free.",
+                    commands: [
+                        Command(
+                            "show", summary: "Show deleted chunks, and when their space is freed.",
+                            discussion:
+                                "`cairn admin chunk locate HASH` shows this for a single chunk.",
+                            examples: ["cairn admin storage garbage show"],
+                            sections: [ClusterConnectionFlags.section],
+                            action: perform { try await $0.showGarbage($0.storageNodes()) })
+                    ]),
             ]),
         AdminCLICommand(
             group: "chunk", summary: "Inspect individual chunks.",
@@ -69,36 +90,33 @@ struct StorageCommands {
 
     let admin: AdminCommands
 
-    func run(_ job: AdminSubcommand) async throws {
-        let look =
-            job == .storageStatus
-            ? try await ClusterStatus.takeAfterReplicaCheck(admin.cluster)
-            : try await ClusterStatus.take(admin.cluster)
-        let nodes = look.nodes.filter { $0.node.row.roles.storage }
-        if job == .storageList { return list(nodes) }
-        if job == .storageGarbage { return showGarbage(nodes) }
-        if job == .storageVerify { return try await verify(nodes) }
-        if job == .storageDrain || job == .storageWeight {
-            let weight = job == .storageDrain ? 0 : UInt32(admin.settings[Self.weight])
-            return try await admin.retryingOnConflict { try await setWeight(weight, nodes) }
-        }
-        var summary = look.storage
-        if job == .storageRepair {
-            if admin.isDryRun {
-                let silent = Set(nodes.filter { $0.report == nil }.map(\.number))
-                var steps = [summary.progressText ?? "no repair is in progress"]
-                for region in try await admin.cluster.regions().numbers where !silent.isEmpty {
-                    let moves = try await RebalanceForecast.forecast(admin.cluster, in: region) {
-                        $0.removeAll { silent.contains($0.node) }
-                    }
-                    if let moves { steps.append("if nodes \(silent.sorted()) stay down: \(moves)") }
-                }
-                return admin.plan(steps)
-            }
-            summary = try await followRepair()
-        }
+    private func storageNodes() async throws -> [ClusterStatus.Node] {
+        try await ClusterStatus.take(admin.cluster).nodes.filter { $0.node.row.roles.storage }
+    }
+
+    private func show(_ summary: StorageSummary) {
         admin.say(summary.text, summary.json)
         if !summary.isWell { Terminal.exit(.failed) }
+    }
+
+    private func reweight(to weight: UInt32) async throws {
+        let nodes = try await storageNodes()
+        try await admin.retryingOnConflict { try await setWeight(weight, nodes) }
+    }
+
+    private func repair() async throws {
+        guard admin.isDryRun else { return show(try await followRepair()) }
+        let look = try await ClusterStatus.take(admin.cluster)
+        let silent = Set(
+            look.nodes.filter { $0.node.row.roles.storage && $0.report == nil }.map(\.number))
+        var steps = [look.storage.progressText ?? "no repair is in progress"]
+        for region in try await admin.cluster.regions().numbers where !silent.isEmpty {
+            let moves = try await RebalanceForecast.forecast(admin.cluster, in: region) {
+                $0.removeAll { silent.contains($0.node) }
+            }
+            if let moves { steps.append("if nodes \(silent.sorted()) stay down: \(moves)") }
+        }
+        admin.plan(steps)
     }
 
     private func followRepair() async throws -> StorageSummary {
@@ -127,10 +145,7 @@ struct StorageCommands {
     }
 
     private func isPlaced(in region: UInt32?) async throws -> Bool {
-        guard
-            case .placement(let placement) = try await admin.cluster.control(
-                .placement(PlacementQuery(region: region)))
-        else { return false }
+        let placement = try await admin.cluster.ask(PlacementQuery(region: region))
         let wanted = try await admin.cluster.nodes().inRegion(region).placementMembers
         return placement.next == nil && (wanted.isEmpty || placement.current?.members == wanted)
     }
@@ -259,7 +274,7 @@ struct StorageCommands {
                         : "\(found) were damaged. "
                             + (now.lost.isEmpty && now.lostRetained.isEmpty
                                 ? "They are being repaired."
-                                : "Some have no intact replica; `cairn admin storage lost` lists their files."))
+                                : "Some have no intact replica; `cairn admin storage lost-file list` lists their files."))
             )
         }
         admin.say(

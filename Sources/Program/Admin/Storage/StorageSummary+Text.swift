@@ -34,7 +34,7 @@ extension StorageSummary {
         return
             "\(count) chunks of files have no readable replica. Start all nodes, and check that "
             + "their disks are mounted. With a cold store, run `cairn admin cold verify`. "
-            + "`cairn admin storage lost` lists the files. Scheduled backups bring them back by "
+            + "`cairn admin storage lost-file list` lists the files. Scheduled backups bring them back by "
             + "themselves. Otherwise upload them again with `cairn put --force`. The chunks include "
             + "\(lost.prefix(5).joined(separator: " "))"
     }

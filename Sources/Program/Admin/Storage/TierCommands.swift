@@ -6,7 +6,7 @@ internal import Placement
 internal import Schema
 
 /// Commands that choose the erasure code, and show the tiers.
-struct TierCommands {
+struct TierCommands: ConnectedCommands {
     private static let code = Key(
         required: "code", .string,
         help: "The numbers of data and parity fragments: 4+2, 3+2 or 2+2. Or off.")
@@ -15,28 +15,37 @@ struct TierCommands {
         help: "First move the chunks that are due to their tiers, and wait for that.", reach: .flag)
 
     static let coding = AdminCLICommand(
-        "coding", summary: "Store unused chunks as fragments, which take less space.",
-        discussion:
-            "A chunk is coded when it has been unused for `tier.warm-after`. Coding needs three "
-            + "storage nodes. To survive the loss of two, it needs a node for each fragment.",
-        examples: [
-            Example(
-                "cairn admin storage coding 4+2 --dry-run",
-                "Show the usable space, and the losses that files would survive.")
-        ], arguments: [code],
-        sections: [
-            HelpSection(
-                "Options", [RegionFlag.key, ToleranceCheck.acceptLess, AdminCommands.dryRun]),
-            ClusterConnectionFlags.section,
-        ], action: .storageCoding)
+        group: "coding", summary: "Choose the erasure code.",
+        commands: [
+            AdminCLICommand(
+                "set", summary: "Store unused chunks as fragments, which take less space.",
+                discussion:
+                    "A chunk is coded when it has been unused for `tier.warm-after`. Coding needs three "
+                    + "storage nodes. To survive the loss of two, it needs a node for each fragment.",
+                examples: [
+                    Example(
+                        "cairn admin storage coding set 4+2 --dry-run",
+                        "Show the usable space, and the losses that files would survive.")
+                ], arguments: [code],
+                sections: [
+                    HelpSection(
+                        "Options", [RegionFlag.key, ToleranceCheck.acceptLess, Terminal.dryRun]),
+                    ClusterConnectionFlags.section,
+                ], action: perform { try await $0.chooseCode() })
+        ])
 
     static let tiers = AdminCLICommand(
-        "tiers", summary: "Show the bytes in each tier, and the losses that files survive.",
-        discussion: "With --now, the exit code is 1 if some chunks could not be moved.",
-        sections: [
-            HelpSection("Options", [now, RegionFlag.key, AdminCommands.dryRun]),
-            ClusterConnectionFlags.section,
-        ], action: .storageTiers)
+        group: "tier", summary: "Show the bytes in replicas, fragments and the cold store.",
+        commands: [
+            AdminCLICommand(
+                "list", summary: "Show the bytes in each tier, and the losses that files survive.",
+                discussion: "With --now, the exit code is 1 if some chunks could not be moved.",
+                examples: ["cairn admin storage tier list"],
+                sections: [
+                    HelpSection("Options", [now, RegionFlag.key, Terminal.dryRun]),
+                    ClusterConnectionFlags.section,
+                ], action: perform { try await $0.showTiers() })
+        ])
 
     let admin: AdminCommands
 
@@ -121,7 +130,8 @@ struct TierCommands {
             return admin.plan(["erasure coding is \(word) already"] + lines)
         }
         admin.say(
-            (["Erasure coding is \(word). `cairn admin storage tiers` shows the progress."] + lines)
+            (["Erasure coding is \(word). `cairn admin storage tier list` shows the progress."]
+                + lines)
                 .joined(separator: "\n"),
             object([
                 ("coding", .string(word)), ("usable_bytes", number(usable)),

@@ -10,7 +10,7 @@ struct ToleranceCheck {
     static let acceptLess = Key(
         "accept-less", .boolean, default: false,
         help: "Proceed even if the cluster then survives fewer losses.", reach: .flag)
-    static let options = HelpSection("Options", [acceptLess, AdminCommands.dryRun])
+    static let options = HelpSection("Options", [acceptLess, Terminal.dryRun])
 
     /// The nodes and rules from which the cluster computes its tables and its voters.
     struct Topology {
@@ -132,8 +132,8 @@ struct ToleranceCheck {
         throw AdminCommands.Refused(
             description:
                 "only \(count) nodes would store chunks\(region.suffix), and fragments need "
-                + "three; add a node first, or run `cairn admin storage coding off` and wait until "
-                + "`cairn admin storage tiers` shows no warm data")
+                + "three; add a node first, or run `cairn admin storage coding set off` and wait until "
+                + "`cairn admin storage tier list` shows no warm data")
     }
 
     private func reductions(

@@ -27,13 +27,18 @@ struct ClientBenchmark {
         help: "How long to measure, after one second of warm-up.",
         reach: .flag)
 
+    enum Mix { case put, get, mixed }
+
     static let command: AdminCLICommand = {
         let sections = [
             HelpSection("Load", [callers, connections, size, keys, seconds]),
             ClusterConnectionFlags.section,
         ]
-        func kind(_ name: String, _ summary: String, _ job: AdminSubcommand) -> AdminCLICommand {
-            Command(name, summary: summary, sections: sections, action: job)
+        func kind(_ name: String, _ summary: String, _ mix: Mix) -> AdminCLICommand {
+            Command(
+                name, summary: summary, examples: [Example("cairn bench \(name)", "")],
+                sections: sections,
+                action: AdminAction { settings, _ in try await Self(settings, mix).run() })
         }
         return Command(
             group: "bench", summary: "Benchmark the cluster.",
@@ -41,20 +46,20 @@ struct ClientBenchmark {
                 "Uses keys with the prefix bench- in the `cairn kv` store, and writes them before "
                 + "it reads them.",
             commands: [
-                kind("put", "Replicated, synced writes.", .benchPut),
-                kind("get", "Linearizable reads.", .benchGet),
-                kind("mixed", "One write among ten reads.", .benchMixed),
+                kind("put", "Replicated, synced writes.", .put),
+                kind("get", "Linearizable reads.", .get),
+                kind("mixed", "One write among ten reads.", .mixed),
             ])
     }()
 
     private let settings: Settings
-    private let job: AdminSubcommand
+    private let mix: Mix
     private let loop: EventLoop
     private let clients: [ClusterClient]
 
-    init(_ settings: Settings, _ job: AdminSubcommand) throws {
+    init(_ settings: Settings, _ mix: Mix) throws {
         self.settings = settings
-        self.job = job
+        self.mix = mix
         let loop = try EventLoop(name: "bench", isPreferred: true)
         self.loop = loop
         let token = try ClusterConnectionFlags.administratorToken(settings)
@@ -68,9 +73,9 @@ struct ClientBenchmark {
     }
 
     func run() async throws {
-        let load = LoadGenerator(settings, job, on: loop)
+        let load = LoadGenerator(settings, mix, on: loop)
         let callerCount = settings[Self.callers]
-        if job != .benchPut {
+        if mix != .put {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for (place, client) in clients.enumerated() {
                     group.addTask(executorPreference: loop) {
@@ -122,7 +127,7 @@ struct ClientBenchmark {
         }
 
         private let loop: EventLoop
-        private let job: AdminSubcommand
+        private let mix: Mix
         private let keyCount: UInt64
         private let value: [UInt8]
         private var begin: Instant
@@ -137,9 +142,9 @@ struct ClientBenchmark {
             unsafe loop.asUnownedSerialExecutor()
         }
 
-        init(_ settings: Settings, _ job: AdminSubcommand, on loop: EventLoop) {
+        init(_ settings: Settings, _ mix: Mix, on loop: EventLoop) {
             self.loop = loop
-            self.job = job
+            self.mix = mix
             keyCount = UInt64(settings[ClientBenchmark.keys])
             value = [UInt8](repeating: UInt8(ascii: "v"), count: settings[ClientBenchmark.size])
             seconds = settings[ClientBenchmark.seconds]
@@ -176,7 +181,7 @@ struct ClientBenchmark {
                 guard asked < end else { break }
                 state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
                 let key = Self.key((state >> 33) % keyCount)
-                let writes = job == .benchPut || job == .benchMixed && (state >> 20) % 11 == 0
+                let writes = mix == .put || mix == .mixed && (state >> 20) % 11 == 0
                 do {
                     if writes {
                         let put = MapPut(key: key, value: value)

@@ -31,17 +31,23 @@ struct KeyValueCommands {
             + "replicated and synced before they return. A retried write is applied only once.",
         commands: [
             Command(
-                "get", summary: "Print a value; exit code 1 if there is none.", arguments: [key],
+                "get", summary: "Print a value; exit code 1 if there is none.",
+                examples: ["cairn kv get colour"], arguments: [key],
                 sections: [HelpSection("Waiting", [watches]), ClusterConnectionFlags.section],
-                action: .kvGet),
+                action: AdminAction { settings, _ in try await Self(settings).get() }),
             Command(
-                "put", summary: "Set a value.", arguments: [key, value],
-                sections: [ClusterConnectionFlags.section], action: .kvPut),
+                "put", summary: "Set a value.",
+                examples: ["cairn kv put colour blue"], arguments: [key, value],
+                sections: [ClusterConnectionFlags.section],
+                action: AdminAction { settings, _ in try await Self(settings).put() }),
             Command(
-                "del", summary: "Remove a key.", arguments: [key],
-                sections: [ClusterConnectionFlags.section], action: .kvDelete),
+                "del", summary: "Remove a key.",
+                examples: ["cairn kv del colour"], arguments: [key],
+                sections: [ClusterConnectionFlags.section],
+                action: AdminAction { settings, _ in try await Self(settings).delete() }),
             Command(
                 "cas", summary: "Set a value if the current one is as expected.",
+                examples: ["cairn kv cas colour red --expect blue"],
                 arguments: [key, value],
                 sections: [
                     HelpSection("Expectation", [expected, absent]), ClusterConnectionFlags.section,
@@ -50,13 +56,14 @@ struct KeyValueCommands {
                     KeyConstraint(
                         [expected, absent], sentence: "give exactly one of them",
                         holds: { ($0[expected] != nil) != $0[absent] })
-                ], action: .kvCompareAndSet),
+                ], action: AdminAction { settings, _ in try await Self(settings).compareAndSet() }),
             Command(
-                "range", summary: "List keys and their values.", arguments: [from],
+                "range", summary: "List keys and their values.",
+                examples: ["cairn kv range"], arguments: [from],
                 sections: [
                     HelpSection("Range", [to, limit, descending]), ClusterConnectionFlags.section,
                 ],
-                action: .kvRange),
+                action: AdminAction { settings, _ in try await Self(settings).range() }),
         ])
 
     private let settings: Settings
@@ -71,20 +78,19 @@ struct KeyValueCommands {
         let description: String
     }
 
-    func run(_ job: AdminSubcommand) async throws {
-        switch job {
-        case .kvGet: try await get()
-        case .kvRange: try await range()
-        case .kvPut:
-            let put = MapPut(key: bytes(Self.key), value: bytes(Self.value))
-            try await change([.put(put)])
-        case .kvDelete: try await change([.remove(MapRemove(key: bytes(Self.key)))])
-        default:
-            let expect = MapExpect(
-                key: bytes(Self.key), value: settings[Self.expected].map { Array($0.utf8) })
-            let put = MapPut(key: bytes(Self.key), value: bytes(Self.value))
-            try await change([.expect(expect), .put(put)])
-        }
+    private var write: MapStepAction {
+        .put(MapPut(key: bytes(Self.key), value: bytes(Self.value)))
+    }
+
+    private func put() async throws { try await change([write]) }
+
+    private func delete() async throws {
+        try await change([.remove(MapRemove(key: bytes(Self.key)))])
+    }
+
+    private func compareAndSet() async throws {
+        let value = settings[Self.expected].map { Array($0.utf8) }
+        try await change([.expect(MapExpect(key: bytes(Self.key), value: value)), write])
     }
 
     private func bytes(_ key: Key<String>) -> [UInt8] { Array(settings[key].utf8) }

@@ -3,7 +3,7 @@ internal import JSON
 internal import Placement
 internal import Platform
 
-/// `cairn placement simulate`: shows how a hypothetical cluster would place its chunks.
+/// `cairn admin placement simulate`: shows how a hypothetical cluster would place its chunks.
 struct PlacementCommands {
     private static let nodes = Key(
         required: "nodes", .path,
@@ -31,13 +31,13 @@ struct PlacementCommands {
                     + "weight is any measure of capacity, such as gigabytes.",
                 examples: [
                     Example(
-                        "cairn placement simulate --nodes nodes.txt --add e:4000:attic",
+                        "cairn admin placement simulate --nodes nodes.txt --add e:4000:attic",
                         "Show how much data a fifth node would take over.")
                 ],
                 sections: [
                     HelpSection("Nodes", [nodes]), HelpSection("Changes", [add, remove, weight]),
                     HelpSection("Options", [Terminal.json]),
-                ], action: .placementSimulate)
+                ], action: AdminAction { settings, _ in try Self(settings: settings).run() })
         ])
 
     private struct Node {

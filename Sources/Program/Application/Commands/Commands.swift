@@ -11,7 +11,7 @@ enum Subcommand: Sendable {
     case key(KeyCommand)
     case disk(DiskCommand)
     case client(CommandAction)
-    case admin(AdminSubcommand)
+    case admin(AdminAction)
     case standby(StandbyCommands.Action)
     case completion(Shell)
     case manual
@@ -24,7 +24,7 @@ enum Subcommand: Sendable {
         case .key(let command): try command.run(settings)
         case .disk(let command): try command.run(settings)
         case .client(let action): try await action.run(settings, syncedItemID)
-        case .admin(let job): try await job.run(settings, with: LocalNodes())
+        case .admin(let job): try await job.run(settings, LocalNodes())
         case .standby(let action): try await StandbyCommands(settings: settings).run(action)
         case .completion(let shell): Terminal.put(program.completion(for: shell))
         case .manual: try ManualCommand.run(settings)
@@ -32,29 +32,47 @@ enum Subcommand: Sendable {
     }
 }
 
+/// The whole command line. `CommandLayoutTests` has the rules for its names.
 let program = Program<Subcommand>(
-    "cairn",
-    summary: "A file storage and sharing cluster on your own machines.",
-    discussion: "File commands use the login of `cairn login`, or CAIRN_URL and CAIRN_TOKEN. "
-        + "Cluster commands don't: on the first node's machine they need --data with its data "
-        + "folder, and elsewhere --address and --admin-token. Exit codes: 0 success; 1 failure, with the reason on standard error; "
-        + "64 wrong usage or configuration, in which case nothing was changed.",
+    "cairn", summary: "A file storage, sync and sharing cluster on your own machines.",
     variablePrefix: "CAIRN_",
-    commands: (clientCommands + [SyncCommands.command, MountCommand.command, KeepCommand.command])
-        .map { $0.map(Subcommand.client) }
-        + clusterCommands
-        + [CompletionCommands.command, ManualCommand.command].map {
-            $0.listed(under: "Other commands")
+    synonyms: [
+        "upload": "put", "download": "get", "copy": "cp", "move": "mv", "list": "ls",
+        "delete": "rm", "remove": "rm", "find": "search", "du": "file size", "info": "file show",
+        "stat": "file show", "whoami": "account show", "passwd": "account change-password",
+        "status": "admin status", "member": "node", "describe": "show", "get": "show",
+        "add": "create", "create": "add", "snapshot": "backup", "config": "settings",
+    ],
+    commands: section("Files", ClientCommands.files)
+        + section(
+            "Sharing and sync",
+            ClientCommands.sharing + [SyncCommands.command, MountCommand.command])
+        + section("Account", ClientCommands.account)
+        + [serverCommand, initCommand, adminCommand, CompletionCommands.command].map {
+            $0.listed(under: "Server")
+        }
+        + (AdminAction.tools.map { $0.map(Subcommand.admin) } + [ManualCommand.command]).map {
+            $0.listed(under: nil)
         })
 
-private let clusterCommands: [Command<Subcommand>] =
-    ([
-        initCommand, serverCommand, KeyCommand.command.map(Subcommand.key),
-        DiskCommand.command.map(Subcommand.disk),
-    ]
-    + AdminSubcommand.commands.map { $0.map(Subcommand.admin) }
-    + [StandbyCommands.command.map(Subcommand.standby)])
-    .map { $0.listed(under: "Cluster commands") }
+private func section(_ heading: String, _ commands: [Command<CommandAction>]) -> [Command<
+    Subcommand
+>] {
+    commands.map { $0.map(Subcommand.client).listed(under: heading) }
+}
+
+private let adminCommand = Command<Subcommand>(
+    group: "admin", summary: "Manage the cluster: nodes, users, backups and settings.",
+    discussion: "On the first node's machine, give --data with its data folder; elsewhere, "
+        + "--address and --admin-token. Commands that make changes accept --dry-run, and refuse "
+        + "a change that would lose a quorum. Exit codes: 0 success, 1 failed or refused, 64 "
+        + "wrong usage.",
+    commands: AdminAction.commands(
+        Subcommand.admin,
+        local: (
+            [DiskCommand.command.map(Subcommand.disk), KeyCommand.command.map(Subcommand.key)],
+            StandbyCommands.command.map(Subcommand.standby)
+        )) + section("People", [ClientCommands.holds]))
 
 private let initCommand = Command<Subcommand>(
     "init",

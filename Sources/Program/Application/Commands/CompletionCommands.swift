@@ -7,8 +7,14 @@ enum CompletionCommands {
         discussion: "For bash: source <(cairn completion bash). For zsh: source <(cairn completion "
             + "zsh). For fish: cairn completion fish | source.",
         commands: [
-            Command("bash", summary: "Print the script for bash.", action: .completion(.bash)),
-            Command("zsh", summary: "Print the script for zsh.", action: .completion(.zsh)),
-            Command("fish", summary: "Print the script for fish.", action: .completion(.fish)),
+            Command(
+                "bash", summary: "Print the script for bash.",
+                examples: ["cairn completion bash"], action: .completion(.bash)),
+            Command(
+                "zsh", summary: "Print the script for zsh.",
+                examples: ["cairn completion zsh"], action: .completion(.zsh)),
+            Command(
+                "fish", summary: "Print the script for fish.",
+                examples: ["cairn completion fish"], action: .completion(.fish)),
         ])
 }

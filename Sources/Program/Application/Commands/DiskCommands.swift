@@ -22,8 +22,6 @@ enum DiskCommand: Sendable {
         reach: .flag)
     private static let dead = Key(
         flag: "dead", help: "Forget a lost disk without moving its chunks or changing its files.")
-    private static let dryRun = Key(
-        flag: "dry-run", short: "n", help: "Show what would be done, and change nothing.")
     private static let key = UnlockKeyFlags(purpose: "unlocks the data folder")
 
     static let command = Command<DiskCommand>(
@@ -35,24 +33,26 @@ enum DiskCommand: Sendable {
                 "add", summary: "Add an empty folder on another disk.",
                 discussion: "For a disk that the node already has, this updates its path and tier.",
                 examples: [
-                    Example("cairn disk add /mnt/b --data /var/lib/cairn/data", "Add a disk.")
+                    Example("cairn admin disk add /mnt/b --data /var/lib/cairn/data", "Add a disk.")
                 ], arguments: [folder],
-                sections: [HelpSection("Options", [data, tier, dryRun, Terminal.json])],
+                sections: [HelpSection("Options", [data, tier, Terminal.dryRun, Terminal.json])],
                 action: .add),
             Command(
                 "list", summary: "List a node's disks, with their free space.",
                 discussion: "`cairn admin status` shows whether the running node uses them.",
+                examples: ["cairn admin disk list --data /var/lib/cairn/data"],
                 sections: [HelpSection("Options", [data, Terminal.json])], action: .list),
             Command(
                 "remove", summary: "Move a disk's chunks to the other disks, and remove it.",
                 discussion: "An interrupted removal loses nothing, and can be run again.",
                 examples: [
                     Example(
-                        "cairn disk remove /mnt/b --dead --data /var/lib/cairn/data",
+                        "cairn admin disk remove /mnt/b --dead --data /var/lib/cairn/data",
                         "Forget a disk that has failed.")
                 ], arguments: [folder],
                 sections: [
-                    HelpSection("Options", [data, dead, dryRun, Terminal.yes, Terminal.json]),
+                    HelpSection(
+                        "Options", [data, dead, Terminal.dryRun, Terminal.yes, Terminal.json]),
                     HelpSection("Encryption at rest", key.keys),
                 ], action: .remove),
         ])
@@ -100,7 +100,7 @@ enum DiskCommand: Sendable {
         // Locking would create a folder whose name is mistyped.
         _ = try DiskList(in: path)
         try KeyCommand.becomeOwner(of: path + "/node.json")
-        let lock = settings[dryRun] ? nil : try FolderLock(folder: path)
+        let lock = settings.isDryRun ? nil : try FolderLock(folder: path)
         defer { withExtendedLifetime(lock) {} }
         var list = try DiskList(in: path)
         try body(&list)
@@ -110,7 +110,7 @@ enum DiskCommand: Sendable {
         try change(settings) { list in
             let disk = try list.add(
                 settings[folder], isForFragments: settings[tier] == .warm,
-                isDryRun: settings[dryRun])
+                isDryRun: settings.isDryRun)
             if let other = list.disks.first(where: {
                 $0.path != disk.path && $0.device == disk.device
             }) {
@@ -118,7 +118,7 @@ enum DiskCommand: Sendable {
                     "Warning: \(disk.path) is on the same file system as \(other.path), and adds "
                         + "no space. Is its disk mounted?\n")
             }
-            guard !settings[dryRun] else { return settings.plan(["Add the disk \(disk.path)."]) }
+            guard !settings.isDryRun else { return settings.plan(["Add the disk \(disk.path)."]) }
             settings.say(
                 "Added \(disk.path). The node uses it from its next start. Under systemd, its unit "
                     + "needs ReadWritePaths=-\(disk.path)", object([("path", .string(disk.path))]))
@@ -131,7 +131,7 @@ enum DiskCommand: Sendable {
         try list.checkRemoving(disk)
         guard !settings[dead] else { return try forget(disk, settings) }
         let targets = try list.targets(of: disk).map(\.path).joined(separator: ", ")
-        guard !settings[dryRun] else {
+        guard !settings.isDryRun else {
             return settings.plan(["Move the chunks of \(disk.path) to \(targets), and remove it."])
         }
         // A key would begin to encrypt a plain node.
@@ -157,7 +157,7 @@ enum DiskCommand: Sendable {
     }
 
     private static func forget(_ disk: ChunkDisk, _ settings: Settings) throws {
-        guard !settings[dryRun] else {
+        guard !settings.isDryRun else {
             return settings.plan([
                 "Forget \(disk.path) and its chunks. Those that no other node or disk has are lost.",
                 "If the disk still works, leave out --dead to move them first.",

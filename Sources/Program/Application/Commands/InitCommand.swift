@@ -39,7 +39,7 @@ func makeCluster(_ settings: Settings) async throws {
 
         2. Create your account. This prints a link to the web page, where you set your password:
 
-            cairn admin user add NAME --administrator --data \(path)
+            cairn admin user create NAME --administrator --data \(path)
 
         3. Log in from a shell, at the address in that link:
 

@@ -16,7 +16,7 @@ enum KeyCommand: Sendable {
         help: "The file to create. Without it, the key goes to standard output.")
     private static let data = Key(required: "data", .path, help: "The node's data folder.")
     private static let id = Key(
-        required: "id", .string, help: "The key's ID, from `cairn key list`.")
+        required: "id", .string, help: "The key's ID, from `cairn admin key list`.")
     private static let known = UnlockKeyFlags(purpose: "unlocks the folder")
     private static let added = UnlockKeyFlags(prefix: "new-", purpose: "is added")
     private static let others = Key(
@@ -31,29 +31,38 @@ enum KeyCommand: Sendable {
             + "the old one. These commands work on the node's machine, also while it runs.",
         commands: [
             Command(
-                "new", summary: "Create a random unlock key.",
+                "create", summary: "Create a random unlock key.",
                 discussion: "Keep a copy in a safe place: nobody can recover data without its key.",
                 examples: [
-                    Example("cairn key new /media/key/cairn.key", "Create a key on a USB stick.")
+                    Example(
+                        "cairn admin key create /media/key/cairn.key",
+                        "Create a key on a USB stick.")
                 ], arguments: [file], action: .new),
             Command(
                 "list", summary: "List the IDs of a node's unlock keys.",
                 discussion: "If a key is given, the list says which one it is.",
+                examples: ["cairn admin key list --data /var/lib/cairn/data"],
                 sections: [folderSection, HelpSection("Output", [Terminal.json])], action: .list),
             Command(
                 "add", summary: "Let another key unlock a node. It can have four.",
                 examples: [
                     Example(
-                        "cairn key add --data ~/cairn --key-file old.key --new-key-file new.key",
+                        "cairn admin key add --data ~/cairn --key-file old.key --new-key-file new.key",
                         "Begin a rotation.")
                 ], sections: [folderSection, HelpSection("New key", added.keys)], action: .add),
             Command(
                 "remove", summary: "Remove an unlock key. This needs one of the keys that stay.",
-                arguments: [id], sections: [folderSection], action: .remove),
+                examples: [
+                    "cairn admin key remove 1a2b3c4d5e6f7a8b --data /var/lib/cairn/data --key-file new.key"
+                ],
+                arguments: [id], sections: [folderSection],
+                asksBecauseIt: "stops the key from unlocking the node",
+                action: .remove),
             Command(
                 "renew", summary: "Replace a node's data key, and encrypt its files again.",
                 discussion: "Use it if someone may have had both a key and a copy of the keyring. "
                     + "The node converts its files from its next start on.",
+                examples: ["cairn admin key renew --data /var/lib/cairn/data --key-file cairn.key"],
                 sections: [folderSection, HelpSection("Other keys", [others])], action: .renew),
         ])
 
@@ -120,7 +129,7 @@ enum KeyCommand: Sendable {
         try change(settings) { keyring, key in
             guard let removed = KeyID(settings[id]), keyring.unlockKeyIDs.contains(removed) else {
                 throw UsageError(
-                    description: "there is no such key; `cairn key list` shows the IDs")
+                    description: "there is no such key; `cairn admin key list` shows the IDs")
             }
             _ = try keyring.unlock(with: key)
             try keyring.remove(unlockKey: removed)

@@ -49,7 +49,7 @@ struct StandbyCommands {
                     + "unit cairn-standby runs it.",
                 examples: [
                     Example(
-                        "cairn standby follow --backups /mnt/backups --data /var/lib/cairn/data",
+                        "cairn admin standby follow --backups /mnt/backups --data /var/lib/cairn/data",
                         "Start a standby in an empty folder, or continue it.")
                 ],
                 sections: [
@@ -61,6 +61,7 @@ struct StandbyCommands {
                 discussion: "A standby is healthy if its backup is recent and complete, and its "
                     + "last round and test restore have succeeded. This needs no key, and works "
                     + "while `follow` runs.",
+                examples: ["cairn admin standby status --data /var/lib/cairn/data"],
                 sections: [HelpSection("Standby", [data, lagMax, Terminal.json])], action: .status),
             Command(
                 "promote", summary: "Turn a standby into a single-node cluster.",
@@ -71,7 +72,7 @@ struct StandbyCommands {
                     + "promotion can be run again.",
                 examples: [
                     Example(
-                        "cairn standby promote --backups /mnt/backups --data /var/lib/cairn/data",
+                        "cairn admin standby promote --backups /mnt/backups --data /var/lib/cairn/data",
                         "Take over from a cluster that is lost.")
                 ],
                 sections: [
@@ -105,7 +106,8 @@ struct StandbyCommands {
                     + "--node-key-command")
         } catch let error as FileError where FolderLock.isTaken(error) {
             throw Failure(
-                description: "another process uses \(path). If it is `cairn standby follow`, stop "
+                description:
+                    "another process uses \(path). If it is `cairn admin standby follow`, stop "
                     + "it: `systemctl disable --now cairn-standby`")
         }
     }
@@ -162,7 +164,7 @@ struct StandbyCommands {
         var problems = status.problems
         if let lag, Duration.seconds(lag) >= settings[Self.lagMax] {
             problems.append(
-                "the standby is \(lag) seconds behind; check that `cairn standby follow` runs, and "
+                "the standby is \(lag) seconds behind; check that `cairn admin standby follow` runs, and "
                     + "that the cluster makes backups")
         }
         if lag == nil { problems.append("\(StandbyError.noBackup)") }

@@ -201,7 +201,7 @@ struct NodeProcess {
 
     private struct WrongToken: Error, CustomStringConvertible {
         let description =
-            "--token is an administrator's; make one for nodes with `cairn token create`"
+            "--token is an administrator's; make one for nodes with `cairn admin join-token create`"
     }
 
     private struct UnreachableAddress: Error, CustomStringConvertible {

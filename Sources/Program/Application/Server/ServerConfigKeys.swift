@@ -45,7 +45,8 @@ enum ServerConfigKeys {
         KeyConstraint.together(clientCertificate, clientKey),
         // A token without `--join` is allowed: an administrator's shell may have exported one.
         KeyConstraint(
-            [join, token], sentence: "a node that joins needs a token from `cairn token create`",
+            [join, token],
+            sentence: "a node that joins needs a token from `cairn admin join-token create`",
             holds: { $0[join] == nil || $0[token] != nil }),
         KeyConstraint(
             [clientListen, nodeListen, adminListen, storageListen],
@@ -89,7 +90,7 @@ enum ServerConfigKeys {
     static let clusterSettings = Key(
         "set", .map(of: .string, name: "SETTING"), default: [String: String](),
         help: "Settings of the cluster to apply at each start, such as "
-            + "cluster.url=https://cairn.example.org. `cairn admin settings get` lists them.")
+            + "cluster.url=https://cairn.example.org. `cairn admin settings list` lists them.")
     static let loops = Key(
         "loops", .integer(0...1024), default: 0,
         help: "Number of event loop threads; 0 means one per core.")
@@ -147,7 +148,7 @@ enum ServerConfigKeys {
         help: "The --admin-listen addresses of nodes in the cluster to join. Ignored once "
             + "this node has joined.", reach: .outsideFile)
     static let token = Key(
-        optional: "token", .string, help: "A join token from `cairn token create`.",
+        optional: "token", .string, help: "A join token from `cairn admin join-token create`.",
         reach: .outsideFile, isSecret: true)
     static let name = Key(
         optional: "name", .string,

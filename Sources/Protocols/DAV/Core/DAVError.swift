@@ -39,7 +39,7 @@ struct DAVError: Error {
 
     private static let loginAdvice =
         "log in with your user name and an app password, not your account's password or a "
-        + "session's token; create one with \"Connect a device\" or `cairn api-token create`"
+        + "session's token; create one with \"Connect a device\" or `cairn token create`"
 
     static func notAllowed(_ code: String, _ message: String) -> DAVError {
         var error = DAVError(405, code, message)

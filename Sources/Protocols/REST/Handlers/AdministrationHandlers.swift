@@ -53,6 +53,7 @@ extension RESTService {
         change.email = input.email
         change.isAuditor = input.isAuditor
         change.quota = input.quota.map { $0.map { UInt64($0) } }
+        change.requestsPerMinute = input.requestsPerMinute.map { $0.map { UInt32(clamping: $0) } }
         change.resetsPassword = input.resetsPassword
         let account = AccountID(parameter: input.user)
         let invitation = try await authenticator.updateAccount(

@@ -39,7 +39,7 @@ private final class ZippedTakeout: BagWriter {
     private static let leaseCountMax = 32
     static let tooLarge = ServiceError(
         .tooLarge, "too_many_items",
-        "the drive has too many files for one archive; use `cairn takeout FOLDER`")
+        "the drive has too many files for one archive; use `cairn account export FOLDER`")
 
     private let name: String
     private let time: WallTime

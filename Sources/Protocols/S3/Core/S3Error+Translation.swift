@@ -28,7 +28,7 @@ extension S3Error {
 
     static let unknownKey = S3Error(
         .invalidAccessKeyID,
-        "the access key doesn't exist, or was revoked; create one with `cairn access-key create`")
+        "the access key doesn't exist, or was revoked; create one with `cairn token create --s3`")
 
     private static func code(of error: HTTPError) -> Code? {
         switch error.code {

@@ -18,7 +18,7 @@ package enum Signature {
         } else {
             throw S3Error(
                 .accessDenied,
-                "the request is not signed; create an access key with `cairn access-key create`")
+                "the request is not signed; create an access key with `cairn token create --s3`")
         }
     }
 

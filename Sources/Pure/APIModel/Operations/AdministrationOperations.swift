@@ -63,6 +63,7 @@ extension API {
         package var email: String?
         package var quota: Int??
         package var isAuditor: Bool?
+        package var requestsPerMinute: Int??
         package var resetsPassword = false
 
         package init() {}
@@ -73,6 +74,9 @@ extension API {
                 .optional("email", \.email),
                 .clearable("quota", \.quota, "Null for the default."),
                 .optional("is_auditor", \.isAuditor, "Appointing an auditor needs a recent login."),
+                .clearable(
+                    "requests_per_minute", \.requestsPerMinute,
+                    "The rate limit on each node. 0 for no limit, and null for the default."),
                 .defaulted(
                     "reset_password", \.resetsPassword,
                     "Also closes every other way into the account."),

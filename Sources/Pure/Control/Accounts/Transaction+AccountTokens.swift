@@ -41,7 +41,7 @@ extension Transaction {
         if let expires, expires <= time { throw refusal(.tokenTime, value: expires, limit: time) }
         if create.kind == .session {
             if method != .provider { try requireLocalLogin(of: account) }
-            let end = time + (try number(of: .sessionTime))
+            let end = time + (try nanoseconds(of: .sessionTime))
             expires = min(expires ?? end, end)
         }
         if create.isAdministrative == true {

@@ -74,6 +74,8 @@ extension Transaction {
         }
         if let byteCountMax = update.byteCountMax { account.byteCountMax = byteCountMax }
         if update.hasDefaultQuota == true { account.byteCountMax = nil }
+        if let rate = update.requestsPerMinute { account.requestsPerMinute = rate }
+        if update.hasDefaultRate == true { account.requestsPerMinute = nil }
         try replace(before, with: account, update.account)
         return try record(.accountUpdated, update.account, name: account.name)
     }

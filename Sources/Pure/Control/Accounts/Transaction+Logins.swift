@@ -98,7 +98,9 @@ extension Transaction {
     private func count(
         _ hasSucceeded: Bool, from name: String, in login: inout LoginRow
     ) throws(Failure) -> UInt64? {
-        let (lockTime, countMax) = (try number(of: .lockTime), try number(of: .loginFailureCount))
+        let (lockTime, countMax) = (
+            try nanoseconds(of: .lockTime), try value(of: .loginFailureCount)
+        )
         var network = LoginNetwork(name: name, isKnown: false, failureCount: 0, failed: 0)
         if let index = login.networks.firstIndex(where: { $0.name == name }) {
             network = login.networks.remove(at: index)
@@ -129,13 +131,13 @@ extension Transaction {
 
     /// Records a login attempt whose command doesn't name the client's network.
     private func count(_ hasSucceeded: Bool, in login: inout LoginRow) throws(Failure) -> UInt64? {
-        let lockTime = try number(of: .lockTime)
+        let lockTime = try nanoseconds(of: .lockTime)
         if hasSucceeded || login.failed + lockTime <= time { login.failureCount = 0 }
         if !hasSucceeded {
             login.failureCount += 1
             login.failed = time
         }
-        return lock(&login, at: try number(of: .loginFailureCount), for: lockTime)
+        return lock(&login, at: try value(of: .loginFailureCount), for: lockTime)
     }
 
     private func lock(_ login: inout LoginRow, at countMax: UInt64, for lockTime: UInt64) -> UInt64?
@@ -213,7 +215,7 @@ extension Transaction {
     func forgetFutureFailures(of account: UInt64) throws(Failure) {
         let before = try login(of: account)
         var login = before
-        let latest = try time + number(of: .lockTime)
+        let latest = try time + nanoseconds(of: .lockTime)
         if login.failed > time || login.lockedUntil ?? 0 > latest {
             (login.failureCount, login.lockedUntil) = (0, nil)
         }

@@ -64,7 +64,7 @@ extension Transaction {
     func requireExpiredTeam(_ team: AccountRow, _ set: SetAccountStatus) throws(Failure) {
         let age = provenTime - min(provenTime, team.team?.changed ?? time)
         guard team.status != .active, set.status == .deleted,
-            try age >= number(of: .teamRestoreTime)
+            try age >= nanoseconds(of: .teamRestoreTime)
         else { throw refusal(.isTeam, set.account, name: team.name) }
     }
 }

@@ -131,7 +131,7 @@ package final class ControlConsistencyChecker {
         expect(
             "self-service rows", rows.cluster.selfServiceCount ?? 0, indexCounts[.selfService] ?? 0)
         try forEach(.setting) { (key, row: SettingRow) throws(Failure) in
-            let setting = Setting.named(Transaction.text(key))
+            let setting = SettingDefinition.named(Transaction.text(key))
             expect(setting?.admits(row.value) ?? true, "a setting out of bounds: \(key)")
         }
     }

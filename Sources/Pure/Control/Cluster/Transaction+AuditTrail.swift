@@ -15,8 +15,8 @@ extension Transaction {
 
     /// Removes some of the oldest audit rows if they are too many or too old.
     func trimTrail(countMax: UInt64) throws(Failure) {
-        let keptCount = try number(of: .auditCount)
-        let keptTime = try number(of: .auditTime)
+        let keptCount = try value(of: .auditCount)
+        let keptTime = try nanoseconds(of: .auditTime)
         for _ in 0..<countMax where cluster.changeFirst < cluster.changeNext {
             var sequence = cluster.changeFirst
             if try auditTime(sequence) + keptTime > provenTime {

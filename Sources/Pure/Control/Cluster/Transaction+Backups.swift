@@ -69,11 +69,13 @@ extension Transaction {
             row.lease?.secretHash = FixedBytes { _ in 0 }
         }
         let policy = try BackupPolicy(
-            interval: number(of: .backupInterval), fullInterval: number(of: .backupFullInterval),
-            verifyInterval: number(of: .backupVerifyInterval), grace: number(of: .backupGrace),
-            leaseTime: number(of: .backupLeaseTime), keepLast: number(of: .backupKeepLast),
-            keepHourly: number(of: .backupKeepHourly), keepDaily: number(of: .backupKeepDaily),
-            keepMonthly: number(of: .backupKeepMonthly))
+            interval: nanoseconds(of: .backupInterval),
+            fullInterval: nanoseconds(of: .backupFullInterval),
+            verifyInterval: nanoseconds(of: .backupVerifyInterval),
+            grace: nanoseconds(of: .backupGrace),
+            leaseTime: nanoseconds(of: .backupLeaseTime), keepLast: value(of: .backupKeepLast),
+            keepHourly: value(of: .backupKeepHourly), keepDaily: value(of: .backupKeepDaily),
+            keepMonthly: value(of: .backupKeepMonthly))
         return BackupScheduleAnswer(row: row, policy: policy)
     }
 

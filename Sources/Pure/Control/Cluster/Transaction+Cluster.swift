@@ -81,23 +81,29 @@ extension Transaction {
         return try record(.settingReset, name: reset.name)
     }
 
-    private func setting(_ name: String) throws(Failure) -> Setting {
-        guard let setting = Setting.named(name) else { throw refusal(.noSetting, name: name) }
+    private func setting(_ name: String) throws(Failure) -> SettingDefinition {
+        guard let setting = SettingDefinition.named(name) else {
+            throw refusal(.noSetting, name: name)
+        }
         return setting
     }
 
     /// A setting's effective value: the stored one, or else the default.
-    func value(of setting: Setting) throws(Failure) -> SettingValue {
+    func storedValue(of setting: SettingDefinition) throws(Failure) -> SettingValue {
         try row(SettingRow.self, at: ControlKeys.setting(setting.name))?.value
             ?? setting.defaultValue
     }
 
-    func number(of setting: Setting) throws(Failure) -> UInt64 {
-        let value = try value(of: setting)
-        guard let number = value.number else {
+    func value<Value>(of setting: Setting<Value>) throws(Failure) -> Value {
+        let value = try storedValue(of: setting.definition)
+        guard (value.number == nil) == (setting.definition.defaultValue.number == nil) else {
             throw damaged("a setting", ControlKeys.setting(setting.name))
         }
-        return number
+        return setting.read(value)
+    }
+
+    func nanoseconds(of setting: Setting<Duration>) throws(Failure) -> UInt64 {
+        UInt64(try value(of: setting).attoseconds / 1_000_000_000)
     }
 
     // MARK: Expiry
@@ -125,10 +131,10 @@ extension Transaction {
 
     /// The time at which the next cleanup sweep has expired rows to remove.
     func due() throws(Failure) -> UInt64? {
-        if auditRowCount > (try number(of: .auditCount)) { return 0 }
+        if auditRowCount > (try value(of: .auditCount)) { return 0 }
         var due: UInt64?
         if cluster.changeFirst < cluster.changeNext {
-            due = try auditTime(cluster.changeFirst) + number(of: .auditTime)
+            due = try auditTime(cluster.changeFirst) + nanoseconds(of: .auditTime)
         }
         for table in [ControlKeys.Table.tokenExpiry, .accountTokenExpiry] {
             try scan(ControlKeys.table(table)) { (rest, _) throws(Failure) in

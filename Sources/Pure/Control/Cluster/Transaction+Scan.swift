@@ -10,11 +10,11 @@ extension Transaction {
     /// scanning all of them can take days.
     func scanPolicy() throws(Failure) -> ScanPolicy? {
         guard let mode = try row(SettingRow.self, at: ControlKeys.setting(Setting.scanMode.name)),
-            mode.value != Setting.scanMode.defaultValue
+            mode.value != Setting.scanMode.definition.defaultValue
         else { return nil }
         return ScanPolicy(
             heldSince: mode.value.text == "hold" ? mode.set - min(mode.set, Self.holdMargin) : nil,
-            byteCountMax: try number(of: .scanSizeMax))
+            byteCountMax: try value(of: .scanSizeMax))
     }
 
     func recordReview(_ review: RecordReview) throws(Failure) -> ControlAnswer {

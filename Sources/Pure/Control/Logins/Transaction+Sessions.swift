@@ -61,14 +61,14 @@ extension Transaction {
 
     /// Refuses a login that bypasses a required provider (invariant 2).
     func requireLocalLogin(of account: AccountRow) throws(Failure) {
-        guard try value(of: .ssoRequired).flag == true, try identityProvider() != nil,
+        guard try value(of: .ssoRequired), try identityProvider() != nil,
             try !isLocalAdministrator(account)
         else { return }
         throw refusal(.ssoRequired)
     }
 
     func isLocalAdministrator(_ account: AccountRow) throws(Failure) -> Bool {
-        try value(of: .ssoLocalAdministrator).text == account.name && account.isAdministrator
+        try value(of: .ssoLocalAdministrator) == account.name && account.isAdministrator
     }
 
     func finishLogin(
@@ -114,11 +114,11 @@ extension Transaction {
         if before.method != .provider { try requireLocalLogin(of: account(owner.account)) }
         var session = before
         let end = try min(
-            time + number(of: .sessionTime), before.created + number(of: .sessionAgeMax))
+            time + nanoseconds(of: .sessionTime), before.created + nanoseconds(of: .sessionAgeMax))
         session.expires = max(before.expires ?? end, end)
         session.refresh = SessionRefresh(
             hash: refresh.hash, previousHash: current,
-            previousExpires: try time + number(of: .sessionGraceTime))
+            previousExpires: try time + nanoseconds(of: .sessionGraceTime))
         replace(
             indexes(of: before, owner.session, of: owner.account),
             with: indexes(of: session, owner.session, of: owner.account))

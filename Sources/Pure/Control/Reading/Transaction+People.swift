@@ -36,9 +36,9 @@ extension Transaction {
         let domain = item.row.email.map(Names.domain(of:))
         var knownDomain: String?
         if let domain, try bytes(at: ControlKeys.domain(domain)) != nil { knownDomain = domain }
-        let defaultQuota = try number(of: .quota)
-        let isFactorWanted = try value(of: .secondFactor).flag == true
-        let readOnlyReason = try value(of: .readOnlyReason).text
+        let defaultQuota = try value(of: .quota)
+        let isFactorWanted = try value(of: .secondFactor)
+        let readOnlyReason = try value(of: .readOnlyReason)
         return AccountAnswer(
             account: item,
             groups: try groups(of: item.account).map {
@@ -47,13 +47,13 @@ extension Transaction {
             domain: knownDomain, byteCountMax: item.row.byteCountMax ?? defaultQuota,
             lockedUntil: try login(of: item.account).lockedUntil,
             drive: SharedWithMeDrives.drive(ofAccount: item.account),
-            rewindTime: try number(of: .rewindTime),
+            rewindTime: try nanoseconds(of: .rewindTime),
             domainDrive: knownDomain.map(SharedWithMeDrives.drive(ofDomain:)),
             token: try query.token.map { (hash) throws(Failure) in try accountToken(hash).item },
             needsSecondFactor: isFactorWanted ? true : nil,
-            areLinksForbidden: try value(of: .linksAllowed).flag == false ? true : nil,
+            areLinksForbidden: try value(of: .linksAllowed) == false ? true : nil,
             policy: try drivePolicy(),
-            auditsReads: try value(of: .auditReads).flag == true ? true : nil,
+            auditsReads: try value(of: .auditReads) ? true : nil,
             scan: try scanPolicy(), readOnlyReason: readOnlyReason == "" ? nil : readOnlyReason)
     }
 

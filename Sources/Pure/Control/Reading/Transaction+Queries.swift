@@ -5,7 +5,7 @@ internal import Schema
 extension Transaction {
     func settings() throws(Failure) -> SettingsAnswer {
         var items: [SettingInfo] = []
-        for setting in Setting.all {
+        for setting in SettingDefinition.all {
             let row = try row(SettingRow.self, at: ControlKeys.setting(setting.name))
             let value = row?.value ?? setting.defaultValue
             items.append(SettingInfo(name: setting.name, value: value, row: row))

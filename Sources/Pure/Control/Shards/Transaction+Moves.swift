@@ -133,7 +133,7 @@ extension Transaction {
 
     /// Counts a starting slot move against the limit on concurrent moves (invariant 3).
     private func countActive() throws(Failure) {
-        let countMax = try number(of: .concurrentMovesMax)
+        let countMax = try value(of: .concurrentMovesMax)
         guard cluster.moveActiveCount < countMax else {
             throw refusal(.tooManyMoves, limit: countMax)
         }

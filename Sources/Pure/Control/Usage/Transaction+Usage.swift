@@ -48,7 +48,7 @@ extension Transaction {
     }
 
     private func addDownloads(_ downloads: AddDownloads) throws(Failure) {
-        let alertSize = try number(of: .downloadAlertSize)
+        let alertSize = try value(of: .downloadAlertSize)
         for item in downloads.accounts {
             let key = ControlKeys.usage(of: item.account, on: today)
             let old = try row(UsageRow.self, at: key) ?? .zero
@@ -108,7 +108,7 @@ extension Transaction {
         let days = try numberedPage(
             of: .clusterUsage, after: nil, countMax: query.countMax, descending: true
         ) { (_, row: ClusterUsageRow) in row }.items
-        let interval = try number(of: .usageInterval)
+        let interval = try nanoseconds(of: .usageInterval)
         return ClusterUsageAnswer(
             days: days, due: (days.first?.measured ?? cluster.created) &+ interval,
             interval: interval)

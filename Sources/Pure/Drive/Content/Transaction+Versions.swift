@@ -1,6 +1,7 @@
 internal import KeyValue
 internal import Names
 internal import Schema
+internal import World
 
 // Versions of files.
 //
@@ -224,7 +225,7 @@ extension Transaction {
     ) throws(Failure) -> DriveResult {
         let device = actor.deviceName ?? "unknown device"
         let marked = Names.conflictedCopy(
-            of: walk.item.name, device: device, date: "\(CalendarDate(time))")
+            of: walk.item.name, device: device, date: "\(CalendarDate(nanosecondsSince1970: time))")
         let name = try freeName(Names.checked(marked), in: walk.item.parent, .rename)
         var copy = EntryRow(
             item: takeNumber(), kind: .file, created: time, modified: version.modified,

@@ -197,14 +197,14 @@ extension DriveError: CustomStringConvertible {
             "the cluster was restored to an earlier state after this cursor was issued; "
                 + "list the drive again, and start without a cursor"
         case .leaseLost: "the job's lease has ended, or its file has changed"
-        case .tooManyJobs: "the drive has too many waiting jobs; see `cairn admin jobs`"
+        case .tooManyJobs: "the drive has too many waiting jobs; see `cairn admin job status`"
         case .folderGone:
             "the synced folder was deleted, or is no longer shared with you; restore it from the "
                 + "trash, or ask its owner"
         case .quotaExceeded:
             "quota exceeded: this needs \(size(self.value)), with \(size(self.limit)) free; "
                 + (reserved.map {
-                    "unfinished uploads have reserved \(size($0)); cancel them (`cairn uploads`), "
+                    "unfinished uploads have reserved \(size($0)); cancel them (`cairn account upload list`), "
                 } ?? "")
                 + "empty the trash, delete files or old versions, or ask for a larger quota"
         case .linkByteLimit:
@@ -231,7 +231,7 @@ extension DriveError: CustomStringConvertible {
                 + "start an upload of the right size"
         case .tooManyUploads where self.limit == nil:
             "unfinished uploads have declared \(size(self.value)), which is too much for the quota; "
-                + "finish some, or cancel them (`cairn uploads`)"
+                + "finish some, or cancel them (`cairn account upload list`)"
         case .tooManyUploads: "\(limit) uploads are in progress; wait for some, or cancel them"
         case .chunksMissing: "\(value) chunks of the upload are missing; send them first"
         case .chunksMalformed:
@@ -266,7 +266,7 @@ extension DriveError: CustomStringConvertible {
         case .tooManyDevices: "the drive has reached the limit of \(limit) devices; remove some"
         case .locked:
             "a WebDAV client has locked \(self.name.map { "'\($0)'" } ?? "the item or a folder"); "
-                + "try again later, or ask the owner to run `cairn unlock`"
+                + "try again later, or ask the owner to run `cairn file unlock`"
         case .noLock: "the item has no such lock; it may have expired, so lock the item again"
         case .tooManyLocks: "the limit of \(limit) locks is reached; release some, or try later"
         case .noDevice: "device \(value) isn't registered; list the drive's devices"

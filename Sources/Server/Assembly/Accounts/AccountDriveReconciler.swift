@@ -110,10 +110,7 @@ actor AccountDriveReconciler {
     private func settleUnsettled() async {
         for account in unsettled.sorted() {
             await attempt(account) {
-                guard
-                    case .account(let found) = try await control.ask(
-                        .account(AccountQuery(account: account)))
-                else { return }
+                let found = try await control.ask(AccountQuery(account: account))
                 try await settle(found.account, found.byteCountMax, found.rewindTime)
             }
         }
@@ -143,22 +140,19 @@ actor AccountDriveReconciler {
 
     private func audit(before: UInt64?) async throws -> [AuditRowInfo] {
         let query = AuditQuery(before: before, countMax: 100)
-        guard case .audit(let answer) = try await control.ask(.audit(query)) else { return [] }
+        let answer = try await control.ask(query)
         return answer.changes
     }
 
     private func settleAll() async throws {
-        guard case .settings(let settings) = try await control.ask(.settings(SettingsQuery()))
-        else {
-            throw ControlError(code: .malformed)
-        }
+        let settings = try await control.settings()
         retentionTimes = settings.policy.retention
-        let quota = try await control.number(of: .quota)
-        let rewindTime = try await control.number(of: .rewindTime)
+        let quota = try await control.settings()[.quota]
+        let rewindTime = UInt64(try await control.settings()[.rewindTime].nanoseconds)
         var last: UInt64 = 0
         while true {
             let query = AccountsQuery(after: last, countMax: 100)
-            guard case .accounts(let page) = try await control.ask(.accounts(query)) else { return }
+            let page = try await control.ask(query)
             for item in page.accounts {
                 await attempt(item.account) {
                     try await settle(item, item.row.byteCountMax ?? quota, rewindTime)

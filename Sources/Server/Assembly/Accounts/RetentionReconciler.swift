@@ -73,7 +73,7 @@ struct RetentionReconciler {
     }
 
     private func evict(keeping share: Double) async throws {
-        let rewindTime = try await control.number(of: .rewindTime)
+        let rewindTime = UInt64(try await control.settings()[.rewindTime].nanoseconds)
         let (now, proven) = await replicas.look { ($0.timeAgreed, $0.clockState.proven) }
         // Data is kept for the unproven time too.
         let keptTime = rewindTime + now - min(now, proven)

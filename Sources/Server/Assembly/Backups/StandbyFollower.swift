@@ -194,7 +194,7 @@ package enum StandbyError: Error, CustomStringConvertible {
             "the archive's newest backup is from \(BackupTime.text(of: found)), but the standby "
                 + "has one from \(BackupTime.text(of: own)), and keeps it until a newer one arrives"
         case .noBackup:
-            "the standby has no complete backup yet; `cairn standby follow --once` copies one"
+            "the standby has no complete backup yet; `cairn admin standby follow --once` copies one"
         }
     }
 }

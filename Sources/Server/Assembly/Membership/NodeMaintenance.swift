@@ -4,6 +4,7 @@ internal import Raft
 internal import Replication
 internal import Schema
 internal import Supervisor
+internal import Synchronization
 internal import World
 
 /// The periodic tasks of a node's process. They track the peers' addresses,
@@ -172,6 +173,7 @@ actor NodeMaintenance {
         if obstacle == Readiness.drained, !wasDrained { replicas.watch.notifyAllListeners() }
         let here = links.union([record.node])
         for text in quorums.look(watched, reached: here, at: now) { environment.warn(text) }
+        replicas.client.leaderlessGroups.withLock { [groups = quorums.leaderless] in $0 = groups }
     }
 
     /// The not-ready reason that is reported while the node waits for `dropFormerIncarnations`.
@@ -179,7 +181,7 @@ actor NodeMaintenance {
         "this node's replica data is missing: if a disk belongs at \(platform.replicasPath), stop "
             + "the node, mount it, and start again; if it is lost, start other nodes, since each of "
             + "its groups has to continue without this node. If a group can't, `cairn admin "
-            + "recover-quorum` shows what is left; or empty the node's folder, and join it again"
+            + "quorum recover` shows what is left; or empty the node's folder, and join it again"
     }
 
     private func reconcile() async throws {
@@ -208,7 +210,7 @@ actor NodeMaintenance {
         let isChanged = applied != seen || latest.nodes != seenNodes
         if isChanged || leadsControl && (lost != lostNodes || failed != failedDisks) {
             areConnectionsChecked = false
-            isUpgradedByHand = try await control.flag(of: .manualUpgrades)
+            isUpgradedByHand = try await control.settings()[.manualUpgrades]
             try await checkVersion()
             try await environment.storage.follow(latest.nodes, asking: control)
             if leadsControl { try await environment.storage.plan(latest.nodes, without: lost) }

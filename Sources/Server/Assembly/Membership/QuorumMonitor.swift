@@ -21,7 +21,8 @@ package struct QuorumMonitor {
     package static let patience: Duration = .seconds(5)
 
     private var since: [UInt64: Instant] = [:]
-    private var told: Set<UInt64> = []
+    /// The groups that are reported as having no leader.
+    private(set) var leaderless: Set<UInt64> = []
 
     package init() {}
 
@@ -34,14 +35,16 @@ package struct QuorumMonitor {
         for group in groups.sorted(by: { $0.number < $1.number }) {
             if group.isLed || group.voters.isEmpty {
                 since[group.number] = nil
-                if told.remove(group.number) != nil {
+                if leaderless.remove(group.number) != nil {
                     notes.append("group \(group.number) has a leader again")
                 }
                 continue
             }
             let begin = since[group.number] ?? now
             since[group.number] = begin
-            guard now - begin >= Self.patience, told.insert(group.number).inserted else { continue }
+            guard now - begin >= Self.patience, leaderless.insert(group.number).inserted else {
+                continue
+            }
             let missing = group.voters.subtracting(reached)
             notes.append(
                 "group \(group.number) has no leader: it needs \(group.voters.count / 2 + 1) of its "

@@ -78,7 +78,7 @@ package final class Readiness: Sendable {
         }
         guard status.isVoter || !votes else {
             return "group \(group) is being copied to this node, or has been removed from it; "
-                + "`cairn admin group describe \(group)` shows which"
+                + "`cairn admin raft show \(group)` shows which"
         }
         // A group that has halted at a crashing log entry must not take the node's other groups out
         // of service.

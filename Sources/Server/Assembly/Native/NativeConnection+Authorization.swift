@@ -1,4 +1,5 @@
 internal import Cluster
+internal import Control
 internal import NativeClient
 internal import Replication
 internal import Schema
@@ -27,6 +28,7 @@ extension NativeConnection {
             case .command(var command):
                 if command.group == StateMachineFactory.control {
                     var asked = try ControlCommand(decoding: command.operation)
+                    if let failure = formatFailure(of: asked) { return .failure(failure) }
                     asked.actor = account
                     asked.origin = origin
                     command.operation = try asked.encoded()
@@ -35,13 +37,18 @@ extension NativeConnection {
             case .read(var read):
                 if read.group == StateMachineFactory.control {
                     var asked = try ControlQuery(decoding: read.query)
+                    if case .trial(let trial) = asked.question,
+                        let failure = formatFailure(of: trial.command)
+                    {
+                        return .failure(failure)
+                    }
                     asked.actor = account
                     read.query = try asked.encoded()
                 }
                 return .success(.read(read))
             case .open, .status, .report, .locate, .readChunks, .verifyChunks, .tierRound,
                 .transfer, .mark,
-                .export, .page, .log, .mail, .checkProvider, .searchIndexes, .testBackups:
+                .export, .page, .log, .mail, .checkProvider, .searchIndexes, .testBackups, .check:
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:
                 return .failure(
@@ -52,6 +59,14 @@ extension NativeConnection {
         } catch {
             return .failure(.notDone(.malformed, "the request is not valid in this version"))
         }
+    }
+
+    private func formatFailure(of command: ControlCommand) -> Schema.Failure? {
+        guard case .putSetting(let put) = command.body, let text = put.value.text,
+            let format = SettingDefinition.named(put.name)?.format,
+            let problem = service.replicas.platform.problem(with: text, as: format)
+        else { return nil }
+        return .notDone(.malformed, "\(put.name) \(problem)")
     }
 
     /// Returns a shard's command if it only manages dead jobs or the quarantine. The content of

@@ -30,7 +30,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
     /// join. The connection is then closed to free its slot for other clients.
     private static let unauthenticatedTimeMax = Duration.seconds(60)
 
-    private let service: NativeService
+    let service: NativeService
     private let loop: any Lane
     private let link: any MessageConnection
     let origin: String
@@ -164,60 +164,12 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                                 + "again a little later", retryAfter: .milliseconds(100))))
                 continue
             }
-            if case .report(let report) = request.body {
-                answer(report, request.ticket)
-                continue
-            }
-            if case .locate(let locate) = request.body {
-                service.supervisor.start { [self] in
-                    answer(request.ticket, .located(await service.storage.locate(locate.chunk)))
-                }
-                continue
-            }
-            if case .readChunks(let read) = request.body {
-                service.supervisor.start { [self] in
-                    let found = await service.storage.client.contents(
-                        of: read, within: .seconds(30))
-                    answer(request.ticket, .contents(found))
-                }
-                continue
-            }
-            if case .searchIndexes(let asked) = request.body {
-                service.supervisor.start { [self] in
-                    answer(request.ticket, await service.storage.answer(asked))
-                }
-                continue
-            }
-            if case .mail(let asked) = request.body {
-                let mail = service.mail
-                service.supervisor.start { [self] in
-                    answer(request.ticket, await mail.answer(asked))
-                }
-                continue
-            }
-            if case .checkProvider(let asked) = request.body {
-                let provider = service.identityProvider
-                service.supervisor.start { [self] in
-                    answer(request.ticket, await provider.answer(asked))
-                }
-                continue
-            }
-            if case .testBackups(let asked) = request.body {
-                let backups = service.backups
-                service.supervisor.start { [self] in
-                    answer(request.ticket, await backups.answer(asked))
-                }
+            if let work = service.work(for: request.body) {
+                service.supervisor.start { [self] in answer(request.ticket, await work()) }
                 continue
             }
             if case .mark(let mark) = request.body, let confirmation = mark.confirmation {
                 confirm(confirmation, in: request, by: account)
-                continue
-            }
-            if let start = service.storage.backgroundTask(for: request.body) {
-                service.supervisor.start { [self] in
-                    await start()
-                    answer(request.ticket, .done(ClientDone(answer: [])))
-                }
                 continue
             }
             switch allow(request.body, to: account) {
@@ -243,13 +195,6 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
             service.replicas.host.enter { [self] host in
                 ask(request.body, request.ticket, service, host)
             }
-        }
-    }
-
-    private func answer(_ report: ClientReport, _ ticket: UInt64) {
-        let service = service
-        service.supervisor.start { [self] in
-            answer(ticket, .report(await service.report(withMetrics: report.withMetrics)))
         }
     }
 
@@ -281,7 +226,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
         default:
             guard let group = body.group, StateMachineFactory.hasDrives(group), !host.serves(group)
             else { return host.ask(body, ticket: ticket, client: self) }
-            // Backups and `cairn admin jobs` need every shard, but may know only one node.
+            // Backups and `cairn admin job status` need every shard, but may know only one node.
             host.forward(body, to: group) { self.answer(ticket, $0) }
         }
     }
@@ -345,7 +290,9 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 return answer(request.ticket, .refused(refusal))
             }
             switch request.body {
-            case .report(let report): answer(report, request.ticket)
+            case .report(let report):
+                answer(
+                    request.ticket, .report(await service.report(withMetrics: report.withMetrics)))
             case .read(let read) where read.group == StateMachineFactory.control:
                 do {
                     var asked = try ControlQuery(decoding: read.query)

@@ -1,6 +1,8 @@
 internal import Accounts
 internal import Cluster
 internal import Control
+internal import Drive
+internal import KeyValue
 internal import NativeClient
 internal import Raft
 internal import Replication
@@ -50,6 +52,7 @@ final class NativeService: Sendable {
     private let links = Mutex<[(link: NativeConnection, secret: AccountSecret)]>([])
     /// The connections without an account, oldest first, and their limit.
     let strangers = Mutex<(links: [NativeConnection], countMax: Int)>(([], linkCountMax / 2))
+    private let isChecking = Atomic(false)
     private let unauthenticatedRequestCount = Mutex(0)
 
     init(_ record: NodeRecord, _ parts: NodeParts, _ monitor: any NodeMonitor, software: String) {
@@ -236,6 +239,64 @@ final class NativeService: Sendable {
         return
             "node \(record.node) is not in the control group: it is drained, or has only just "
             + "joined; try another node" + (other.map { ", such as \($0)" } ?? "")
+    }
+
+    /// The work for a request that no replica answers. Nil for the others.
+    func work(for body: ClientRequestBody) -> (@Sendable () async -> ClientAnswerBody)? {
+        switch body {
+        case .report(let asked):
+            return { .report(await self.report(withMetrics: asked.withMetrics)) }
+        case .locate(let asked): return { .located(await self.storage.locate(asked.chunk)) }
+        case .readChunks(let asked):
+            return {
+                .contents(await self.storage.client.contents(of: asked, within: .seconds(30)))
+            }
+        case .searchIndexes(let asked): return { await self.storage.answer(asked) }
+        case .mail(let asked): return { await self.mail.answer(asked) }
+        case .checkProvider(let asked): return { await self.identityProvider.answer(asked) }
+        case .testBackups(let asked): return { await self.backups.answer(asked) }
+        case .check(let asked): return { await self.check(asked.group) }
+        default:
+            guard let start = storage.backgroundTask(for: body) else { return nil }
+            return {
+                await start()
+                return .done(ClientDone(answer: []))
+            }
+        }
+    }
+
+    /// Walks all rows of a group in a snapshot, on a thread of its own. A node runs one check at a time.
+    private func check(_ group: UInt64) async -> ClientAnswerBody {
+        // Only a leader is sure to have all rows, and none of a snapshot that is being installed.
+        guard await replicas.look({ $0.leads(group) }) else {
+            return .refused(
+                .notDone(.refused, "this node no longer leads group \(group); try again"))
+        }
+        guard !isChecking.exchange(true, ordering: .relaxed) else {
+            return .refused(.notDone(.refused, "another check is running; try again later"))
+        }
+        defer { isChecking.store(false, ordering: .relaxed) }
+        do {
+            // Opening an export writes the latest changes to the store. It expires by itself.
+            let _: ExportedState = try await withCheckedThrowingContinuation { opened in
+                replicas.host.enter { $0.openExport(of: group) { opened.resume(with: $0) } }
+            }
+            let problems = try await replicas.platform.withLane("check") { [replicas] _ in
+                guard let snapshot = replicas.platform.storeSnapshot() else {
+                    throw StoreError(.failed, "the store isn't open")
+                }
+                let (rows, limits) = (
+                    ReadOnlyStateMachineView(of: group, in: snapshot), replicas.limits
+                )
+                return try group == StateMachineFactory.control
+                    ? ControlConsistencyChecker.problems(in: rows, limits: limits.control)
+                    : ConsistencyChecker.problems(in: rows, limits: limits.drive)
+            }
+            let lines = problems.prefix(100).map { $0.prefix(1_000).filter { !$0.isNewline } }
+            return .done(ClientDone(answer: Array(lines.joined(separator: "\n").utf8)))
+        } catch {
+            return .refused(.notDone(.refused, String("\(error)".prefix(250))))
+        }
     }
 
     /// Builds the node's report. Don't call this on the event loop: it reads files.

@@ -1,6 +1,6 @@
 internal import Cluster
 internal import Replication
-package import Control
+internal import Control
 package import Schema
 internal import World
 
@@ -63,30 +63,18 @@ package struct LocalControlClient: ControlCommandClient {
 
     /// Changes the settings that have other values.
     package func apply(_ wanted: [PutSetting]) async throws {
-        for put in wanted {
-            guard let setting = Setting.named(put.name), try await value(of: setting) != put.value
-            else { continue }
+        let current = try await settings()
+        for put in wanted
+        where SettingDefinition.named(put.name).map(current.value) != put.value {
             try await command(.putSetting(put), origin: "cairn server --set")
         }
     }
 
     package var publicURL: String? {
-        get async throws { try await value(of: .clusterURL).text.flatMap { $0.isEmpty ? nil : $0 } }
-    }
-
-    private func value(of setting: Setting) async throws -> SettingValue {
-        guard case .settings(let answer) = try await ask(.settings(SettingsQuery())) else {
-            throw ControlError(code: .noSetting, name: setting.name)
+        get async throws {
+            let url = try await settings()[.clusterURL]
+            return url.isEmpty ? nil : url
         }
-        return answer[setting]
-    }
-
-    package func number(of setting: Setting) async throws -> UInt64 {
-        try await value(of: setting).number ?? 0
-    }
-
-    package func flag(of setting: Setting) async throws -> Bool {
-        try await value(of: setting).flag ?? false
     }
 }
 

@@ -151,20 +151,17 @@ package final class NodeStorage: Sendable {
     @discardableResult
     func renewStorageLease(asking source: some ControlClient) async throws -> Instant {
         let began = platform.clock.now()
-        guard case .settings(let values) = try await source.ask(.settings(SettingsQuery()))
-        else { throw ControlError(code: .malformed) }
-        let lostTime = Duration.nanoseconds(Int64(clamping: values[.nodeLostTime].number ?? 0))
+        let values = try await source.settings()
+        let lostTime = values[.nodeLostTime]
         await disk.serve(until: began + lostTime * 2 / 3)
         await maintenance.change { [limit = replicas.limits.garbageIntervalMax] settings in
-            func number(_ setting: Setting) -> Int { Int(clamping: values[setting].number ?? 0) }
-            settings.scrubInterval = .nanoseconds(number(.scrubTime))
+            settings.scrubInterval = values[.scrubTime]
             settings.garbageCollectionInterval = min(
-                .nanoseconds(number(.garbageCollectionInterval)), limit ?? .seconds(Int32.max))
-            settings.repairRate = number(.repairRate)
-            settings.repairRateBusy = number(.repairRateBusy)
-            settings.warmAfter = .nanoseconds(number(.warmAfter))
-            settings.coldAfter = .nanoseconds(number(.coldAfter))
-            settings.tierInterval = .nanoseconds(number(.tierInterval))
+                values[.garbageCollectionInterval], limit ?? .seconds(Int32.max))
+            settings.repairRate = Int(clamping: values[.repairRate])
+            settings.repairRateBusy = Int(clamping: values[.repairRateBusy])
+            (settings.warmAfter, settings.coldAfter) = (values[.warmAfter], values[.coldAfter])
+            settings.tierInterval = values[.tierInterval]
         }
         await disk.setLastUseGranularity(maintenance.lastUseGranularity)
         // A short lease is renewed at each turn.
@@ -290,10 +287,7 @@ package final class NodeStorage: Sendable {
     ) async throws
         -> PlacementView?
     {
-        guard
-            case .placement(let placement) = try await source.ask(
-                .placement(PlacementQuery(hasSecrets: true, region: region)))
-        else { return nil }
+        let placement = try await source.ask(PlacementQuery(hasSecrets: true, region: region))
         var view = PlacementView(placement, present, known: await regions.client(of: region).view)
         view?.coldStore = coldStores.store(placement.coldStore, of: region, control, platform)
         return view

@@ -41,14 +41,14 @@ final class QueryEmbeddings: QueryEmbedder {
 
     func follow(_ settings: SettingsAnswer) {
         let configuration = EmbeddingsServer(settings).map { server in
-            let percent = min(100, settings[.embeddingsSimilarityMin].number ?? 0)
+            let percent = min(100, settings[.embeddingsSimilarityMin])
             return Configuration(
                 server: server,
                 model: EmbeddingModel(
                     id: server.modelID, dimensionCount: server.dimensionCount,
                     similarityMin: UInt32(percent) * 10_000),
-                timeout: .nanoseconds(Int64(clamping: settings[.embeddingsQueryTime].number ?? 0)),
-                countPerMinute: max(1, Int(clamping: settings[.embeddingsQueryRate].number ?? 0)))
+                timeout: settings[.embeddingsQueryTime],
+                countPerMinute: max(1, Int(clamping: settings[.embeddingsQueryRate])))
         }
         state.withLock { state in
             guard configuration != state.configuration else { return }

@@ -39,7 +39,7 @@ final class FolderEncryption: Sendable {
 /// Encryption at rest. A **conversion** brings all files under the current data key:
 ///
 /// 1. The first key writes the marker `converting`, then the keyring, then a `node.json` that says
-///    so. `cairn key renew` only changes the keyring.
+///    so. `cairn admin key renew` only changes the keyring.
 /// 2. Each start rewrites the files that need it, except volumes. Storage maintenance retires those.
 /// 3. Then the older data keys leave the keyring, and the marker is removed. A disk may have been
 ///    unmounted all the while, so these keys are **retired**: kept in a file that is encrypted.

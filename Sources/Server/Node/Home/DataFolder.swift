@@ -130,7 +130,7 @@ package struct DataFolder: Sendable {
                 "\(path) has no data of node \(node)'s groups, and no other node is known to; "
                     + "if a disk belongs there, mount it and start again; if it is lost, restore a "
                     + "backup into a new cluster: `cairn admin backup restore`. "
-                    + "`cairn admin export --data FOLDER` gets out the files that can be read"
+                    + "`cairn admin backup export --data FOLDER` gets out the files that can be read"
             case .signsNothing(let path, let node):
                 "\(path) belongs to node \(node), which lacks the cluster's CA key; run this "
                     + "on a node with the metadata role"
@@ -145,11 +145,11 @@ package struct DataFolder: Sendable {
                 "\(path) has no index, so its files can't get the new data key; if a disk belongs "
                     + "there, mount it; if it is lost, create the folder \(path)/index"
             case .standby(let path):
-                "\(path) is a standby that has not been promoted; `cairn standby follow` keeps it "
-                    + "current, and `cairn standby promote` turns it into a cluster"
+                "\(path) is a standby that has not been promoted; `cairn admin standby follow` keeps it "
+                    + "current, and `cairn admin standby promote` turns it into a cluster"
             case .noStandby(let path):
                 "\(path) is not a standby's folder; if a disk belongs there, mount it. `cairn "
-                    + "standby follow` creates a standby"
+                    + "admin standby follow` creates a standby"
             case .otherFormat(let path, let found, let supported):
                 "\(path) has \(found.map { "format version \($0)" } ?? "an older format"), but "
                     + "this build supports only \(supported), and has left it unchanged; get its "

@@ -3,7 +3,7 @@ internal import Glibc
 internal import Platform
 internal import World
 
-/// The keyring of a data folder. `cairn key` may change it while the node runs. All calls block.
+/// The keyring of a data folder. `cairn admin key` may change it while the node runs. All calls block.
 package struct KeyringFile: Sendable {
     private let folder: String
 

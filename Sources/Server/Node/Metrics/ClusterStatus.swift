@@ -51,7 +51,7 @@ extension NodeServer {
                 .settings(SettingsQuery()))
             var readOnlyReason = ""
             if case .settings(let values)? = settings {
-                readOnlyReason = values[.readOnlyReason].text ?? ""
+                readOnlyReason = values[.readOnlyReason]
             }
             let heard = await replicas.look {
                 $0.statistics.peers.filter(\.isConnected).map(\.node.rawValue)

@@ -110,7 +110,7 @@ package struct Health: Sendable {
             return minutes < 2_880 ? "\(minutes / 60) hours" : "\((minutes + 720) / 1_440) days"
         }
         let advice =
-            "If the clock is wrong, set it (timedatectl). If it is right, run `cairn admin confirm-clock`"
+            "If the clock is wrong, set it (timedatectl). If it is right, run `cairn admin clock confirm`"
         if host.isTimeAhead {
             add(
                 "clock", .high,
@@ -140,7 +140,7 @@ package struct Health: Sendable {
                 "state", .high,
                 "the metadata of groups \(look.host.beyondRepair) is damaged, and can't be rebuilt; "
                     + "if the disk is nearly full, free up space and restart the node. Otherwise stop "
-                    + "it, save the files with `cairn admin export --data FOLDER`, and restore a "
+                    + "it, save the files with `cairn admin backup export --data FOLDER`, and restore a "
                     + "backup on a good disk")
         }
         let uncopied = look.host.withoutSecondCopy.filter { !look.host.beyondRepair.contains($0) }
@@ -181,7 +181,7 @@ package struct Health: Sendable {
             add(
                 "replicas", .high,
                 "the log of groups \(distrusted.prefix(8).map(\.group)) is damaged, so this node waits "
-                    + "for a leader. If no other node can lead, `cairn admin recover-quorum` shows "
+                    + "for a leader. If no other node can lead, `cairn admin quorum recover` shows "
                     + "how to continue, and what may be lost")
         }
         if let worst = look.host.groups.max(by: { $0.voterLag < $1.voterLag }),
@@ -269,7 +269,8 @@ package struct Health: Sendable {
                     "disk", .high,
                     "the disk \(disk.path) is out of service (\(failure)); "
                         + Self.advice(forDiskFailure: failure)
-                        + "; only if its data is permanently lost, run `cairn disk remove --dead`")
+                        + "; only if its data is permanently lost, run `cairn admin disk remove --dead`"
+                )
             } else if disk.isFull {
                 let advice =
                     hasSpace ? "new chunks go to the other disks" : "add a disk, or delete files"

@@ -164,6 +164,7 @@ package final class NodeMetrics: ReplicaMetricsSink {
             case .mail: "mail"
             case .checkProvider: "check_provider"
             case .testBackups: "test_backups"
+            case .check: "check"
             case .transfer: "transfer"
             case .join: "join"
             case .mark: "mark"

@@ -74,7 +74,7 @@ package struct BackupTimetable: Sendable {
             history.incomplete = BackupOutcome(
                 time: end,
                 text: "\(lostCount) chunks can't be read on any node; see `cairn admin storage "
-                    + "lost`")
+                    + "lost-file list`")
         }
         if history.incomplete == nil { history.backup = BackupOutcome(time: end, text: name) }
     }

@@ -408,13 +408,9 @@ package struct GroupReconciler: Sendable {
 
 extension ClusterMap {
     fileprivate mutating func take(_ answer: SettingsAnswer) {
-        func number(_ setting: Setting) -> UInt64 {
-            let value = answer.settings.first { $0.name == setting.name }?.value
-            return (value ?? setting.defaultValue).number ?? 0
-        }
-        lostTime = .nanoseconds(Int64(clamping: number(.nodeLostTime)))
+        lostTime = answer[.nodeLostTime]
         policy = ShardPolicy(answer)
-        moveCountMax = max(1, Int(clamping: number(.concurrentMovesMax)))
+        moveCountMax = max(1, Int(clamping: answer[.concurrentMovesMax]))
     }
 }
 

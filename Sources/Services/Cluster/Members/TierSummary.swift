@@ -49,7 +49,7 @@ package struct TierSummary {
         if let code, !mayCode {
             obstacles = [
                 "erasure coding is paused, because these nodes survive fewer losses than you have "
-                    + "accepted: add a node, or run `cairn admin storage coding \(code) --accept-less`"
+                    + "accepted: add a node, or run `cairn admin storage coding set \(code) --accept-less`"
             ]
         } else {
             obstacles = Set(storage.reports.compactMap(\.tierObstacle)).sorted()

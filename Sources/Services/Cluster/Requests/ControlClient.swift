@@ -24,63 +24,55 @@ extension ControlClient {
         return answer
     }
 
-    package func cluster() async throws -> ClusterRow {
-        guard case .cluster(let answer) = try await ask(.cluster(ClusterQuery())) else {
-            throw ControlError(code: .noCluster)
-        }
-        return answer.cluster
+    /// Throws the group's refusal as a `ControlError`.
+    package func ask<Question: ControlQuestion>(_ query: Question) async throws -> Question.Answer {
+        try Question.answer(from: await ask(query.question))
     }
 
+    package func cluster() async throws -> ClusterRow { try await ask(ClusterQuery()).cluster }
+    package func settings() async throws -> SettingsAnswer { try await ask(SettingsQuery()) }
+
     package func regions() async throws -> RegionTable {
-        guard case .cluster(let answer) = try await ask(.cluster(ClusterQuery())) else {
-            throw ControlError(code: .noCluster)
-        }
-        return answer.regions ?? .empty
+        try await ask(ClusterQuery()).regions ?? .empty
     }
 
     /// All nodes, including removed ones.
     package func nodes() async throws -> [ClusterNodeInfo] {
-        var nodes: [ClusterNodeInfo] = []
-        while true {
-            let query = NodesQuery(after: nodes.last?.node ?? 0, countMax: 1000)
-            guard case .nodes(let page) = try await ask(.nodes(query)) else { return nodes }
-            nodes += page.nodes
-            if !page.hasMore { return nodes }
-        }
+        try await all(\.nodes, \.hasMore) { NodesQuery(after: $0?.node ?? 0, countMax: 1_000) }
     }
 
     package func shards() async throws -> [ShardInfo] {
-        var shards: [ShardInfo] = []
+        try await all(\.shards, \.hasMore) { ShardsQuery(after: $0?.shard, countMax: 1_000) }
+    }
+
+    /// All user groups.
+    package func allGroups() async throws -> [AccountGroupInfo] {
+        try await all(\.groups, \.hasMore) { GroupsQuery(after: $0?.group ?? 0, countMax: 1_000) }
+    }
+
+    package func allDomains() async throws -> [DomainInfo] {
+        try await all(\.domains, \.hasMore) { DomainsQuery(after: $0?.name ?? "", countMax: 1_000) }
+    }
+
+    /// Joins the pages of a list. `page` makes the query for the elements after the last one.
+    package func all<Question: ControlQuestion, Element>(
+        _ elements: (Question.Answer) -> [Element], _ hasMore: (Question.Answer) -> Bool,
+        page: (_ last: Element?) -> Question
+    ) async throws -> [Element] {
+        var all: [Element] = []
         while true {
-            let query = ShardsQuery(after: shards.last?.shard, countMax: 1000)
-            guard case .shards(let page) = try await ask(.shards(query)) else { return shards }
-            shards += page.shards
-            if !page.hasMore { return shards }
+            let answer = try await ask(page(all.last))
+            all += elements(answer)
+            if !hasMore(answer) { return all }
         }
     }
 }
 
-extension ControlClient {
-    /// All user groups.
-    package func allGroups() async throws -> [AccountGroupInfo] {
-        var groups: [AccountGroupInfo] = []
-        while case .groups(let page) = try await ask(
-            .groups(GroupsQuery(after: groups.last?.group ?? 0, countMax: 1_000)))
-        {
-            groups += page.groups
-            guard page.hasMore else { break }
-        }
-        return groups
-    }
-
-    package func allDomains() async throws -> [DomainInfo] {
-        var domains: [DomainInfo] = []
-        while case .domains(let page) = try await ask(
-            .domains(DomainsQuery(after: domains.last?.name ?? "", countMax: 1_000)))
-        {
-            domains += page.domains
-            guard page.hasMore else { break }
-        }
-        return domains
+extension ControlQuestion {
+    /// Throws a refusal, and an answer to another question.
+    package static func answer(from any: ControlQueryAnswerAnswer) throws(ControlError) -> Answer {
+        if case .refused(let error) = any { throw error }
+        guard let answer = answer(in: any) else { throw ControlError(code: .malformed) }
+        return answer
     }
 }

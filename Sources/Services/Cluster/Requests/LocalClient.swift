@@ -1,7 +1,7 @@
 package import Replication
 package import Requests
 package import Schema
-internal import Synchronization
+package import Synchronization
 package import World
 
 /// Sends requests to the cluster's groups from within a node's process.
@@ -17,6 +17,8 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     private let lane: any Lane
     let initialSlots: SlotMap
     private let load = Mutex(DriveLoad())
+    /// The groups that have had no leader for longer than several elections take.
+    package let leaderlessGroups = Mutex<Set<UInt64>>([])
     private let callerLast = Atomic<UInt64>(0)
     private var requests: GroupClient
     private var effects = GroupClient.Effects()
@@ -138,9 +140,21 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
         whenAnswered: @escaping @Sendable (ClientAnswerBody) -> Void
     ) {
         callers[caller] = whenAnswered
-        let request = GroupClient.Request(
-            question, to: target, until: deadline - Instant(nanoseconds: 0), id: id)
-        step(.ask(caller, request))
+        var deadline = deadline - Instant(nanoseconds: 0)
+        if lacksQuorum(target) { deadline = min(deadline, now + .milliseconds(50)) }
+        step(.ask(caller, GroupClient.Request(question, to: target, until: deadline, id: id)))
+    }
+
+    /// Whether waiting for the target is pointless. That ends as soon as it has a leader.
+    private func lacksQuorum(_ target: GroupClient.Target) -> Bool {
+        let group: UInt64
+        switch target {
+        case .group(let number): group = number
+        case .drive(let drive): group = shard(of: drive)
+        case .node: return false
+        }
+        return leaderlessGroups.withLock { $0.contains(group) }
+            && host.assumeIsolated { $0.status(of: group)?.isLeaderless == true }
     }
 
     func shard(of drive: UInt64) -> UInt64 { requests.slots.shard(of: drive) }

@@ -13,11 +13,10 @@ package struct ShardPolicy: Equatable, Sendable {
     package init() {}
 
     package init(_ settings: SettingsAnswer) {
-        func count(_ setting: Setting) -> Int { Int(clamping: settings[setting].number ?? 0) }
-        isAutomatic = settings[.automaticShards].flag == true
-        replicaCount = max(1, count(.replicaCount))
-        replicaCountPerNode = count(.replicaCountPerNode)
-        settleTime = .nanoseconds(count(.shardSettleTime))
+        isAutomatic = settings[.automaticShards]
+        replicaCount = max(1, Int(clamping: settings[.replicaCount]))
+        replicaCountPerNode = Int(clamping: settings[.replicaCountPerNode])
+        settleTime = settings[.shardSettleTime]
     }
 
     /// How long the nodes must be unchanged before a shard is emptied. An operator who replaces a

@@ -38,8 +38,7 @@ extension Files {
     {
         let question = ManifestQuery(
             item: id.number, page: 0, path: try id.reference(at: path).path)
-        guard case .manifest(let page) = try await query(.manifest(question), in: id.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let page = try await query(question, in: id.drive, caller)
         return try content(page, in: id.drive)
     }
 
@@ -69,8 +68,7 @@ extension Files {
         async throws -> ManifestAnswer
     {
         let question = ManifestQuery(item: id.number, version: version, page: 0, offset: offset)
-        guard case .manifest(let page) = try await query(.manifest(question), in: id.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let page = try await query(question, in: id.drive, caller)
         return page
     }
 }

@@ -112,8 +112,7 @@ extension Files {
                 countMax: settings.downloads.treePageItemCount)
             repeat {
                 try Task.checkCancellation()
-                guard case .list(let page) = try await query(.list(list), in: folder.drive, caller)
-                else { throw ServiceError.unexpectedAnswer }
+                let page = try await query(list, in: folder.drive, caller)
                 for info in page.items {
                     let child = Item(info, in: folder.drive)
                     if let known = requested[child.id] {

@@ -95,8 +95,7 @@ extension Files {
 
     func edits(of id: ItemID, after: TextRevision?, _ caller: Caller) async throws -> EditsAnswer {
         let question = EditsQuery(item: id.number, after: after)
-        guard case .edits(let found) = try await query(.edits(question), in: id.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let found = try await query(question, in: id.drive, caller)
         return found
     }
 

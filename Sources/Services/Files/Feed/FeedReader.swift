@@ -150,8 +150,7 @@ struct FeedReader: Sendable {
     private func queryFeed(_ query: ChangesQuery, in drive: DriveID) async throws -> ChangesAnswer {
         var query = query
         query.sharedItem = shared[drive].last?.item.number
-        guard case .changes(let answer) = try await files.query(.changes(query), in: drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let answer = try await files.query(query, in: drive, caller)
         return answer
     }
 

@@ -78,8 +78,7 @@ extension Files {
         let question = ActivityQuery(
             item: item?.number, before: try await number(of: page.cursor, in: scope),
             countMax: UInt32(clamping: page.limit))
-        guard case .activity(let found) = try await query(.activity(question), in: drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let found = try await query(question, in: drive, caller)
         return ResultPage(
             elements: found.changes.map { ItemChange($0, in: drive) },
             cursor: try await cursor(atNumber: found.before, in: scope))

@@ -88,10 +88,7 @@ extension Files {
     }
 
     private func deviceRows(_ question: DevicesQuery, _ caller: Caller) async throws -> [Device] {
-        guard
-            case .devices(let found) = try await query(.devices(question), in: caller.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
-        return found.devices
+        try await query(question, in: caller.drive, caller).devices
     }
 
     /// Throws if a text is too long for its field in a query or command.

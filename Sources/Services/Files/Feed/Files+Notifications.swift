@@ -86,10 +86,7 @@ extension Files {
     }
 
     package func notices(_ question: NoticesQuery, _ caller: Caller) async throws -> NoticesAnswer {
-        guard
-            case .notices(let page) = try await query(.notices(question), in: caller.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
-        return page
+        try await query(question, in: caller.drive, caller)
     }
 
     private func activeUserName(of account: UInt64) async -> String? {

@@ -26,9 +26,7 @@ extension Files {
         let question = CommentsQuery(
             item: id.number, after: try await number(of: page.cursor, in: scope),
             countMax: UInt32(clamping: page.limit))
-        guard
-            case .comments(let answer) = try await query(.comments(question), in: id.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let answer = try await query(question, in: id.drive, caller)
         let comments = answer.comments.map { found in
             let row = found.comment
             return ItemComment(

@@ -76,9 +76,7 @@ extension Files {
         _ question: ListQuery, skipping offset: Int, in drive: DriveID, _ caller: Caller
     ) async throws -> ListAnswer {
         func fetch(_ question: ListQuery) async throws -> ListAnswer {
-            guard case .list(let answer) = try await query(.list(question), in: drive, caller)
-            else { throw ServiceError.unexpectedAnswer }
-            return answer
+            try await query(question, in: drive, caller)
         }
         var (question, rest) = (question, offset)
         while rest > Limits.skippedCountMax {

@@ -130,9 +130,7 @@ extension Files {
         var question = TrashedQuery(countMax: UInt32(clamping: countMax), cursor: position)
         if includesOthers { question.includesOthers = true }
         do {
-            guard case .list(let answer) = try await query(.trashed(question), in: drive, caller)
-            else { throw ServiceError.unexpectedAnswer }
-            return answer
+            return try await query(question, in: drive, caller)
         } catch let error as DriveError where error.code == .noDrive {
             // The drive is gone, because its owner's account was deleted.
             return ListAnswer(childCount: 0)

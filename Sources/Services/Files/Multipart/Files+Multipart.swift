@@ -50,8 +50,8 @@ extension Files {
         _ id: UploadID, in namespace: MultipartUpload.Namespace, for caller: Caller
     ) async throws -> MultipartUpload {
         guard id.drive == caller.drive else { throw DriveError(code: .noUpload, value: id.number) }
-        let found = try await queryParts(
-            PartsQuery(upload: id.number, first: 0, countMax: 0), caller)
+        let found = try await query(
+            PartsQuery(upload: id.number, first: 0, countMax: 0), in: caller.drive, caller)
         return try MultipartUpload(found.upload, in: namespace, of: caller.drive)
     }
 
@@ -62,7 +62,8 @@ extension Files {
         guard let stored = MultipartUpload.Namespace.folders.stored(name) else {
             throw ServiceError.badUploadName
         }
-        let found = try await queryParts(PartsQuery(name: stored, first: 0, countMax: 0), caller)
+        let found = try await query(
+            PartsQuery(name: stored, first: 0, countMax: 0), in: caller.drive, caller)
         return try MultipartUpload(found.upload, in: .folders, of: caller.drive)
     }
 
@@ -118,7 +119,7 @@ extension Files {
             let question = PartsQuery(
                 upload: upload.id.number, first: last.map { $0 + 1 } ?? 0,
                 countMax: UInt32(clamping: max(1, max(0, limit) - parts.count)))
-            let page = try await queryParts(question, caller)
+            let page = try await query(question, in: caller.drive, caller)
             guard limit > 0 else { return ([], !page.parts.isEmpty) }
             parts += page.parts.map(UploadPart.init)
             guard page.hasMore, parts.count < limit else { return (parts, page.hasMore) }
@@ -158,12 +159,6 @@ extension Files {
         _ = try await change(
             actions.map { DriveOperation(action: $0) }, in: caller.drive, caller,
             checked: content.checked)
-    }
-
-    func queryParts(_ question: PartsQuery, _ caller: Caller) async throws -> PartsAnswer {
-        guard case .parts(let answer) = try await query(.parts(question), in: caller.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
-        return answer
     }
 }
 

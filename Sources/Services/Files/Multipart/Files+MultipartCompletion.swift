@@ -187,7 +187,7 @@ extension Files {
     private func queryParts(
         _ question: PartsQuery, unchanged upload: MultipartUpload, _ caller: Caller
     ) async throws -> PartsAnswer {
-        let answer = try await queryParts(question, caller)
+        let answer = try await query(question, in: caller.drive, caller)
         guard answer.upload.upload.upload?.multipart?.revision == upload.revision else {
             throw DriveError(code: .partsChanged)
         }

@@ -126,10 +126,7 @@ extension Files {
     private func objects(
         _ question: ObjectsQuery, indexingUntil end: Instant, _ caller: Caller
     ) async throws -> ObjectsAnswer {
-        guard
-            case .objects(let answer) = try await query(
-                .objects(question), in: caller.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let answer = try await query(question, in: caller.drive, caller)
         guard let folder = answer.unindexedFolder, answer.objects.count < question.countMax else {
             return answer
         }

@@ -80,11 +80,7 @@ extension Files {
     private func read(
         _ question: RewindsQuery, _ folder: ItemID, _ caller: Caller
     ) async throws -> RewindsAnswer {
-        guard
-            case .rewinds(let answer) = try await query(
-                .rewinds(question), in: folder.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
-        return answer
+        try await query(question, in: folder.drive, caller)
     }
 
     /// Finds an account, which may be disabled by now, or one of the caller's devices.

@@ -32,10 +32,7 @@ extension Files {
     package func unscannedVersions(of file: ItemID, countMax: Int, for owner: Caller) async throws
         -> (name: String, unscanned: [Version], infected: [Version])
     {
-        guard
-            case .stat(let stat) = try await query(
-                .stat(StatQuery(item: file.number)), in: file.drive, owner)
-        else { throw ServiceError.unexpectedAnswer }
+        let stat = try await query(StatQuery(item: file.number), in: file.drive, owner)
         let entry = stat.info.entry
         let scanned = entry.scannedVersion ?? 0
         var (unscanned, infected) = ([Version](), [Version]())
@@ -43,10 +40,7 @@ extension Files {
         while end > scanned + 1, unscanned.count < countMax {
             let question = VersionsQuery(
                 item: file.number, before: end, countMax: UInt32(clamping: end - scanned - 1))
-            guard
-                case .versions(let page) = try await query(
-                    .versions(question), in: file.drive, owner)
-            else { throw ServiceError.unexpectedAnswer }
+            let page = try await query(question, in: file.drive, owner)
             for found in page.versions where found.number > scanned {
                 let scan = found.version.scan
                 if scan == nil || scan?.isOutdated == true {

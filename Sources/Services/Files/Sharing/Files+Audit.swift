@@ -104,9 +104,7 @@ extension Files {
     private func auditRows(_ question: DriveAuditQuery, _ caller: Caller) async throws
         -> DriveAuditAnswer
     {
-        guard case .audit(let found) = try await query(.audit(question), in: caller.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
-        return found
+        try await query(question, in: caller.drive, caller)
     }
 
     func events(_ rows: [DriveAuditRow], in drive: DriveID) async throws -> [AuditEvent] {

@@ -46,8 +46,7 @@ extension Files {
         let question = RecordsQuery(
             kind: kind.stored, countMax: UInt32(clamping: page.limit),
             cursor: try await position(of: page.cursor, in: scope))
-        guard case .records(let answer) = try await query(.records(question), in: drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let answer = try await query(question, in: drive, caller)
         if kind == .items, question.cursor == nil, caller.actor.isAuditor != true {
             try await recordTakeout(for: caller)
         }

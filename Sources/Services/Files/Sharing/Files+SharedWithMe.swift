@@ -120,10 +120,7 @@ extension Files {
     private func shared(_ question: SharedQuery, in list: DriveID, _ caller: Caller) async throws
         -> SharedAnswer
     {
-        guard case .shared(let page) = try await query(.shared(question), in: list, caller) else {
-            throw ServiceError.unexpectedAnswer
-        }
-        return page
+        try await query(question, in: list, caller)
     }
 
     // MARK: Declining

@@ -103,9 +103,7 @@ extension Files {
         async throws -> SharesAnswer
     {
         let question = SharesQuery(before: before, countMax: UInt32(clamping: limit))
-        guard case .shares(let found) = try await query(.shares(question), in: drive, caller) else {
-            throw ServiceError.unexpectedAnswer
-        }
+        let found = try await query(question, in: drive, caller)
         return found
     }
 

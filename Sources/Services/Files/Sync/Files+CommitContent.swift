@@ -140,7 +140,7 @@ extension Files {
 
     /// Checks an upload's chunks (invariant 4). Returns the file's checksum if it has one chunk.
     private func verify(_ id: UploadID, _ caller: Caller) async throws -> Digest? {
-        let found = try await queryUpload(
+        let found = try await query(
             UploadQuery(upload: id.number, page: 0), in: id.drive, caller)
         let manifest = found.upload
         var chunks = ChunkList.decoded(found.chunks ?? [])

@@ -97,8 +97,7 @@ extension Files {
         var found: [(UInt64, UploadMark)] = []
         var question = UploadsQuery(countMax: 500)
         repeat {
-            guard case .uploads(let page) = try await query(.uploads(question), on: folder, caller)
-            else { throw ServiceError.unexpectedAnswer }
+            let page = try await query(question, on: folder, caller)
             for info in page.uploads {
                 guard let mark = info.upload.upload, mark.user == caller.account.rawValue,
                     mark.label?.hasPrefix(prefix) == true

@@ -50,8 +50,7 @@ extension Files {
         let memory = try await admission.memory.acquire(
             min(count * Self.listedItemByteCount, admission.memory.limits.perClient),
             for: caller.client)
-        guard case .subtree(let answer) = try await query(.subtree(question), on: folder, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let answer = try await query(question, on: folder, caller)
         var nextPage: String?
         if let position = answer.position { nextPage = try await sealed(position, in: scope) }
         return SubtreePage(
@@ -108,10 +107,7 @@ extension Files {
         if let text = page.cursor, !text.isEmpty {
             question.position = try await unsealed(text, in: scope)
         }
-        guard
-            case .deletedFiles(let answer) = try await query(
-                .deletedFiles(question), on: folder, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let answer = try await query(question, on: folder, caller)
         var result = ResultPage(
             elements: answer.files.map { DeletedFile($0, isOwn: folder.drive == caller.drive) })
         if let position = answer.position { result.cursor = try await sealed(position, in: scope) }
@@ -157,6 +153,14 @@ extension Files {
         do { return try await query(question, in: folder.drive, caller) } catch let error
             as DriveError where error.code == .noDrive
         { throw DriveError(code: .folderGone, item: folder.number) }
+    }
+
+    func query<Question: DriveQuestion>(_ asked: Question, on folder: ItemID, _ caller: Caller)
+        async throws -> Question.Answer
+    {
+        guard let answer = Question.answer(in: try await query(asked.question, on: folder, caller))
+        else { throw ServiceError.unexpectedAnswer }
+        return answer
     }
 
     // MARK: Cursors

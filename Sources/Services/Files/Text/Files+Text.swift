@@ -33,8 +33,7 @@ extension Files {
         -> FileText
     {
         let question = ManifestQuery(item: id.number, version: version, page: 0, prefersText: true)
-        guard case .manifest(let page) = try await query(.manifest(question), in: id.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let page = try await query(question, in: id.drive, caller)
         let content = try content(page, in: id.drive)
         try recordRead(of: content, as: purpose, by: caller)
         var text = ""

@@ -302,7 +302,7 @@ extension CopyOrMoveExecutor {
                     .beginUpload(begin), in: targetDrive, caller, request: base.part(attempt)
                 ).upload ?? 0
             do {
-                let answer = try await files.queryUpload(
+                let answer = try await files.query(
                     UploadQuery(upload: number), in: targetDrive, caller)
                 return (number, answer.upload.pageCount)
             } catch let error as DriveError where error.code == .noUpload {}

@@ -118,10 +118,7 @@ struct CopyOrMoveExecutor {
             cursor: folder.cursor)
         let page: ListAnswer
         do {
-            guard
-                case .list(let answer) = try await files.query(
-                    .list(question), in: sourceDrive, caller)
-            else { throw ServiceError.unexpectedAnswer }
+            let answer = try await files.query(question, in: sourceDrive, caller)
             page = answer
         } catch let error as DriveError where error.code == .noItem {
             if state.copy != nil { state.skippedCount += 1 }
@@ -243,8 +240,7 @@ struct CopyOrMoveExecutor {
 
     private func source() async throws -> StatAnswer {
         let question = StatQuery(item: state.source, wantsChanges: true)
-        guard case .stat(let stat) = try await files.query(.stat(question), in: sourceDrive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let stat = try await files.query(question, in: sourceDrive, caller)
         if stat.info.trashed != nil { throw DriveError(code: .noItem, item: state.source) }
         if [WellKnownItem.root, WellKnownItem.trash].contains(state.source) {
             throw DriveError(code: .root, item: state.source)

@@ -99,9 +99,7 @@ extension Files {
     ) async throws -> (UInt64, pageCount: Int) {
         var question = UploadsQuery(countMax: 1, label: begin.label)
         repeat {
-            guard
-                case .uploads(let answer) = try await query(.uploads(question), in: drive, caller)
-            else { throw ServiceError.unexpectedAnswer }
+            let answer = try await query(question, in: drive, caller)
             if let found = answer.uploads.first {
                 let renewal = ReserveSpace(upload: found.number, byteCount: 0)
                 _ = try await change(.reserveSpace(renewal), in: drive, caller)
@@ -170,7 +168,7 @@ extension Files {
                 // Another attempt of this request has declared the page in the meantime.
             }
         }
-        let found = try await queryUpload(
+        let found = try await query(
             UploadQuery(upload: id.number, page: UInt32(page)), in: id.drive, caller)
         guard found.chunks == encoded else {
             throw ServiceError(
@@ -219,7 +217,7 @@ extension Files {
         _ question: UploadQuery, in drive: DriveID, _ caller: Caller
     ) async throws -> (UploadAnswer, UploadMark) {
         if caller.isReadOnly { throw ServiceError.readOnly }
-        let found = try await queryUpload(question, in: drive, caller)
+        let found = try await query(question, in: drive, caller)
         guard let mark = found.upload.upload, mark.label != nil else {
             throw DriveError(code: .noUpload, value: question.upload)
         }

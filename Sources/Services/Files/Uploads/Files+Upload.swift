@@ -99,14 +99,6 @@ extension Files {
 
     // MARK: Pages of chunks
 
-    func queryUpload(_ question: UploadQuery, in drive: DriveID, _ caller: Caller) async throws
-        -> UploadAnswer
-    {
-        guard case .upload(let answer) = try await query(.upload(question), in: drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
-        return answer
-    }
-
     /// Checks that a page of chunks has enough replicas, and repairs those that don't. The result
     /// stays valid if an upload refers to the chunks, which protects them from garbage collection.
     func checkStored(

@@ -140,7 +140,7 @@ extension Files {
         onPage page: UInt32, of id: UploadID, _ caller: Caller
     ) async throws -> [(id: Digest, byteCount: Int)] {
         let question = UploadQuery(upload: id.number, page: page)
-        return ChunkList.decoded(try await queryUpload(question, in: id.drive, caller).chunks ?? [])
+        return ChunkList.decoded(try await query(question, in: id.drive, caller).chunks ?? [])
     }
 
     /// Refuses a file whose name or preconditions would fail its save, so that it isn't read back in

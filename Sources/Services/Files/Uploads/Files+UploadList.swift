@@ -33,8 +33,7 @@ extension Files {
         let question = UploadsQuery(
             countMax: UInt32(clamping: page.limit),
             cursor: try await position(of: page.cursor, in: scope))
-        guard case .uploads(let answer) = try await query(.uploads(question), in: drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let answer = try await query(question, in: drive, caller)
         let uploads = answer.uploads.compactMap { info -> UnfinishedUpload? in
             guard let mark = info.upload.upload else { return nil }
             return UnfinishedUpload(
@@ -61,10 +60,7 @@ extension Files {
     package func hasContent(withChecksum checksum: Digest, for caller: Caller) async throws -> Bool
     {
         let question = KnownChunksQuery(chunks: checksum.array, includesFiles: true)
-        guard
-            case .knownChunks(let known) = try await query(
-                .knownChunks(question), in: caller.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let known = try await query(question, in: caller.drive, caller)
         return known.areKnown == [1]
     }
 

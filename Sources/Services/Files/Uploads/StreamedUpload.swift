@@ -296,7 +296,7 @@ final class StreamedUpload {
         let copy = try await files.change(.beginUpload(begin), in: file.drive, caller).upload ?? 0
         do {
             for page in 0..<pageCount {
-                let found = try await files.queryUpload(
+                let found = try await files.query(
                     UploadQuery(upload: upload, page: page), in: drive, caller)
                 let add = AddChunks(upload: copy, page: page, chunks: found.chunks ?? [])
                 _ = try await files.change(.addChunks(add), in: file.drive, caller)

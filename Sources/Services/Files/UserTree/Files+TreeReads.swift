@@ -99,8 +99,6 @@ extension Files {
     func browse(
         _ question: BrowseQuery, in drive: DriveID, _ caller: Caller
     ) async throws -> BrowseAnswer {
-        guard case .browse(let answer) = try await query(.browse(question), in: drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
-        return answer
+        try await query(question, in: drive, caller)
     }
 }

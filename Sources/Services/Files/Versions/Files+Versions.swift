@@ -50,10 +50,7 @@ extension Files {
         let scope = CursorScope("versions", [file], for: caller)
         var question = VersionsQuery(item: file.number, countMax: UInt32(clamping: page.limit))
         question.before = try await number(of: page.cursor, in: scope)
-        guard
-            case .versions(let answer) = try await query(
-                .versions(question), in: file.drive, caller)
-        else { throw ServiceError.unexpectedAnswer }
+        let answer = try await query(question, in: file.drive, caller)
         let last = answer.hasMore ? answer.versions.last?.number : nil
         var versions: [FileVersion] = []
         var devices: [UInt64: [Device]] = [:]

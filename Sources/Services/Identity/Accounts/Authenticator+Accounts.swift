@@ -15,7 +15,7 @@ extension Authenticator {
 
     /// The cluster's name, as the web interface shows it.
     package func clusterTitle() async throws -> String {
-        try await settings()[.clusterTitle].text ?? ""
+        try await settings()[.clusterTitle]
     }
 
     /// Finds recipients by a part of their name. An email address must be complete, since the result

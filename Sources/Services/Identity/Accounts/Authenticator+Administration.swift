@@ -23,6 +23,8 @@ package struct AccountChange: Sendable {
     package var email: String?
     /// The account's new quota. `.some(nil)` restores the cluster's default.
     package var quota: UInt64??
+    /// The account's own rate limit; 0 for none. `.some(nil)` restores the cluster's default.
+    package var requestsPerMinute: UInt32??
     /// Replaces the password with a temporary one, and closes every other way in.
     package var resetsPassword = false
 
@@ -85,11 +87,15 @@ extension Authenticator {
         parts.status = change.isActive.map {
             SetAccountStatus(account: id.rawValue, status: $0 ? .active : .disabled)
         }
-        if change.quota != nil || change.email != nil || change.isAuditor != nil {
+        if change.quota != nil || change.email != nil || change.isAuditor != nil
+            || change.requestsPerMinute != nil
+        {
             parts.update = UpdateAccount(
                 account: id.rawValue, email: change.email, isAuditor: change.isAuditor,
                 byteCountMax: change.quota ?? nil,
-                hasDefaultQuota: change.quota == .some(nil) ? true : nil)
+                hasDefaultQuota: change.quota == .some(nil) ? true : nil,
+                requestsPerMinute: change.requestsPerMinute ?? nil,
+                hasDefaultRate: change.requestsPerMinute == .some(nil) ? true : nil)
         }
         guard change.resetsPassword else {
             try caller.requireAdministrator()

@@ -51,7 +51,7 @@ extension Authenticator {
 
     package func allTeams(for caller: Caller) async throws -> [Team] {
         try caller.requireAdministrator()
-        let quota = try await settings()[.quota].number ?? 0
+        let quota = try await settings()[.quota]
         var teams: [Team] = []
         var query = AccountsQuery(after: 0, countMax: 1_000)
         while case .accounts(let page) = try await directory.ask(.accounts(query)) {
@@ -78,8 +78,7 @@ extension Authenticator {
             if let manager { number = try await self.manager(named: manager).rawValue }
             var create = CreateTeam(name: name, manager: number, byteCountMax: quota)
             if let region {
-                guard case .cluster(let answer) = try await directory.ask(.cluster(ClusterQuery()))
-                else { throw ControlError(code: .noCluster) }
+                let answer = try await directory.ask(ClusterQuery())
                 create.region = try (answer.regions ?? .empty).region(named: region)
             }
             return .createTeam(create)

@@ -28,12 +28,12 @@ final class RequestRateLimiter: Sendable {
         self.clock = clock
     }
 
-    func admit(_ account: AccountID, from address: String) async throws {
+    func admit(_ account: AccountID, from address: String, limit: UInt32? = nil) async throws {
         await readSettingsIfOld()
         let now = clock.now()
         try state.withLock { state in
-            let size = Int(
-                clamping: account == .guest ? state.limits.address : state.limits.account)
+            let standard = account == .guest ? state.limits.address : state.limits.account
+            let size = limit.map { Int($0) } ?? Int(clamping: standard)
             guard size > 0 else { return }
             let interval = Duration.nanoseconds(60_000_000_000 / size)
             let isAdmitted =
@@ -65,7 +65,7 @@ final class RequestRateLimiter: Sendable {
         guard case .settings(let settings) = answer else { return }
         state.withLock { state in
             state.limits = (
-                settings[.requestsOfAccount].number ?? 0, settings[.requestsOfAddress].number ?? 0
+                settings[.requestsOfAccount], settings[.requestsOfAddress]
             )
         }
     }

@@ -27,9 +27,7 @@ extension Authenticator {
     /// Lists the stored alerts, newest first.
     package func listAlerts(for caller: Caller) async throws -> [SecurityAlert] {
         try caller.requireAdministrator()
-        guard case .alerts(let found) = try await query(.alerts(AlertsQuery(after: 0))) else {
-            throw ControlError(code: .malformed)
-        }
+        let found = try await query(AlertsQuery(after: 0))
         var alerts: [SecurityAlert] = []
         for row in found.alerts.reversed() { alerts.append(await describe(row.alert)) }
         return alerts

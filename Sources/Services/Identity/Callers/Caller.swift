@@ -56,6 +56,8 @@ package struct Caller: Sendable {
     var needsTwoFactorSetup = false
     /// Why the whole cluster is read-only; nil while it is writable.
     var readOnlyReason: String?
+    /// The account's own rate limit, which replaces the cluster's.
+    var requestsPerMinute: UInt32?
     var earlyBarrier: EarlyBarrier?
 
     package init(
@@ -84,6 +86,7 @@ package struct Caller: Sendable {
         isAdministrator = answer.account.row.isAdministrator
         self.isReadOnly = isReadOnly
         readOnlyReason = answer.readOnlyReason
+        requestsPerMinute = answer.account.row.requestsPerMinute
         actor.groups = answer.groups.map { ActorGroup(group: $0.group) }
         actor.domain = answer.domain
         actor.policy = answer.policy

@@ -20,7 +20,8 @@ extension Authenticator {
             try await rateLimiter.admit(.guest, from: credentials.address)
             throw error
         }
-        try await rateLimiter.admit(caller.account, from: credentials.address)
+        try await rateLimiter.admit(
+            caller.account, from: credentials.address, limit: caller.requestsPerMinute)
         try Self.check(caller, requirement)
         if requirement.needsRecentLogin { try await requireRecentLogin(of: caller) }
         return caller

@@ -129,7 +129,7 @@ extension Authenticator {
 
     /// Whether the cluster's settings allow links.
     package var allowsLinks: Bool {
-        get async throws { try await settings()[.linksAllowed].flag ?? true }
+        get async throws { try await settings()[.linksAllowed] }
     }
 
     /// Checks a link's password, and returns the key that the guest presents from then on.

@@ -24,10 +24,10 @@ extension Authenticator {
     package func loginOptions() async throws -> LoginOptions {
         let settings = try await settings()
         let provider = try await storedProvider()
-        let site = SiteAddress(settings[.clusterURL].text ?? "")
+        let site = SiteAddress(settings[.clusterURL])
         return LoginOptions(
             url: site?.origin, provider: provider.map { $0.label ?? "single sign-on" },
-            isProviderRequired: provider != nil && settings[.ssoRequired].flag == true,
+            isProviderRequired: provider != nil && settings[.ssoRequired],
             offersPasskeys: site?.allowsPasskeys == true)
     }
 
@@ -56,7 +56,7 @@ extension Authenticator {
 
     /// The address of the web page. A request's `Host` won't do, because an attacker chooses it.
     func site() async throws -> SiteAddress {
-        guard let site = SiteAddress(try await settings()[.clusterURL].text ?? "") else {
+        guard let site = SiteAddress(try await settings()[.clusterURL]) else {
             throw ServiceError(
                 .conflict, "no_cluster_url",
                 "the address of the web page is missing; first run `cairn admin settings set "

@@ -127,7 +127,7 @@ extension Authenticator {
 
     /// Checks a password that a user has chosen. `name` is the account's name.
     func checkStrength(of password: String, name: String) async throws {
-        let least = try await settings()[.passwordLength].number ?? 0
+        let least = try await settings()[.passwordLength]
         try PasswordRules.check(password, lengthMin: Int(clamping: least), name: name)
     }
 }

@@ -236,12 +236,14 @@ package struct Provisioner: Sendable {
         case .provisioned:
             throw ServiceError(
                 .unauthenticated, "unauthorized",
-                "the SCIM token has expired; create a new one with `cairn admin sso scim-token`")
+                "the SCIM token has expired; create a new one with `cairn admin sso scim-token create`"
+            )
         case .refused(let refused) where refused.code != .noAccountToken: throw refused
         default:
             throw ServiceError(
                 .unauthenticated, "unauthorized",
-                "send the token from `cairn admin sso scim-token` as `Authorization: Bearer TOKEN`")
+                "send the token from `cairn admin sso scim-token create` as `Authorization: Bearer TOKEN`"
+            )
         }
     }
 }

@@ -91,7 +91,7 @@ extension Authenticator {
     }
 
     private func isPushEnabled() async throws -> Bool {
-        try await settings()[.pushEnabled].flag == true
+        try await settings()[.pushEnabled]
     }
 
     private func setPushSubscription(

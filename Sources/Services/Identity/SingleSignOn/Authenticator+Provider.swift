@@ -92,7 +92,8 @@ extension Authenticator {
     /// Only a gateway may read credentials, so `cairn admin settings` can't check this.
     private func checkLocalAdministrator() async throws {
         let values = try await settings()
-        guard values[.ssoRequired].flag == true, let name = values[.ssoLocalAdministrator].text,
+        let name = values[.ssoLocalAdministrator]
+        guard values[.ssoRequired],
             let found = try await account(AccountQuery(name: name)),
             let stored = try await credentials(of: found.account.account)?.credentials,
             stored.passkeys.isEmpty, stored.password == nil || stored.password?.isTemporary == true
@@ -100,15 +101,11 @@ extension Authenticator {
         throw ServiceError(
             .conflict, "last_login_method",
             "the provider works, but the local administrator has no password for an outage; "
-                + "run `cairn admin user password \(name)`, and open the link")
+                + "run `cairn admin user reset-password \(name)`, and open the link")
     }
 
     func storedProvider() async throws -> IdentityProviderRow? {
-        guard
-            case .identityProvider(let found) = try await query(
-                .identityProvider(IdentityProviderQuery()))
-        else { throw ControlError(code: .malformed) }
-        return found.provider
+        try await query(IdentityProviderQuery()).provider
     }
 
     func currentProvider() async throws -> IdentityProviderRow {

@@ -117,8 +117,7 @@ extension Authenticator {
     /// Enforces invariant 4.
     private func requireProvisioned(_ login: ProviderLogin, from address: String) async throws {
         let question = IdentityProviderQuery(subject: login.identity.subject)
-        guard case .identityProvider(let found) = try await query(.identityProvider(question))
-        else { throw ControlError(code: .malformed) }
+        let found = try await query(question)
         guard found.awaitsProvisioning == true else { return }
         let user = "\(login.name) with the externalId \(login.identity.subject.debugDescription)"
         options.onFailedLogin(

@@ -330,7 +330,7 @@ enum LogOpenError: Error, CustomStringConvertible {
     case noRoom(groupCount: Int)
 
     private static let lastResort =
-        "restore a backup. `cairn admin export --data FOLDER` gets out the files that can be read"
+        "restore a backup. `cairn admin backup export --data FOLDER` gets out the files that can be read"
 
     var description: String {
         switch self {

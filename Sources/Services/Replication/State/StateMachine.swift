@@ -86,8 +86,8 @@ package struct ReadOnlyStateMachineView: StoreReader {
         self.memory = memory
     }
 
-    /// Reads directly from the store, for a group that isn't running.
-    package init(of group: UInt64, in store: any Store) {
+    /// Reads directly from a snapshot, or from the store of a group that isn't running.
+    package init(of group: UInt64, in store: any StoreReader) {
         self.init(keys: GroupKeys(group: group), store: store)
     }
 

@@ -29,7 +29,7 @@ package enum KeyError: Error, Equatable, Sendable, CustomStringConvertible {
         func list(_ ids: [KeyID]) -> String { ids.map(\.description).joined(separator: ", ") }
         return switch self {
         case .notAnUnlockKey:
-            "this is not an unlock key: a key starts with cairn-key-1-, and `cairn key new` makes one"
+            "this is not an unlock key: a key starts with cairn-key-1-, and `cairn admin key create` makes one"
         case .mistypedUnlockKey:
             "the unlock key is incomplete or has a typo; compare it with your other copy"
         case .wrongKey(let id, let expected):

@@ -114,18 +114,12 @@ extension [UInt8] {
     mutating func append(_ time: WallTime) {
         let (second, nanosecond) = time.nanosecondsSince1970.floorDivided(by: 1_000_000_000)
         let (day, secondOfDay) = second.floorDivided(by: 86_400)
-        // Days since 1 March of the year 0, in eras of 400 years: the leap day ends each year.
-        let (era, dayOfEra) = (day + 719_468).floorDivided(by: 146_097)
-        let yearOfEra =
-            (dayOfEra - dayOfEra / 1_460 + dayOfEra / 36_524 - dayOfEra / 146_096) / 365
-        let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-        let monthFromMarch = (5 * dayOfYear + 2) / 153
-        let month = monthFromMarch < 10 ? monthFromMarch + 3 : monthFromMarch - 9
-        append(decimal: yearOfEra + era * 400 + (month <= 2 ? 1 : 0), width: 4)
+        let date = CalendarDate(daysSince1970: day)
+        append(decimal: date.year, width: 4)
         append(UInt8(ascii: "-"))
-        append(decimal: month, width: 2)
+        append(decimal: date.month, width: 2)
         append(UInt8(ascii: "-"))
-        append(decimal: dayOfYear - (153 * monthFromMarch + 2) / 5 + 1, width: 2)
+        append(decimal: date.day, width: 2)
         append(UInt8(ascii: "T"))
         append(decimal: secondOfDay / 3_600, width: 2)
         append(UInt8(ascii: ":"))

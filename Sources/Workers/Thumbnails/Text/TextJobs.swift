@@ -38,7 +38,7 @@ package final class TextJobs: JobHandler {
     }
 
     package func isEnabled(by settings: SettingsAnswer) -> Bool {
-        settings[.searchEnabled].flag == true
+        settings[.searchEnabled]
     }
 
     package func obstacle() async -> String? {

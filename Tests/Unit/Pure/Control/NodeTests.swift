@@ -249,8 +249,9 @@ import Testing
     }
 
     @Test func `every setting has a unique name, a valid default and a summary`() {
-        #expect(Setting.all.map(\.name) == Set(Setting.all.map(\.name)).sorted())
-        for setting in Setting.all {
+        #expect(
+            SettingDefinition.all.map(\.name) == Set(SettingDefinition.all.map(\.name)).sorted())
+        for setting in SettingDefinition.all {
             #expect(setting.admits(setting.defaultValue), "\(setting.name)")
             #expect(setting.summary.hasSuffix("."), "\(setting.name)")
         }

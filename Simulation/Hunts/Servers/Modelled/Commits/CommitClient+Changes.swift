@@ -1,10 +1,8 @@
-internal import Crypto
 internal import DriveModel
 internal import Files
 internal import Identity
 internal import Schema
 internal import VirtualWorld
-internal import World
 
 // Random changes. The client looks items up in the model, so it also names those that it can't see.
 extension CommitClient {

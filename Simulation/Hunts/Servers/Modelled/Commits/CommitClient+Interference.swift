@@ -6,7 +6,6 @@ internal import Files
 internal import Identity
 internal import Schema
 internal import VirtualWorld
-internal import World
 
 // What the clients do beside random commits.
 extension CommitClient {

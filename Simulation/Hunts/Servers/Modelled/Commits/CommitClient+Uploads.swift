@@ -1,10 +1,8 @@
 internal import Crypto
 internal import DriveModel
 internal import Files
-internal import Identity
 internal import Schema
 internal import VirtualWorld
-internal import World
 
 // Uploads that a commit completes. Most change a few chunks of the file that they replace.
 extension CommitClient {

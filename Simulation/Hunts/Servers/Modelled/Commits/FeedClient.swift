@@ -1,4 +1,3 @@
-internal import Crypto
 internal import DriveModel
 internal import Files
 internal import Identity

@@ -4,7 +4,6 @@ internal import DriveModel
 internal import Files
 internal import Identity
 internal import Schema
-internal import Storage
 internal import StorageMachines
 internal import VirtualWorld
 internal import World

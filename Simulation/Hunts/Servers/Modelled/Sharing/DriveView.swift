@@ -1,8 +1,7 @@
-internal import KeyValue
 internal import Drive
 internal import DriveModel
 internal import Files
-internal import Identity
+internal import KeyValue
 internal import Schema
 
 /// A drive's model as one caller sees it. It writes the lines that the file service's answers must

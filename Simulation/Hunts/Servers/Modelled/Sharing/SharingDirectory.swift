@@ -1,10 +1,8 @@
 internal import Assembly
-internal import Cluster
 internal import Control
 internal import Files
 internal import Identity
 internal import Schema
-internal import VirtualWorld
 
 /// The accounts, groups and domain of the team, as the administrator has set them.
 ///

@@ -2,7 +2,6 @@ internal import Drive
 internal import DriveModel
 internal import Files
 internal import Identity
-internal import Raft
 internal import Schema
 internal import TextIndex
 internal import World

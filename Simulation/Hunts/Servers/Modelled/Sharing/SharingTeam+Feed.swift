@@ -3,7 +3,6 @@ internal import DriveModel
 internal import Files
 internal import Identity
 internal import Schema
-internal import VirtualWorld
 internal import World
 
 // Following change feeds, and waiting for changes. `FeedFollower` has the rules.

@@ -3,7 +3,6 @@ internal import Cluster
 internal import DriveModel
 internal import Files
 internal import Identity
-internal import KeyValue
 internal import Schema
 internal import StorageMachines
 internal import VirtualWorld

@@ -1,9 +1,6 @@
-internal import Crypto
 internal import DriveModel
 internal import Files
 internal import Identity
-internal import VirtualWorld
-internal import World
 
 // Requests of hostile or faulty clients. They must neither damage nor reveal anybody's content.
 extension FileStory {

@@ -1,9 +1,7 @@
-internal import Crypto
 internal import DriveModel
 internal import Files
 internal import Identity
 internal import KeyValue
-internal import VirtualWorld
 internal import World
 
 // Reading. A read of the current version must see the story's latest save, on any gateway.

@@ -1,11 +1,9 @@
 internal import Crypto
-internal import Drive
 internal import DriveModel
 internal import Files
 internal import Identity
 internal import Schema
 internal import Storage
-internal import StorageMachines
 internal import World
 
 /// A file or folder, as a story's requests must have left it.

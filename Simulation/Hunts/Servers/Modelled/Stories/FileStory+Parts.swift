@@ -1,10 +1,6 @@
 internal import Crypto
 internal import DriveModel
 internal import Files
-internal import Identity
-internal import StorageMachines
-internal import VirtualWorld
-internal import World
 
 // Multipart uploads and copies of content, as the clients of S3 and Nextcloud make them.
 extension FileStory {

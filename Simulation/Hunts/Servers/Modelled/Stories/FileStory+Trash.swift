@@ -1,9 +1,5 @@
-internal import Crypto
 internal import DriveModel
 internal import Files
-internal import Identity
-internal import Schema
-internal import World
 
 // Old versions and the trash.
 extension FileStory {

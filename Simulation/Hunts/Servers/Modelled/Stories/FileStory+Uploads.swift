@@ -1,9 +1,6 @@
 internal import Crypto
-internal import DriveModel
 internal import Files
 internal import Identity
-internal import Schema
-internal import VirtualWorld
 internal import World
 
 /// The answer to a save, which each of its retries must get too.

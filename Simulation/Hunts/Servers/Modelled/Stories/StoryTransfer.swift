@@ -1,9 +1,6 @@
 internal import DriveModel
 internal import Files
 internal import Identity
-internal import Schema
-internal import VirtualWorld
-internal import World
 
 /// A story's copy of a file or folder, or its move to the other drive.
 ///

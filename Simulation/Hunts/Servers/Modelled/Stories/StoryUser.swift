@@ -1,11 +1,6 @@
 internal import Assembly
-internal import Cluster
-internal import Control
-internal import Drive
-internal import DriveModel
 internal import Files
 internal import Identity
-internal import Schema
 internal import VirtualWorld
 internal import World
 

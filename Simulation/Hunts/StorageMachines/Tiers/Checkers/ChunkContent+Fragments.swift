@@ -1,8 +1,6 @@
 internal import Chunks
-internal import Crypto
 internal import Placement
 internal import VirtualWorld
-internal import World
 
 extension ChunkContent {
     /// Chunks of few partitions, whose sizes lie around the edges of fragments. The last ones have

@@ -2,7 +2,6 @@ internal import Chunks
 internal import Crypto
 internal import KeyValue
 internal import Placement
-internal import Schema
 internal import Storage
 internal import VirtualWorld
 internal import World

@@ -1,7 +1,6 @@
 internal import Chunks
 internal import Crypto
 internal import Placement
-internal import Schema
 internal import Storage
 internal import VirtualWorld
 internal import World
@@ -22,7 +21,7 @@ struct StagedPiece {
 struct DiskEdit {
     /// The pieces that replace all pieces of each chunk.
     let pieces: [Digest: [StagedPiece]]
-    /// Whether one disk is then emptied into the others, as by `cairn disk remove`.
+    /// Whether one disk is then emptied into the others, as by `cairn admin disk remove`.
     let removesDisk: Bool
 }
 

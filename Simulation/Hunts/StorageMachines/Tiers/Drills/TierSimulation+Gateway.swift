@@ -1,4 +1,3 @@
-internal import Chunks
 internal import Crypto
 internal import KeyValue
 internal import Placement

@@ -8,7 +8,8 @@ export function takeoutSection({ api, showError, showToast }) {
     async function onclick() {
         try {
             if ((await api("GET", "me")).file_count > itemCountMax) {
-                const text = "You have too many files for one archive. Run “cairn takeout FOLDER”.";
+                const text =
+                    "You have too many files for one archive. Run “cairn account export FOLDER”.";
                 return showToast(text, null, true);
             }
             h("a", { href: "/api/v1/takeout", download: "takeout.zip" }).click();

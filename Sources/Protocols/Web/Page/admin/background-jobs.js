@@ -50,7 +50,7 @@ function jobsSection(jobs, problem = "Unknown, because a shard doesn't answer.")
         jobs.some(({ dead }) => dead > 0) && h(
             "p.hint",
             {},
-            "Dead jobs have failed too often. See “cairn admin jobs dead”, and then “retry”.",
+            "Dead jobs have failed too often. See “cairn admin job list”, and then “retry”.",
         ),
         table(
             "Background jobs",

@@ -35,7 +35,7 @@ export function replicaHealth({ storage, nodes }) {
             level: "error",
             title: `${countText(storage.chunks_lost, "chunk")} unreadable`,
             text:
-                "Start all nodes and check their disks. “cairn admin storage lost” lists the files.",
+                "Start all nodes and check their disks. “cairn admin storage lost-file list” lists the files.",
         };
     }
     if (storage.state === "unknown") {

@@ -43,7 +43,7 @@ function showFiles(hold, api) {
         }
     }
 
-    const command = h("code", {}, `cairn hold export ${hold.case} --to FOLDER`);
+    const command = h("code", {}, `cairn admin hold export ${hold.case} --to FOLDER`);
     openDialog(`Files of ${hold.name}`, [
         content,
         h("p.hint", {}, "For all versions, comments and audit events, run ", command, "."),
@@ -58,7 +58,7 @@ function showExport(hold) {
     openDialog(`Export ${hold.case}`, [
         h("p", {}, "These commands export all drives of the case. An interrupted export resumes."),
         command("Login command", `cairn login ${location.origin}`),
-        command("Export command", `cairn hold export ${hold.case} --to ./${hold.case}`),
+        command("Export command", `cairn admin hold export ${hold.case} --to ./${hold.case}`),
     ]);
 }
 

@@ -63,7 +63,8 @@ extension DataFolder {
             do { try list.requireMounted(disk) } catch {
                 throw DiskError(
                     "\(disk.path) can't be used (\(error)). If a disk belongs there, mount it. If "
-                        + "it is lost, run `cairn disk remove \(disk.path) --dead --data \(path)`")
+                        + "it is lost, run `cairn admin disk remove \(disk.path) --dead --data \(path)`"
+                )
             }
         }
         var (places, unavailable) = ([StorageNode.Disk](), [DiskReport]())

@@ -107,7 +107,7 @@ package struct DiskList {
         if let disk = disks.first(where: { Self.resolved($0.path) == Self.resolved(path) }) {
             return disk
         }
-        throw DiskError("\(path) is not a disk of this node; `cairn disk list` shows them")
+        throw DiskError("\(path) is not a disk of this node; `cairn admin disk list` shows them")
     }
 
     // MARK: Markers
@@ -205,7 +205,7 @@ package struct DiskList {
             }
             throw DiskError(
                 "the node already has the disk \(other.path); to replace a lost disk, first run "
-                    + "`cairn disk remove \(other.path) --dead`")
+                    + "`cairn admin disk remove \(other.path) --dead`")
         }
         guard disk.path == ownPath || !overlaps(folder) else {
             throw DiskError("\(disk.path) overlaps the data folder; choose a folder outside it")

@@ -193,8 +193,7 @@ package actor SearchIndexer {
             var last: UInt64? = 0
             while let after = last, layout?.gateways.isEmpty == false {
                 let question = AccountsQuery(after: after, countMax: 1_000)
-                guard case .accounts(let page) = try await files.directory.ask(.accounts(question))
-                else { throw ServiceError.unexpectedAnswer }
+                let page = try await files.directory.ask(question)
                 for account in page.accounts where account.row.status != .deleted {
                     scheduleIfOwn(AccountID(rawValue: account.account).drive)
                 }
