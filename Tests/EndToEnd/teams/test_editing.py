@@ -187,6 +187,7 @@ def test_hostile_edits_are_refused(anna):
         assert editor.socket.recv() == ""
 
 
+@pytest.mark.timing
 def test_a_key_shows_on_another_gateway_within_100_milliseconds(anna):
     """Ten editors type five keys a second each. No two keys are the same character."""
     count, file = int(100 * SCALE), anna.put("root", "a.txt", b"text\n" * 2000)

@@ -38,7 +38,7 @@ def test_commands_at_the_same_time_cannot_lower_the_tolerance_together(start_clu
 
 def test_a_command_that_lowers_the_tolerance_needs_its_flag(start_cluster):
     cluster = start_cluster(3)
-    for command in ("storage coding 4+2", "node drain 3", "node remove 3", "node set 3 --weight 0"):
+    for command in ("storage coding set 4+2", "node drain 3", "node remove 3", "node set 3 --weight 0"):
         assert "file data would survive the loss of 1 node, instead of 2" in refusal(cluster, *command.split())
     assert "metadata would survive the loss of no node" in refusal(cluster, "settings", "set", "shard.replicas", 1)
     cluster.admin("node", "set", 1, "--zone", "attic")
