@@ -154,6 +154,10 @@ struct FolderTree {
         case .rename(let source, let target):
             guard let node = nodes.removeValue(forKey: source) else { return }
             nodes[target] = node
+            guard case .folder = node else { return }
+            for path in Array(nodes.keys) where path.hasPrefix(source + "/") {
+                nodes[target + path.dropFirst(source.count)] = nodes.removeValue(forKey: path)
+            }
         }
     }
 }
