@@ -237,7 +237,14 @@ package struct SimulationRun {
     private var digestFlaw: CheckFailure? {
         // Entries may still be in flight. A leader may just have moved because a disk recovered, or
         // drives may be delivering the results of a sweep.
-        for _ in 0..<6 where isApplying { simulator.run(for: .milliseconds(500)) }
+        // So the stores get three seconds from the latest entry.
+        var waitsLeft = 6
+        for _ in 0..<40 where waitsLeft > 0 && isApplying {
+            let before = cluster.groupNumbers.map(cluster.record.indexExecuted)
+            simulator.run(for: .milliseconds(500))
+            let isAtRest = before == cluster.groupNumbers.map(cluster.record.indexExecuted)
+            waitsLeft = isAtRest ? waitsLeft - 1 : 6
+        }
         for group in cluster.groupNumbers {
             do {
                 if let flaw = try digestFlaw(of: group) { return CheckFailure(.digest, flaw) }
