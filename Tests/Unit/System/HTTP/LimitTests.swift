@@ -268,7 +268,7 @@ import World
             let busy = try Client(to: server.endpoint)
             try busy.send("GET / HTTP/1.1\r\nHost: a\r\n\r\n")
             for await _ in started.stream { break }
-            let stopping = Task.detached { await server.stop(within: .seconds(60)) }
+            let stopping = Task.immediate { await server.stop(within: .seconds(60)) }
             #expect(idle.receiveUntilEnd().isEmpty)
             #expect(throws: Client.ConnectionClosed.self) { try Client(to: server.endpoint) }
             gate.continuation.yield()

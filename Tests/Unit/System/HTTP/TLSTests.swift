@@ -152,7 +152,7 @@ import World
             #expect(socket != nil)
             gone.finishSending()
             await events.wait(for: .webSocketClosed(.abnormal))
-            let stopping = Task.detached { await server.stop(within: .seconds(10)) }
+            let stopping = Task.immediate { await server.stop(within: .seconds(10)) }
             #expect(try client.receive(count: 4).suffix(2) == [3, 0xE9])
             try client.send(frame(8, [3, 0xE9]))
             await events.wait(for: .webSocketClosed(.goingAway))

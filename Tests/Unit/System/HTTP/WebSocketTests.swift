@@ -248,7 +248,8 @@ import World
         try await Self.withEcho { server, echo, _ in
             let client = try Self.open(server)
             _ = await echo.socket()
-            let stopping = Task.detached { await server.stop(within: .seconds(60)) }
+            // A task that needs a thread may not get one while tests block in `receive`.
+            let stopping = Task.immediate { await server.stop(within: .seconds(60)) }
             #expect(try client.receive(count: 4).suffix(2) == [3, 0xE9])
             try client.send(frame(8, [3, 0xE9]))
             #expect(await echo.closing()?.0 == .goingAway)
