@@ -130,10 +130,11 @@ let package = Package(
         module(
             "Admin", in: "Program", optimize: .none,
             uses: [
-                "Accounts", "Archives", "Backup", "BackupDriver", "Cluster", "Coding",
-                "CommandLine", "Control", "Crypto", "Drive", "Embeddings", "Encryption", "JSON",
-                "KeyValue", "NativeClient", "Outbound", "Placement", "Platform", "Raft",
-                "Replication", "Requests", "Schema", "Storage", "Usage", "World",
+                "Accounts", "Administration", "APIModel", "Archives", "Backup", "BackupDriver",
+                "Client", "Cluster", "Coding", "CommandLine", "Commands", "Control", "Crypto",
+                "Drive", "Embeddings", "Encryption", "Identity", "JSON", "KeyValue", "NativeClient",
+                "Outbound", "Placement", "Platform", "Raft", "Replication", "Requests", "Schema",
+                "Storage", "Usage", "World",
             ]),
 
         // Clients know only the REST API, so that they can be built without the server.
@@ -179,19 +180,19 @@ let package = Package(
         module(
             "Assembly", in: "Server", optimize: .size,
             uses: [
-                "Accounts", "Backup", "BackupDriver", "Chunks", "Cluster", "Control", "Crypto",
-                "Drive", "Files", "Identity", "Jobs", "Journal", "JSON", "KeyValue", "NativeClient",
-                "Placement", "Raft", "Replication", "Requests", "Schema", "Storage", "Supervisor",
-                "Telemetry", "Usage", "World",
+                "Accounts", "Administration", "APIModel", "Backup", "BackupDriver", "Chunks",
+                "Cluster", "Control", "Crypto", "Drive", "Files", "Identity", "Jobs", "Journal",
+                "JSON", "KeyValue", "NativeClient", "Placement", "Raft", "Replication", "Requests",
+                "Schema", "Storage", "Supervisor", "Telemetry", "Usage", "World",
             ]),
         module(
             "Gateway", in: "Server", optimize: .size,
             uses: [
-                "APIModel", "Assembly", "Cluster", "Coding", "Control", "Crypto", "CZlib", "DAV",
-                "Embeddings", "Encryption", "Files", "Frontend", "HTTP", "Identity", "Jobs", "JSON",
-                "Mail", "Node", "Outbound", "Platform", "Push", "Replication", "REST", "S3",
-                "Scanner", "Schema", "SCIM", "Supervisor", "Telemetry", "Thumbnails", "Web",
-                "World",
+                "Administration", "APIModel", "Assembly", "Cluster", "Coding", "Control", "Crypto",
+                "CZlib", "DAV", "Embeddings", "Encryption", "Files", "Frontend", "HTTP", "Identity",
+                "Jobs", "JSON", "Mail", "Node", "Outbound", "Platform", "Push", "Replication",
+                "REST", "S3", "Scanner", "Schema", "SCIM", "Supervisor", "Telemetry", "Thumbnails",
+                "Web", "World",
             ]),
         module(
             "Node", in: "Server", optimize: .size,
@@ -214,8 +215,8 @@ let package = Package(
         module(
             "REST", in: "Protocols",
             uses: [
-                "APIModel", "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "JSON",
-                "TextMerge", "Thumbnails", "Usage", "World",
+                "Administration", "APIModel", "Coding", "Crypto", "Files", "Frontend", "HTTP",
+                "Identity", "JSON", "Mail", "TextMerge", "Thumbnails", "Usage", "World",
             ]),
         module(
             "S3", in: "Protocols",
@@ -245,8 +246,8 @@ let package = Package(
         module(
             "Mail", in: "Workers", optimize: .none,
             uses: [
-                "Coding", "Control", "Crypto", "Drive", "Files", "Identity", "Jobs", "Outbound",
-                "Platform", "Schema", "Telemetry", "World",
+                "Administration", "APIModel", "Coding", "Control", "Crypto", "Drive", "Files",
+                "Identity", "Jobs", "Outbound", "Platform", "Schema", "Telemetry", "World",
             ]),
         module(
             "Push", in: "Workers", optimize: .none,
@@ -271,6 +272,12 @@ let package = Package(
         module(
             "Accounts", in: "Services", optimize: .size,
             uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
+        module(
+            "Administration", in: "Services", optimize: .none,
+            uses: [
+                "Accounts", "APIModel", "Cluster", "CommandLine", "Control", "Drive", "Identity",
+                "JSON", "Schema", "World",
+            ]),
         module(
             "Backup", in: "Services", optimize: .size,
             uses: [
@@ -438,11 +445,12 @@ let package = Package(
         support(
             "Servers", at: "Simulation/Hunts/Servers", optimize: .none,
             uses: [
-                "Accounts", "Assembly", "Backup", "Chunking", "Chunks", "Cluster", "Control",
-                "Crypto", "Drive", "DriveModel", "Encryption", "Files", "Identity", "Jobs",
-                "Journal", "KeyValue", "NativeClient", "Raft", "RandomDraws", "Reconcile",
-                "Replication", "Schema", "Storage", "StorageMachines", "Supervisor", "Sync",
-                "SyncDevices", "Telemetry", "TextIndex", "TextMerge", "VirtualWorld", "World",
+                "Accounts", "Administration", "APIModel", "Assembly", "Backup", "Chunking",
+                "Chunks", "Cluster", "Control", "Crypto", "Drive", "DriveModel", "Encryption",
+                "Files", "Identity", "Jobs", "Journal", "KeyValue", "NativeClient", "Raft",
+                "RandomDraws", "Reconcile", "Replication", "Schema", "Storage", "StorageMachines",
+                "Supervisor", "Sync", "SyncDevices", "Telemetry", "TextIndex", "TextMerge",
+                "VirtualWorld", "World",
             ]),
         support("Scripts", at: "Simulation/Hunts/Scripts", optimize: .none),
         support(
@@ -549,11 +557,10 @@ let package = Package(
         tests(
             of: "Files", in: "Unit/Services",
             uses: [
-                "Accounts", "AllocationCounter", "APIModel", "Cluster", "Control", "ControlModel",
-                "Crypto", "Drive", "Identity", "Journal", "JSON", "KeyValue", "Raft",
-                "Replication", "Requests", "Schema", "Storage", "StorageMachines", "VirtualWorld",
-                "TextMerge",
-                "World",
+                "Accounts", "Administration", "AllocationCounter", "APIModel", "Cluster", "Control",
+                "ControlModel", "Crypto", "Drive", "Identity", "Journal", "JSON", "KeyValue",
+                "Raft", "Replication", "Requests", "Schema", "Storage", "StorageMachines",
+                "TextMerge", "VirtualWorld", "World",
             ]),
         tests(
             of: "DAV", in: "Unit/Protocols", uses: ["Files", "HTTP", "Identity", "World", "XML"]),
@@ -565,9 +572,9 @@ let package = Package(
         tests(
             of: "Identity", in: "Unit/Services",
             uses: [
-                "Accounts", "Cluster", "Coding", "ControlModel", "Crypto", "Journal", "KeyValue",
-                "Raft",
-                "Replication", "Requests", "Schema", "VirtualWorld", "World",
+                "Accounts", "Administration", "APIModel", "Cluster", "Coding", "ControlModel",
+                "Crypto", "Journal", "KeyValue", "Raft", "Replication", "Requests", "Schema",
+                "VirtualWorld", "World",
             ]),
         tests(of: "IgnoreRules", in: "Unit/Pure"),
         tests(of: "Scanner", in: "Unit/Workers", uses: ["Schema"]),

@@ -128,6 +128,11 @@ package struct APITokenCommands {
         do { return try client.call(request) } catch let error as APIClient.Refused
             where error.code == "confirmation_required"
         {}
+        try confirmLogin()
+        return try client.call(request)
+    }
+
+    package func confirmLogin() throws {
         var confirm = API.ConfirmLogin()
         confirm.password =
             try settings[LoginCommand.password]
@@ -142,6 +147,5 @@ package struct APITokenCommands {
             confirm.code = try settings[LoginCommand.code] ?? LoginCommand.promptForCode()
             try client.call(confirm)
         }
-        return try client.call(request)
     }
 }

@@ -1,11 +1,23 @@
 package import CommandLine
+internal import Commands
+internal import NativeClient
+internal import Schema
 
 /// A CLI command, as opposed to `Replication.Command`, which is an entry of a Raft log.
 typealias AdminCLICommand = Command<AdminAction>
 
 /// What an administrator's command does with its parsed options.
 package struct AdminAction: Sendable {
-    package let run: @Sendable (Settings, any NodeDataFolders) async throws -> Void
+    let body: @Sendable (Settings, any NodeDataFolders) async throws -> Void
+
+    /// If a change needs a more recent login, it asks for the password and begins again.
+    package func run(_ settings: Settings, _ folders: any NodeDataFolders) async throws {
+        do { return try await body(settings, folders) } catch ClientError.refused(let failure)
+            where failure.code == "confirmation_required"
+        {}
+        try APITokenCommands(settings).confirmLogin()
+        try await body(settings, folders)
+    }
 
     /// The subcommands of `cairn admin`. Those in `local` work on a node's own folder.
     package static func commands<Action>(

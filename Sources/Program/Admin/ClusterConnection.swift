@@ -1,4 +1,6 @@
 internal import BackupDriver
+internal import Client
+internal import Commands
 internal import NativeClient
 internal import Cluster
 internal import Control
@@ -32,7 +34,7 @@ enum ClusterConnectionFlags {
             + "this trace.", reach: .outsideFile)
 
     static let section = HelpSection(
-        "Cluster", [data, address, token, timeout, Terminal.json, traceparent])
+        "Cluster", [data, address, token, timeout, Terminal.json, traceparent], unlisted: FileCommands.connection.keys.dropLast() + APITokenCommands.confirmation.keys)
 
     /// The nodes to connect to.
     static func addresses(_ settings: Settings) -> [Endpoint] {
@@ -51,13 +53,20 @@ enum ClusterConnectionFlags {
         }
     }
 
+    /// The user's own login, unless the options name another way into the cluster.
+    static func login(_ settings: Settings) throws -> Login? {
+        guard settings[token] == nil, settings[data] == nil, case .default = settings.source(of: address) else { return nil }
+        do { return try FileCommands.login(settings) } catch let error as Login.LoginFileError {
+            throw UsageError(description: "\(error), or give --data FOLDER on the first node's machine, or --admin-token")
+        }
+    }
+
     private static func tokenText(_ settings: Settings) throws -> String {
         guard let folder = folder(insteadOf: token, settings) else {
             if let text = settings[token] { return text }
             throw UsageError(
-                description: "an admin token is missing, and the login of `cairn login` can't "
-                    + "replace it; use --data FOLDER on the machine of the first node, "
-                    + "or set --admin-token or CAIRN_ADMIN_TOKEN")
+                description: "an admin token is missing; use --data FOLDER on the machine of the "
+                    + "first node, or set --admin-token or CAIRN_ADMIN_TOKEN")
         }
         do {
             let text = try LocalAdminAccess(in: folder).readToken()
@@ -108,9 +117,12 @@ private final class IdleClientPool: Sendable {
 /// A command's connection to the cluster.
 final class ClusterConnection: ControlCommandClient {
     let client: ClusterClient
-    private let loop: EventLoop
+    /// The fingerprint that identifies the cluster in tokens.
+    let authority: [UInt8]
+    private let dialer: Dialer
     private let addresses: [Endpoint]
-    private let token: AccessToken
+    /// Nil if a gateway vouches for the administrator.
+    private let secret: AccountSecret?
     private let trace: RequestTrace?
     let timeout: Duration
     /// Whether each node answers from its local data, because there may be no quorum.
@@ -118,57 +130,42 @@ final class ClusterConnection: ControlCommandClient {
     private let idle: IdleClientPool
     private let topologyRevision = Mutex<UInt64?>(nil)
 
-    init(_ settings: Settings) throws {
-        token = try ClusterConnectionFlags.administratorToken(settings)
+    /// With `owner`, it connects to one node, as the owner of its data folder.
+    init(_ settings: Settings, as owner: (node: PeerName, token: AccessToken)? = nil) throws {
+        let loop = try EventLoop(name: "client", mayBlock: true)
+        if owner == nil, let login = try ClusterConnectionFlags.login(settings) {
+            let network = try GatewayNetwork(login)
+            dialer = Dialer(over: network, on: loop, random: SystemRandom())
+            (authority, secret, addresses) = (network.authority, nil, [GatewayNetwork.gateway])
+        } else {
+            let token = try owner?.token ?? ClusterConnectionFlags.administratorToken(settings)
+            dialer = try Dialer(pinning: token.authority, on: loop)
+            (authority, secret) = (token.authority, token.accountSecret)
+            addresses = ClusterConnectionFlags.addresses(settings)
+        }
         do {
-            trace = try settings[ClusterConnectionFlags.traceparent].flatMap(RequestTrace.parsing)
+            trace = owner != nil ? nil : try settings[ClusterConnectionFlags.traceparent].flatMap(RequestTrace.parsing)
         } catch {
             throw UsageError(description: "--traceparent: \(error)")
         }
-        addresses = ClusterConnectionFlags.addresses(settings)
         timeout = settings[ClusterConnectionFlags.timeout]
-        isAlone = false
-        idle = IdleClientPool()
-        loop = try EventLoop(name: "client", mayBlock: true)
-        client = try ClusterClient(addresses, token: token, timeout: timeout, on: loop)
+        (isAlone, idle) = (false, IdleClientPool())
+        client = ClusterClient(addresses, secret: secret, expecting: owner?.node, timeout: timeout, via: dialer)
     }
 
-    /// Connects to one node, as the owner of its data folder.
-    init(_ settings: Settings, as owner: (node: PeerName, token: AccessToken)) throws {
-        token = owner.token
-        trace = nil
-        addresses = ClusterConnectionFlags.addresses(settings)
-        timeout = settings[ClusterConnectionFlags.timeout]
-        isAlone = false
-        idle = IdleClientPool()
-        loop = try EventLoop(name: "client", mayBlock: true)
-        client = try ClusterClient(
-            addresses, token: token, expecting: owner.node, timeout: timeout, on: loop)
-    }
-
-    private init(
-        asAdministratorOf cluster: ClusterConnection, at addresses: [Endpoint], isAlone: Bool
-    ) throws {
-        token = cluster.token
-        trace = cluster.trace
+    private init(asAdministratorOf other: ClusterConnection, at addresses: [Endpoint], isAlone: Bool) {
+        (authority, secret, dialer) = (other.authority, other.secret, other.dialer)
+        (trace, timeout, idle) = (other.trace, other.timeout, other.idle)
         self.addresses = addresses
-        timeout = cluster.timeout
         self.isAlone = isAlone
-        idle = cluster.idle
-        loop = cluster.loop
-        client = try ClusterClient(
-            addresses, token: token, timeout: timeout, isRecovering: isAlone, on: loop)
+        client = ClusterClient(addresses, secret: secret, timeout: timeout, isRecovering: isAlone, via: dialer)
     }
-
-    /// The fingerprint that identifies the cluster in tokens.
-    var authority: [UInt8] { token.authority }
 
     /// A connection that also tries `others`, in case none of the given nodes answers.
-    func knowing(_ others: [Endpoint]) throws -> ClusterConnection {
+    func knowing(_ others: [Endpoint]) -> ClusterConnection {
         let new = others.filter { !addresses.contains($0) }
         guard !new.isEmpty else { return self }
-        return try ClusterConnection(
-            asAdministratorOf: self, at: addresses + new, isAlone: isAlone)
+        return ClusterConnection(asAdministratorOf: self, at: addresses + new, isAlone: isAlone)
     }
 
     /// For read-only commands. Returns this connection or, without a quorum, one that reads each
@@ -184,8 +181,7 @@ final class ClusterConnection: ControlCommandClient {
                 silenceMax: .seconds(2))
             return (self, nil)
         } catch let error as ClientError where error.isLeaderless {
-            let alone = try ClusterConnection(
-                asAdministratorOf: self, at: addresses, isAlone: true)
+            let alone = ClusterConnection(asAdministratorOf: self, at: addresses, isAlone: true)
             // If the local read fails too, the first error is the useful one.
             do { _ = try await alone.control(.cluster(ClusterQuery())) } catch _ { throw error }
             return (
@@ -201,27 +197,28 @@ final class ClusterConnection: ControlCommandClient {
     }
 
     func forBackups() throws -> BackupConnection {
-        BackupConnection(
-            addresses, secret: token.accountSecret, timeout: timeout,
-            via: try Dialer(pinning: token.authority, on: loop))
+        guard secret != nil else {
+            throw AdminCommands.Refused(
+                description: "a backup reads all users' data, so it needs an admin token; `cairn admin user token create NAME` creates one")
+        }
+        return BackupConnection(addresses, secret: secret, timeout: timeout, via: dialer)
     }
 
     /// A client for requests that may wait for dead nodes or the cold store. The caller closes it.
-    func slowClient(at addresses: [Endpoint]) throws -> ClusterClient {
-        try ClusterClient(
-            addresses, token: token, timeout: max(timeout, .seconds(120)), silenceMax: .seconds(70),
-            on: loop)
+    func slowClient(at addresses: [Endpoint]) -> ClusterClient {
+        ClusterClient(
+            addresses, secret: secret, timeout: max(timeout, .seconds(120)), silenceMax: .seconds(70), via: dialer)
     }
 
     /// Like `slowClient(at:)`, for any node of a region.
     func slowClient(in region: UInt32?) async throws -> ClusterClient {
         let all = try await nodes().filter { $0.row.state != .removed }
-        if all.allSatisfy({ $0.row.region == region }) { return try slowClient(at: addresses) }
+        if all.allSatisfy({ $0.row.region == region }) { return slowClient(at: addresses) }
         for node in all.inRegion(region) {
             if let address = node.row.addressForClients,
                 await ClusterStatus.look(at: node, self).report != nil
             {
-                return try slowClient(at: [address])
+                return slowClient(at: [address])
             }
         }
         throw AdminCommands.Refused(
@@ -257,10 +254,10 @@ final class ClusterConnection: ControlCommandClient {
         // old one only after its timeout.
         if await known?.isConnected == false { await known.take()?.close() }
         let client =
-            try known
+            known
             ?? ClusterClient(
-                [route.endpoint], token: token, timeout: route.timeout, silenceMax: route.timeout,
-                isRecovering: route.isAlone, on: loop)
+                [route.endpoint], secret: secret, timeout: route.timeout, silenceMax: route.timeout,
+                isRecovering: route.isAlone, via: dialer)
         do {
             let answer = try await client.ask(body)
             await idle.clients.withLock { $0.updateValue(client, forKey: route) }?.close()
@@ -282,13 +279,15 @@ final class ClusterConnection: ControlCommandClient {
         _ addresses: [Endpoint], _ body: ClientRequestBody, isAlone: Bool, timeout: Duration,
         silenceMax: Duration = .seconds(3)
     ) async throws -> ClientAnswerBody {
-        let client = try ClusterClient(
-            addresses, token: token, timeout: timeout, silenceMax: min(timeout, silenceMax),
-            isRecovering: isAlone, on: loop)
-        let result: Result<ClientAnswerBody, any Error>
-        do { result = .success(try await client.ask(body)) } catch { result = .failure(error) }
-        await client.close()
-        return try result.get()
+        try await ClusterClient(
+            addresses, secret: secret, timeout: timeout, silenceMax: min(timeout, silenceMax),
+            isRecovering: isAlone, via: dialer
+        ).closing { try await $0.ask(body) }
+    }
+
+    /// Sends a request that may keep a node busy until the timeout.
+    func askPatiently(_ body: ClientRequestBody) async throws -> ClientAnswerBody {
+        try await ask(addresses, body, isAlone: false, timeout: timeout, silenceMax: timeout)
     }
 
     /// Sends the request to any node.

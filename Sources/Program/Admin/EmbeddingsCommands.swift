@@ -10,7 +10,7 @@ internal import World
 /// Commands for the embeddings server, which search by meaning needs.
 struct EmbeddingsCommands: ConnectedCommands {
     private static let url = Key(
-        required: "url", .string, help: "The server's address, such as http://10.0.0.5:8080.")
+        required: "server", .string, help: "The server's address, such as http://10.0.0.5:8080.")
     private static let model = Key(
         optional: "model", .string, help: "The model's name on that server. Required.", reach: .flag
     )

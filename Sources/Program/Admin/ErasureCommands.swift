@@ -1,3 +1,4 @@
+internal import APIModel
 internal import Cluster
 internal import CommandLine
 internal import Control
@@ -33,19 +34,24 @@ struct ErasureCommands: ConnectedCommands {
 
     let admin: AdminCommands
 
+    private var user: String { admin.settings[UserCommands.user] }
+
     func purge() async throws {
-        guard let found = try await run(.purge, "the deleted data of") else { return }
-        admin.say(
-            "Purging the deleted data of \(found.row.name). Garbage collection frees its space.",
-            object([("account", identifier(found.account)), ("done", .boolean(true))]))
+        let purge = API.PurgeDeletedData { $0.user = user }
+        try await admin.confirm(purge, "permanently removes the deleted data of \(user)")
+        try await admin.apply(purge, "the deleted data of \(user) is dropped, and garbage collection frees its space")
     }
 
     func erase() async throws {
+        let account = try await admin.call(API.GetAccount { $0.user = user })
         // An administrator who erases their own account can't ask for these afterwards.
-        let (chunks, backups) = try await expiry()
-        guard let found = try await run(.begin, "the account, files and name of") else { return }
+        let (chunks, backups) = try await expiry(of: UInt64(account.id) ?? 0)
+        let erase = API.EraseAccount { $0.user = account.id }
+        let subject = "the account, files and name of \(account.name)"
+        try await admin.confirm(erase, "permanently removes \(subject)")
+        guard try await admin.change(erase, "remove \(subject)") != nil else { return }
         let lines = [
-            "Erased account \(found.account). Its drive and its addresses are being removed.",
+            "Erased account \(account.id). Its drive and its addresses are being removed.",
             "Chunks that no other file uses leave the disks by about \(date(chunks)).",
             backups.map { "Scheduled backups contain its data until about \(date($0))." }
                 ?? "No backups are scheduled.",
@@ -54,34 +60,16 @@ struct ErasureCommands: ConnectedCommands {
         admin.say(
             lines.joined(separator: "\n"),
             object([
-                ("account", identifier(found.account)), ("done", .boolean(true)),
+                ("user_id", .string(account.id)), ("done", .boolean(true)),
                 ("chunks_expire", .string(date(chunks))),
                 ("backups_expire", backups.map { .string(date($0)) } ?? .null),
             ]))
     }
 
-    /// Returns nil in a dry run.
-    private func run(_ step: ErasureStep, _ subject: String) async throws -> AccountInfo? {
-        let found = try await UserCommands(admin: admin).named().account
-        let command = ControlCommandBody.eraseData(EraseData(step: step, account: found.account))
-        if !admin.isDryRun {
-            try await admin.cluster.attempt(command)
-            try admin.settings.confirm("permanently removes \(subject) \(found.row.name)")
-        }
-        return try await admin.change(command, "remove \(subject) \(found.row.name)").map { _ in
-            found
-        }
-    }
-
-    private func expiry() async throws -> (chunks: UInt64, backups: UInt64?) {
-        let account = try await UserCommands(admin: admin).named().account.account
+    private func expiry(of account: UInt64) async throws -> (chunks: UInt64, backups: UInt64?) {
         let region = try await admin.cluster.regions().region(ofAccount: account)
-        guard
-            case .settings(let settings) = try await admin.cluster.control(
-                .settings(SettingsQuery())),
-            case .backupSchedule(let schedule) = try await admin.cluster.control(
-                .backupSchedule(BackupScheduleQuery(region: region)))
-        else { throw ControlError(code: .malformed) }
+        let settings = try await admin.cluster.settings()
+        let schedule = try await admin.cluster.ask(BackupScheduleQuery(region: region))
         let (now, policy) = (try await admin.cluster.time(), schedule.policy)
         // Garbage collection needs two runs, waits for uploads, and purges after seven days.
         let chunks =

@@ -1,20 +1,11 @@
+internal import APIModel
+internal import Administration
 internal import Cluster
 internal import CommandLine
 internal import Control
+internal import Identity
 internal import JSON
-internal import NativeClient
-internal import Outbound
-internal import Platform
 package import Schema
-internal import Usage
-internal import World
-
-internal import struct CommandLine.Kind
-internal import struct CommandLine.Refusal
-
-/// Describes how a flag's value is parsed and printed. The alias avoids a clash with
-/// `SettingDefinition.Kind`.
-private typealias FlagKind<Value: Sendable> = Kind<Value>
 
 /// Commands for the settings that operators may change while the cluster runs.
 struct SettingsCommands: ConnectedCommands {
@@ -46,7 +37,7 @@ struct SettingsCommands: ConnectedCommands {
                     HelpSection(
                         "Options", [revision, ToleranceCheck.acceptLess, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
-                ], action: perform { try await $0.set() }),
+                ], action: perform { try await $0.set(to: $0.settings[value]) }),
             Command(
                 "reset", summary: "Reset a setting to its default.",
                 examples: ["cairn admin settings reset account.quota"], arguments: [name],
@@ -54,96 +45,75 @@ struct SettingsCommands: ConnectedCommands {
                     HelpSection(
                         "Options", [revision, ToleranceCheck.acceptLess, Terminal.dryRun]),
                     ClusterConnectionFlags.section,
-                ], action: perform { try await $0.reset() }),
+                ], action: perform { try await $0.set(to: nil) }),
         ])
 
     let admin: AdminCommands
     private var settings: Settings { admin.settings }
 
-    private func item(_ name: String) async throws -> (SettingInfo, SettingDefinition) {
-        let setting = SettingDefinition.named(name)
-        guard
-            let item = try await admin.cluster.settings().settings.first(where: { $0.name == name }
-            ), let setting
-        else {
-            throw AdminCommands.Refused(
-                description: "there is no setting \(name)"
-                    + didYouMean(name, among: SettingDefinition.all.map(\.name))
-                    + "; `cairn admin settings list` lists them")
+    private func setting() async throws -> API.Setting {
+        let name = try SettingDefinition(named: settings[Self.name]).name
+        guard let found = try await admin.call(API.ListSettings()).items.first(where: { $0.name == name }) else {
+            throw AdminCommands.Refused(description: "this cluster's release has no setting \(name)")
         }
-        return (item, setting)
+        return found
     }
 
     private func show() async throws {
-        let (item, setting) = try await item(settings[Self.name])
-        admin.say(setting.text(item.value), Self.json(item, setting))
+        let setting = try await setting()
+        admin.say(setting.value, setting.json)
     }
 
     private func list() async throws {
+        let all = try await admin.call(API.ListSettings()).items
         var table = Table(["setting", "value", "default", "description"])
-        var items: [JSONValue] = []
-        for item in try await admin.cluster.settings().settings {
-            guard let setting = SettingDefinition.named(item.name) else { continue }
-            table.add([
-                item.name, setting.text(item.value),
-                item.row == nil ? "" : setting.text(setting.defaultValue), setting.summary,
-            ])
-            items.append(Self.json(item, setting))
+        for setting in all {
+            table.add([setting.name, setting.value, setting.revision == 0 ? "" : setting.defaultValue, setting.summary])
         }
-        admin.say(table.text, JSONValue(.array(items)))
+        admin.say(table.text, all.json)
     }
 
-    private static func json(_ item: SettingInfo, _ setting: SettingDefinition) -> JSONValue {
-        object([
-            ("name", .string(item.name)), ("value", .string(setting.text(item.value))),
-            ("default", .string(setting.text(setting.defaultValue))),
-            ("is_default", .boolean(item.row == nil)),
-            ("revision", number(item.row?.revision ?? 0)), ("summary", .string(setting.summary)),
-        ])
-    }
-
-    private func set() async throws {
-        let (item, setting) = try await item(settings[Self.name])
-        if let noun = setting.setBy {
-            throw UsageError(description: "\(item.name) must be set with `cairn admin \(noun) set`")
-        }
-        let value = try setting.value(settings[Self.value])
-        let revision = settings[Self.revision].map { UInt64($0) }
-        let put = PutSetting(name: item.name, value: value, revision: revision)
-        do {
-            try await change(item, setting, to: value, by: .putSetting(put))
-        } catch ClientError.refused(let failure) where failure.reason == .malformed {
-            throw UsageError(description: failure.message)
-        }
-    }
-
-    private func reset() async throws {
-        let (item, setting) = try await item(settings[Self.name])
-        let revision = settings[Self.revision].map { UInt64($0) }
-        try await change(
-            item, setting, to: setting.defaultValue,
-            by: .resetSetting(ResetSetting(name: item.name, revision: revision)))
-    }
-
-    private func change(
-        _ item: SettingInfo, _ setting: SettingDefinition, to value: SettingValue,
-        by command: ControlCommandBody
-    ) async throws {
-        try await SingleSignOnCommands(admin: admin).refuseLockout(by: setting, value)
-        if item.name == Setting.replicaCount.name, let count = value.number {
-            try await ToleranceCheck(admin).check { $0.view.shardVoterCountMax = Int(count) }
-        }
-        let (before, after) = (setting.text(item.value), setting.text(value))
-        let (old, new) = (before.isEmpty ? "empty" : before, after.isEmpty ? "empty" : after)
-        guard let answer = try await admin.change(command, "\(item.name): \(old) becomes \(new)")
-        else { return }
+    /// Nil restores the default.
+    private func set(to text: String?) async throws {
+        let (old, revision) = (try await setting(), settings[Self.revision])
+        let definition = try SettingDefinition(named: old.name)
+        let value = try text.map(definition.parsed)
+        let new = definition.text(value ?? definition.defaultValue)
+        let (before, after) = (old.value.isEmpty ? "empty" : old.value, new.isEmpty ? "empty" : new)
+        let step = "\(old.name): \(before) becomes \(after)"
+        let isDone =
+            if old.name == Setting.replicaCount.name {
+                try await setReplicaCount(to: value, step)
+            } else if let text {
+                try await admin.change(API.SetSetting { ($0.name, $0.value, $0.revision) = (old.name, text, revision) }, step) != nil
+            } else {
+                try await admin.change(API.ResetSetting { ($0.name, $0.revision) = (old.name, revision) }, step) != nil
+            }
+        guard isDone else { return }
         admin.say(
-            "\(item.name) is \(new); it was \(old).",
-            object([
-                ("name", .string(item.name)), ("value", .string(after)),
-                ("before", .string(before)),
-                ("revision", answer.revision.map { number($0) } ?? .null),
-            ]))
+            "\(old.name) is \(after); it was \(before).",
+            object([("name", .string(old.name)), ("value", .string(new)), ("before", .string(old.value))]))
+    }
+
+    /// This setting changes what the cluster survives, so it is checked as membership changes are.
+    private func setReplicaCount(to value: SettingValue?, _ step: String) async throws -> Bool {
+        let setting = Setting.replicaCount.definition
+        let count = Int((value ?? setting.defaultValue).number ?? 0)
+        try await ToleranceCheck(admin).check { $0.view.shardVoterCountMax = count }
+        if count % 2 == 0 {
+            Terminal.say("warning: \(count) voters tolerate no more failures than \(count - 1)\n")
+        }
+        let revision = settings[Self.revision].map { UInt64($0) }
+        let command: ControlCommandBody =
+            value.map { .putSetting(PutSetting(name: setting.name, value: $0, revision: revision)) }
+            ?? .resetSetting(ResetSetting(name: setting.name, revision: revision))
+        return try await admin.change(command, step) != nil
+    }
+}
+
+extension SettingDefinition {
+    fileprivate func parsed(_ text: String) throws -> SettingValue {
+        do { return try value(text) } catch { throw UsageError(description: "\(error)") }
     }
 }
 
@@ -161,63 +131,7 @@ package func parseClusterSettings(_ texts: [String: String]) throws -> [PutSetti
         else {
             throw UsageError(description: "--set: use `cairn admin settings set` for \(name)")
         }
-        return PutSetting(name: name, value: try setting.value(text))
+        return PutSetting(name: name, value: try setting.parsed(text))
     }
 }
 
-extension SettingDefinition {
-    /// Formats a value for display. `value` parses the result.
-    fileprivate func text(_ value: SettingValue) -> String {
-        switch kind {
-        case .count: "\(value.number ?? 0)"
-        case .byteCount:
-            FlagKind<Int>.byteCount(0...Int.max).text(Int(clamping: value.number ?? 0))
-        case .duration:
-            FlagKind<Duration>.duration(.zero ... .seconds(1 << 32)).text(
-                .nanoseconds(Int64(clamping: value.number ?? 0)))
-        case .flag: value.flag == true ? "true" : "false"
-        case .text where isSecret: value.text?.isEmpty == false ? "(hidden)" : ""
-        case .text, .choice: value.text ?? ""
-        }
-    }
-
-    fileprivate func value(_ text: String) throws -> SettingValue {
-        do {
-            switch kind {
-            case .count(let bounds):
-                let number = try FlagKind<Int>.integer(Self.clamped(bounds)).read(.text(text))
-                return SettingValue(number: UInt64(number))
-            case .byteCount(let bounds):
-                let number = try FlagKind<Int>.byteCount(Self.clamped(bounds)).read(.text(text))
-                return SettingValue(number: UInt64(number))
-            case .duration(let bounds):
-                let range = Self.clamped(bounds)
-                let time = try FlagKind<Duration>.duration(
-                    .nanoseconds(range.lowerBound) ... .nanoseconds(range.upperBound)
-                ).read(.text(text))
-                return SettingValue(number: UInt64(time.nanoseconds))
-            case .flag: return SettingValue(flag: try FlagKind<Bool>.boolean.read(.text(text)))
-            case .choice(let words):
-                guard words.contains(text) else {
-                    throw Refusal("must be one of \(words.joined(separator: ", "))")
-                }
-                return SettingValue(text: text)
-            case .text(let byteCountMax):
-                guard text.utf8.count <= byteCountMax else {
-                    throw Refusal("must be \(byteCountMax) bytes or shorter")
-                }
-                return SettingValue(text: text)
-            }
-        } catch let refusal as Refusal {
-            throw UsageError(description: "\(name) \(text): \(refusal.reason)")
-        }
-    }
-
-    private static func clamped(_ bounds: ClosedRange<UInt64>) -> ClosedRange<Int> {
-        Int(clamping: bounds.lowerBound)...Int(clamping: bounds.upperBound)
-    }
-}
-
-extension Kind {
-    func text(_ value: Value) -> String { write(value).plainText }
-}

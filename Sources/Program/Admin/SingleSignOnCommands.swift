@@ -1,3 +1,4 @@
+internal import APIModel
 internal import Cluster
 internal import CommandLine
 internal import Control
@@ -60,20 +61,18 @@ struct SingleSignOnCommands: ConnectedCommands {
                         ]),
                     ClusterConnectionFlags.section,
                 ],
-                action: perform {
-                    try await $0.set(replacing: $0.provider(), $0.admin.cluster.settings())
-                }),
+                action: perform { try await $0.set() }),
             Command(
                 "show", summary: "Show the provider, and the addresses to register there.",
                 examples: ["cairn admin sso show"],
                 sections: [ClusterConnectionFlags.section],
-                action: perform { try await $0.show($0.provider(), $0.admin.cluster.settings()) }),
+                action: perform { try await $0.show() }),
             Command(
                 "test", summary: "Test the provider's keys and the client secret from a gateway.",
                 discussion: "With SCIM, it also checks that SCIM manages every linked account.",
                 examples: ["cairn admin sso test"],
                 sections: [ClusterConnectionFlags.section],
-                action: perform { try await $0.check($0.provider(), $0.admin.cluster.settings()) }),
+                action: perform { try await $0.check() }),
             Command(
                 "link", summary: "Link an account to a user at the provider.",
                 discussion: "That user can then log in to the account, and SCIM can manage it.",
@@ -104,55 +103,35 @@ struct SingleSignOnCommands: ConnectedCommands {
             SCIMTokenCommand.command,
         ])
 
-    private static let off = "Single sign-on is off. `cairn admin sso set` turns it on."
-
     let admin: AdminCommands
 
-    private func provider() async throws -> IdentityProviderRow? {
-        try await admin.cluster.ask(IdentityProviderQuery()).provider
-    }
-
     private func disable() async throws {
-        if try await change(.setProvider(SetIdentityProvider()), "turn single sign-on off") {
-            try await show(nil, admin.cluster.settings())
-        }
+        if try await admin.change(API.RemoveIdentityProvider(), "turn single sign-on off") != nil { try await show() }
     }
 
-    private func set(replacing stored: IdentityProviderRow?, _ values: SettingsAnswer) async throws
-    {
-        let (settings, secret) = (admin.settings, try secret())
-        let issuer = settings[Self.issuer] ?? stored?.issuer
+    private func set() async throws {
+        let (settings, stored) = (admin.settings, try await admin.call(API.GetIdentityProvider()))
+        var set = API.SetIdentityProvider()
+        (set.issuer, set.secret) = (settings[Self.issuer] ?? stored.issuer, try secret())
         // Another provider inherits nothing, because its groups may have other members.
-        let kept = issuer == stored?.issuer ? stored : nil
-        guard let issuer, let client = settings[Self.client] ?? kept?.client,
-            secret != nil || kept != nil
-        else {
+        let kept = set.issuer == stored.issuer ? stored : API.IdentityProvider()
+        set.client = settings[Self.client] ?? kept.client
+        guard !set.issuer.isEmpty, !set.client.isEmpty, set.secret != nil || !kept.issuer.isEmpty else {
             throw UsageError(description: "a new provider needs ISSUER, --client and --credentials")
         }
-        func value(_ given: String?, _ former: String?) -> String? {
-            given == "" ? nil : given ?? former
-        }
-        let wanted = IdentityProviderRow(
-            issuer: issuer, client: client, secret: kept?.secret ?? [],
-            label: value(settings[Self.label], kept?.label),
-            scopes: value(settings[Self.scopes], kept?.scopes),
-            subjectClaim: value(settings[Self.subjectClaim], kept?.subjectClaim),
-            groupsClaim: value(settings[Self.groupsClaim], kept?.groupsClaim),
-            administratorGroup: value(settings[Self.administratorGroup], kept?.administratorGroup))
-        let request = ClientCheckProvider(provider: wanted, secret: secret)
-        guard (try? request.encoded()) != nil else {
-            throw UsageError(description: "the label may have 63 bytes, and the other values 255")
-        }
-        let provider = try IdentityProviderRow(
-            decoding: await admin.askGateway(.checkProvider(request)))
-        var plan = "let users log in through \(issuer)"
-        if let consequence = try await lostLinks(from: stored, to: provider) {
-            if !admin.isDryRun { try settings.confirm(consequence) }
+        (set.label, set.scopes) = (settings[Self.label] ?? kept.label, settings[Self.scopes] ?? kept.scopes)
+        set.subjectClaim = settings[Self.subjectClaim] ?? kept.subjectClaim
+        set.groupsClaim = settings[Self.groupsClaim] ?? kept.groupsClaim
+        set.administratorGroup = settings[Self.administratorGroup] ?? kept.administratorGroup
+        var plan = "let users log in through \(set.issuer)"
+        if let consequence = try await lostLinks(from: stored, to: set) {
+            if !admin.isDryRun {
+                try await admin.check(set, onGateway: true)
+                try settings.confirm(consequence)
+            }
             plan += "; this \(consequence)"
         }
-        if try await change(.setProvider(SetIdentityProvider(provider: provider)), plan) {
-            try await show(provider, values)
-        }
+        if try await admin.change(set, plan, onGateway: true) != nil { try await show() }
     }
 
     private func secret() throws -> String? {
@@ -165,12 +144,11 @@ struct SingleSignOnCommands: ConnectedCommands {
     }
 
     /// Describes a change after which logins may no longer find their accounts.
-    private func lostLinks(from old: IdentityProviderRow?, to new: IdentityProviderRow) async throws
-        -> String?
-    {
-        guard let old else { return nil }
+    private func lostLinks(from old: API.IdentityProvider, to new: API.SetIdentityProvider) async throws -> String? {
+        guard !old.issuer.isEmpty else { return nil }
         let isSameIssuer = old.issuer == new.issuer
-        if isSameIssuer, (old.subjectClaim ?? "sub") == (new.subjectClaim ?? "sub") { return nil }
+        let claims = Set([old.subjectClaim, new.subjectClaim].map { $0.isEmpty ? "sub" : $0 })
+        if isSameIssuer, claims.count == 1 { return nil }
         let count = try await activeUsers().count { $0.identity?.issuer == old.issuer }
         guard count > 0 else { return nil }
         return
@@ -185,106 +163,42 @@ struct SingleSignOnCommands: ConnectedCommands {
         return try await activeUsers().filter { !issuers.contains($0.identity?.issuer) }.map(\.name)
     }
 
-    /// Lists the linked accounts that would stay active after their owners have left.
-    private func unmanagedNames() async throws -> [String] {
-        var (names, question) = ([] as [String], IdentityProviderQuery(unmanagedAfter: 0))
-        while question.unmanagedAfter != nil {
-            let page = try await admin.cluster.ask(question)
-            names += page.unmanaged.map(\.name)
-            question.unmanagedAfter = page.next
-        }
-        return names
-    }
-
     private static func summary(of names: [String]) -> String {
         let rest = names.count > 20 ? " and \(names.count - 20) more (see `sso show --json`)" : ""
         return names.isEmpty ? "none" : names.prefix(20).joined(separator: ", ") + rest
     }
 
     private func activeUsers() async throws -> [AccountRow] {
-        try await UserCommands(admin: admin).accounts().map(\.row).filter {
+        try await admin.cluster.allAccounts().map(\.row).filter {
             $0.team == nil && $0.status == .active
         }
     }
 
-    private func check(_ provider: IdentityProviderRow?, _ values: SettingsAnswer) async throws {
-        guard let provider else { throw AdminCommands.Refused(description: Self.off) }
-        _ = try await admin.askGateway(.checkProvider(ClientCheckProvider(provider: provider)))
-        let name = values[.ssoLocalAdministrator]
-        if values[.ssoRequired] { try await requireLocalAdministrator(name) }
-        let unmanaged = try await unmanagedNames()
-        guard unmanaged.isEmpty else {
-            throw AdminCommands.Refused(
-                description: "the provider works, but SCIM won't disable these accounts when their "
-                    + "owners leave: \(Self.summary(of: unmanaged)); disable each, or provision it with "
-                    + "the subject from `cairn admin user show` as its externalId")
-        }
+    private func check() async throws {
+        try await admin.call(API.CheckIdentityProvider(), onGateway: true)
         admin.say(
-            "\(provider.issuer) is reachable, has signing keys, and doesn't refuse the client.",
+            "The provider is reachable, has signing keys, and doesn't refuse the client.",
             object([("done", .boolean(true))]))
     }
 
-    /// Refuses a setting's new value if it would require single sign-on of all administrators.
-    func refuseLockout(by changed: SettingDefinition, _ newValue: SettingValue) async throws {
-        guard [Setting.ssoRequired.name, Setting.ssoLocalAdministrator.name].contains(changed.name)
-        else { return }
-        var values = try await admin.cluster.settings()
-        values.settings.insert(SettingInfo(name: changed.name, value: newValue), at: 0)
-        if values[.ssoRequired] {
-            try await requireLocalAdministrator(values[.ssoLocalAdministrator])
-        }
-    }
-
-    private func requireLocalAdministrator(_ name: String) async throws {
-        do {
-            // The lookup ignores case, but a login compares the setting exactly.
-            let row = try await account(name).row
-            if row.name == name, row.isAdministrator, row.status == .active { return }
-        } catch let error as ControlError where error.code == .noAccount {}
-        throw AdminCommands.Refused(
-            description: "no active administrator is named \"\(name)\", so nobody could log in "
-                + "during an outage of the provider; set sso.local-administrator to one")
-    }
-
     private func link() async throws {
-        let name = admin.settings[Self.user]
-        let assign = AssignIdentity(
-            account: try await account(name).account, subject: admin.settings[Self.subject])
-        guard try await change(.assign(assign), "link \(name)") else { return }
-        admin.say("\(name) is linked.", object([("done", .boolean(true))]))
+        let link = API.LinkAccount { ($0.user, $0.subject) = (admin.settings[Self.user], admin.settings[Self.subject]) }
+        try await admin.apply(link, "\(link.user) is linked")
     }
 
     private func adopt() async throws {
-        let name = admin.settings[Self.adopted]
-        var adopt = AdoptProvisioned(kind: .group, number: 0)
-        if !name.hasPrefix("group:") {
-            (adopt.kind, adopt.number) = (.user, try await account(name).account)
-        } else if case .groups(let found) = try await admin.cluster.control(
-            .group(GroupQuery(name: String(name.dropFirst(6)))))
-        {
-            adopt.number = found.groups.first?.group ?? 0
-        }
-        guard
-            try await admin.change(
-                .provision(Provision(step: .adopt(adopt))), "hand \(name) to SCIM") != nil
-        else { return }
-        admin.say("SCIM can manage \(name) now.", object([("done", .boolean(true))]))
+        let adopt = API.AdoptForSCIM { $0.name = admin.settings[Self.adopted] }
+        try await admin.apply(adopt, "SCIM can manage \(adopt.name)")
     }
 
     private func unlink() async throws {
-        let name = admin.settings[Self.user]
-        let found = try await account(name)
-        guard found.row.identity != nil else {
-            return admin.say(
-                "\(name) isn't linked to single sign-on, so nothing was changed.",
-                object([("done", .boolean(!admin.isDryRun))]))
-        }
-        let unlink = UnlinkIdentity(account: found.account)
-        guard try await change(.unlink(unlink), "unlink \(name)") else { return }
-        admin.say("\(name) is unlinked.", object([("done", .boolean(true))]))
+        let unlink = API.UnlinkAccount { $0.user = admin.settings[Self.user] }
+        try await admin.apply(unlink, "\(unlink.user) is unlinked")
     }
 
-    private func show(_ provider: IdentityProviderRow?, _ values: SettingsAnswer) async throws {
+    private func show() async throws {
+        let provider = try await admin.cluster.ask(IdentityProviderQuery()).provider
+        let values = try await admin.cluster.settings()
         let site = WebOrigin(values[.clusterURL])
         let facts: [(title: String, key: String, value: String?)] = [
             ("Issuer", "issuer", provider?.issuer), ("Client ID", "client_id", provider?.client),
@@ -297,7 +211,7 @@ struct SingleSignOnCommands: ConnectedCommands {
         ]
         let isRequired = values[.ssoRequired]
         var lines = [
-            provider == nil ? Self.off : "Single sign-on is \(isRequired ? "required" : "on")."
+            provider == nil ? "Single sign-on is off. `cairn admin sso set` turns it on." : "Single sign-on is \(isRequired ? "required" : "on")."
         ]
         var members: [(String, JSONValue.Content)] = [
             ("enabled", .boolean(provider != nil)), ("required", .boolean(isRequired)),
@@ -309,7 +223,7 @@ struct SingleSignOnCommands: ConnectedCommands {
         if let unlinked = try await unlinkedNames(provider) {
             lines.append("Accounts that aren't linked: \(Self.summary(of: unlinked))")
             members.append(("unlinked", array(unlinked.map { JSONValue(.string($0)) })))
-            let unmanaged = try await unmanagedNames()
+            let unmanaged = try await admin.cluster.accountsThatSCIMOverlooks()
             if !unmanaged.isEmpty {
                 lines.append(
                     "Linked accounts that SCIM won't disable: \(Self.summary(of: unmanaged))")
@@ -317,14 +231,5 @@ struct SingleSignOnCommands: ConnectedCommands {
             members.append(("unmanaged", array(unmanaged.map { JSONValue(.string($0)) })))
         }
         admin.say(lines.joined(separator: "\n"), object(members))
-    }
-
-    /// Returns false after a dry run.
-    private func change(_ step: ChangeLoginsStep, _ plan: String) async throws -> Bool {
-        try await admin.change(.changeLogins(ChangeLogins(step: step)), plan) != nil
-    }
-
-    private func account(_ name: String) async throws -> AccountInfo {
-        try await admin.cluster.ask(AccountQuery(name: name)).account
     }
 }

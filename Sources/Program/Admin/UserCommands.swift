@@ -1,3 +1,4 @@
+internal import APIModel
 internal import Accounts
 internal import Coding
 internal import Cluster
@@ -6,7 +7,6 @@ internal import Control
 internal import Crypto
 internal import JSON
 internal import CommandLine
-internal import Platform
 internal import Schema
 internal import World
 
@@ -41,11 +41,14 @@ struct UserCommands: ConnectedCommands {
         optional: "rate-limit", .string,
         help: "Requests per minute on each node; 0 for no limit, or `default` to follow the "
             + "setting `requests.per-minute-account`.", reach: .flag)
-    static let page = Key(
-        optional: "web-url", .string,
-        help: "The URL of the web page, such as https://cairn.example.org. Defaults to the "
-            + "setting `cluster.url`, or else to the first gateway.", reach: .flag)
 
+    private static let toTeam = Key(
+        optional: "to-team", .string,
+        help: "Keep the drive as a new team drive with this name. Its IDs, shares and links stay.",
+        reach: .flag)
+    private static let manager = Key(
+        optional: "manager", .string, help: "The user who manages the new team drive.", reach: .flag
+    )
     private static let data = Key(
         required: "data", .path, help: "The data folder of a running node on this machine.",
         reach: .flag)
@@ -75,7 +78,7 @@ struct UserCommands: ConnectedCommands {
                     examples: ["cairn admin user create anna --email anna@example.org"],
                     arguments: [name],
                     sections: [
-                        about, HelpSection("Login", [page]), HelpSection("Drive", [RegionFlag.key]),
+                        about, HelpSection("Drive", [RegionFlag.key]),
                         ClusterConnectionFlags.section,
                     ],
                     action: perform { try await $0.add() }),
@@ -92,11 +95,11 @@ struct UserCommands: ConnectedCommands {
                     examples: ["cairn admin user disable anna"], arguments: [user],
                     sections: changing,
                     asksBecauseIt: "revokes the account's sessions, tokens and keys",
-                    action: perform { try await $0.set(.disabled, "is disabled") }),
+                    action: perform { try await $0.set(.disabled) }),
                 Command(
                     "enable", summary: "Enable a disabled account.",
                     examples: ["cairn admin user enable anna"], arguments: [user],
-                    sections: changing, action: perform { try await $0.set(.active, "is enabled") }),
+                    sections: changing, action: perform { try await $0.set(.active) }),
                 ContainCommand.command,
                 Command(
                     "delete", summary: "Permanently delete an account and its files.",
@@ -115,10 +118,7 @@ struct UserCommands: ConnectedCommands {
                         "Every other way into the account is closed at once, admin tokens included.",
                     examples: ["cairn admin user reset-password anna"],
                     arguments: [user],
-                    sections: [
-                        HelpSection("Options", [page, Terminal.dryRun]),
-                        ClusterConnectionFlags.section,
-                    ], action: perform { try await $0.resetPassword() }),
+                    sections: changing, action: perform { try await $0.resetPassword() }),
                 Command(
                     "recover",
                     summary: "Create an admin token when all are lost.",
@@ -158,7 +158,7 @@ struct UserCommands: ConnectedCommands {
                 "create", summary: "Create an admin token for an administrator.",
                 examples: ["cairn admin user token create admin"], arguments: [user],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                action: perform { try await $0.makeToken(for: $0.named().account) }),
+                action: perform { try await $0.makeToken() }),
             Command(
                 "list", summary: "List every way into an account.",
                 examples: ["cairn admin user token list anna"], arguments: [user],
@@ -179,242 +179,155 @@ struct UserCommands: ConnectedCommands {
         admin = AdminCommands(settings, try ClusterConnection(settings, as: owner))
     }
 
-    func named() async throws -> AccountAnswer {
-        let word = settings[Self.user]
-        let query = UInt64(word).map { AccountQuery(account: $0) } ?? AccountQuery(name: word)
-        let found = try await admin.cluster.ask(query)
-        return found
-    }
-
-    /// All accounts, or the members of a group.
-    func accounts(in group: UInt64? = nil) async throws -> [AccountInfo] {
-        guard let group else {
-            return try await admin.cluster.all(\.accounts, \.hasMore) {
-                AccountsQuery(after: $0?.account ?? 0, countMax: 1_000)
-            }
-        }
-        return try await admin.cluster.all(\.accounts, \.hasMore) {
-            MembersQuery(group: group, after: $0?.account ?? 0, countMax: 1_000)
-        }
-    }
+    private var user: String { settings[Self.user] }
 
     private func list() async throws {
-        let accounts = try await accounts().filter { $0.row.team == nil }
-        let regions = try await admin.cluster.regions()
-        let columns = ["account", "name", "status", "administrator", "email", "created"]
-        var table = Table(columns + (regions.regions.isEmpty ? [] : ["region"]))
-        for item in accounts {
+        let accounts = try await admin.list(API.ListAccounts())
+        let hasRegions = accounts.contains { $0.region != nil }
+        let columns = ["account", "name", "status", "administrator", "email", "used", "created"]
+        var table = Table(columns + (hasRegions ? ["region"] : []))
+        for account in accounts {
             let cells = [
-                "\(item.account)", item.row.name,
-                item.row.isContained ? "contained" : "\(item.row.status)",
-                item.row.isAdministrator ? "yes" : "", item.row.email ?? "", date(item.row.created),
+                account.id, account.name, account.statusText, account.isAdministrator ? "yes" : "",
+                account.email ?? "", account.usedText, account.created.text,
             ]
-            table.add(cells + (item.region(in: regions).map { [$0] } ?? []))
+            table.add(cells + (hasRegions ? [account.region ?? ""] : []))
         }
-        admin.say(table.text, JSONValue(.array(accounts.map { $0.json(regions) })))
+        admin.say(table.text, accounts.json)
     }
 
     private func describe() async throws {
-        let found = try await named()
-        let regions = try await admin.cluster.regions()
-        guard case .object(var members) = found.account.json(regions).content else { return }
-        members.append(JSONMember("quota", JSONValue(number(found.byteCountMax))))
-        members.append(
-            JSONMember(
-                "groups", JSONValue(array(found.groups.map { JSONValue(number($0.group)) }))))
-        members.append(
-            JSONMember(
-                "locked_until",
-                JSONValue(found.lockedUntil.map { .string(date($0)) } ?? .null)))
-        let value = JSONValue(.object(members))
-        admin.say(value.indentedText, value)
+        let account = try await admin.call(API.GetAccount { $0.user = user })
+        let groups = try await admin.call(API.ListGroups()).items.filter { account.groups.contains($0.id) }
+        let roles = [account.isAdministrator ? "administrator" : "user"] + (account.isAuditor ? ["auditor"] : [])
+        let facts: [(String, String?)] = [
+            ("Account", account.id), ("Name", account.name), ("Display name", account.displayName),
+            ("Email", account.email), ("Status", account.statusText),
+            ("Locked until", account.lockedUntil?.text), ("Role", roles.joined(separator: ", ")),
+            ("Two-factor", account.hasTwoFactor ? "on" : "off"), ("SSO subject", account.providerSubject),
+            ("Groups", groups.isEmpty ? nil : groups.map(\.name).joined(separator: ", ")),
+            ("Storage", "\(account.usedText) of \(shortByteCount(UInt64(account.effectiveQuota)))"),
+            ("Rate limit", account.requestsPerMinute.map { $0 == 0 ? "none" : "\($0) a minute" }),
+            ("Region", account.region), ("Created", account.created.text),
+        ]
+        var table = Table()
+        for case (let title, let value?) in facts { table.add([title + ":", value]) }
+        admin.say(table.text, account.json)
     }
 
     private func add() async throws {
-        let name = settings[Self.name]
-        let page = try await pageAddress()
-        let password = try TemporaryPassword.draw(at: try await admin.cluster.time())
-        let create = CreateAccount(
-            name: name, displayName: settings[Self.displayName] ?? name,
-            email: settings[Self.email], isAdministrator: settings[Self.administrator] ?? false,
-            password: try PasswordHash.make(password, isTemporary: true),
-            byteCountMax: settings[Self.quota].map { UInt64($0) },
-            region: try await RegionFlag.region(settings, admin.cluster))
-        guard let answer = try await admin.change(.createAccount(create), "create account \(name)")
-        else { return }
-        await say(password, of: answer.number ?? 0, at: page, "Created the account \(name).")
+        let create = API.CreateAccount {
+            ($0.name, $0.displayName, $0.email) = (settings[Self.name], settings[Self.displayName], settings[Self.email])
+            $0.isAdministrator = settings[Self.administrator] ?? false
+            ($0.quota, $0.region) = (settings[Self.quota], settings[RegionFlag.key])
+        }
+        guard let invitation = try await admin.change(create, "create account \(create.name)") else { return }
+        say(invitation, "Created the account \(create.name).")
     }
 
-    /// Prints the password for the first login, and mails its link if the account has an address.
-    func say(
-        _ password: String, of account: UInt64, at page: String?, _ text: String
-    ) async {
-        let address = await MailCommands(admin: admin).sendLoginLink(with: password, to: account)
-        let end = date(TemporaryPassword.end(of: password))
-        let link = page.map { LoginLink(account: account, password: password).address(at: $0) }
-        var text = "\(text)\n\n"
-        if let link {
-            text += address.map { "A mail to \($0) will have" } ?? "Send the user"
-            text += " this link, where they set their password. It works once, until \(end):\n\n"
+    /// Prints the link and the password for the first login.
+    func say(_ invitation: API.Invitation, _ fact: String) {
+        if let error = invitation.mailError { Terminal.say("The link couldn't be mailed: \(error)\n") }
+        var text = "\(fact)\n\n"
+        if let link = invitation.loginLink {
+            text += invitation.mailedTo.map { "A mail to \($0) will have" } ?? "Send the user"
+            text += " this link, where they set their password. It works once, until \(invitation.expires?.text ?? ""):\n\n"
             text += "    \(link)\n\n"
         }
         text += "Without a browser, they can run `cairn login` with this temporary password:\n\n"
-        text += "    \(password)"
-        let authority = admin.cluster.authority
-        if let fingerprint = unsafe Digest(copying: authority.span.bytes) {
-            text += "\n\nThe fingerprint of the cluster's certificate authority is:\n\n"
-            text += "    \(fingerprint.hex)"
-        }
-        admin.say(
-            text,
-            object([
-                ("account", identifier(account)), ("login_link", link.map { .string($0) } ?? .null),
-                ("password", .string(password)), ("expires", .string(end)),
-                ("mailed_to", address.map { .string($0) } ?? .null),
-            ]))
-    }
-
-    /// The address of the cluster's web page. Nil if no node has announced one yet.
-    func pageAddress() async throws -> String? {
-        if let page = settings[Self.page] {
-            return page.hasSuffix("/") ? String(page.dropLast()) : page
-        }
-        if case .settings(let all) = try await admin.cluster.control(.settings(SettingsQuery())),
-            let url = WebOrigin(all[.clusterURL])
-        {
-            return url.description
-        }
-        return try await admin.cluster.nodes().first { $0.row.state == .active }
-            .flatMap(\.row.httpAddress).map { "https://\($0)" }
+        text += "    \(invitation.password ?? "")\n\n"
+        text += "The fingerprint of the cluster's certificate authority is:\n\n"
+        admin.say(text + "    \(Digest(array: admin.cluster.authority).hex)", invitation.json)
     }
 
     private func resetPassword() async throws {
-        let found = try await named().account
-        let page = try await pageAddress()
-        let password = try TemporaryPassword.draw(at: try await admin.cluster.time())
-        let set = SetPassword(
-            account: found.account, revision: found.row.revision,
-            password: try PasswordHash.make(password, isTemporary: true), revokesTokens: true)
-        let step =
-            "\(found.row.name) gets a new password, and every other way in is closed"
-        guard try await admin.change(.setPassword(set), step) != nil else { return }
-        await say(
-            password, of: found.account, at: page,
-            "Reset the password of \(found.row.name)."
-                + (found.row.hasSecondFactor
-                    ? " Its second factor stays; if that is lost or an intruder's, run `cairn admin user set \(found.row.name) --disable-two-factor`."
-                    : ""))
+        let account = try await admin.call(API.GetAccount { $0.user = user })
+        let reset = API.UpdateAccount { ($0.user, $0.resetsPassword) = (account.id, true) }
+        let step = "\(account.name) gets a new password, and every other way in is closed"
+        guard let invitation = try await admin.change(reset, step) else { return }
+        let advice =
+            " Its second factor stays; if that is lost or an intruder's, run `cairn admin user set "
+            + "\(account.name) --disable-two-factor`."
+        say(invitation, "Reset the password of \(account.name)." + (account.hasTwoFactor ? advice : ""))
     }
 
     private func set() async throws {
-        let found = try await named().account
         let rate = settings[Self.rateLimit]
         guard rate.map({ $0 == "default" || UInt32($0) != nil }) ?? true else {
             throw UsageError(description: "--rate-limit must be a number, or `default`")
         }
-        let update = UpdateAccount(
-            account: found.account, revision: found.row.revision,
-            displayName: settings[Self.displayName], email: settings[Self.email],
-            isAdministrator: settings[Self.administrator], isAuditor: settings[Self.auditor],
-            byteCountMax: settings[Self.quota].map { UInt64($0) },
-            requestsPerMinute: rate.flatMap { UInt32($0) },
-            hasDefaultRate: rate == "default" ? true : nil)
-        let isEmpty = update == UpdateAccount(account: found.account, revision: found.row.revision)
-        guard isEmpty == settings[Self.disableTwoFactor] else {
-            throw UsageError(
-                description: isEmpty
-                    ? "say what to change, such as --quota 100GB"
-                    : "give --disable-two-factor without other changes")
+        let update = API.UpdateAccount {
+            ($0.user, $0.displayName, $0.email) = (user, settings[Self.displayName], settings[Self.email])
+            ($0.isAdministrator, $0.isAuditor) = (settings[Self.administrator], settings[Self.auditor])
+            $0.quota = settings[Self.quota].map { .some($0) }
+            $0.requestsPerMinute = rate.map { Int($0) }
         }
-        guard isEmpty else {
-            return try await change(found, by: .updateAccount(update), "is changed")
+        switch (update.body.text == API.UpdateAccount().body.text, settings[Self.disableTwoFactor]) {
+        case (false, false): try await admin.apply(update, "account \(user) is changed")
+        case (true, true):
+            try await admin.apply(API.DisableAccountTwoFactor { $0.user = user }, "\(user) no longer uses two-factor authentication")
+        case (true, false): throw UsageError(description: "say what to change, such as --quota 100GB")
+        case (false, true): throw UsageError(description: "give --disable-two-factor without other changes")
         }
-        let remove = SetSecondFactor(account: found.account, revision: found.row.revision)
-        try await change(
-            found, by: .setSecondFactor(remove), "no longer uses two-factor authentication")
     }
 
-    func set(_ status: AccountStatus, _ text: String) async throws {
-        let found = try await named().account
-        if status == .deleted, !settings.isDryRun {
-            try settings.confirm("permanently deletes the account \(found.row.name) and its files")
+    private func set(_ status: API.Account.Status) async throws {
+        var fact = "account \(user) is \(status == .active ? "enabled" : "disabled")"
+        if status == .active, try await admin.call(API.GetAccount { $0.user = user }).isContained == true {
+            fact += ", which ends its containment. To give it a new password, run "
+            fact += "`cairn admin user reset-password \(user)`"
         }
-        let set = SetAccountStatus(
-            account: found.account, revision: found.row.revision, status: status)
-        var text = text
-        if status == .active, found.row.isContained {
-            text += ", which ends its containment. To give it a new password, run "
-            text += "`cairn admin user reset-password \(found.row.name)`"
+        try await admin.apply(API.UpdateAccount { ($0.user, $0.status) = (user, status) }, fact)
+    }
+
+    private func remove() async throws {
+        switch (settings[Self.toTeam], settings[Self.manager]) {
+        case (nil, nil):
+            let delete = API.DeleteAccount { $0.user = user }
+            try await admin.confirm(delete, "permanently deletes the account \(user) and its files")
+            try await admin.apply(delete, "account \(user) is deleted")
+        case (let team?, let manager?):
+            let convert = API.ConvertAccountToTeam { ($0.user, $0.team, $0.manager) = (user, team, manager) }
+            try await admin.confirm(convert, "permanently removes the account \(user), and gives its drive to \(manager)")
+            try await admin.apply(convert, "\(user) is removed, and in a few seconds \(manager) can open the drive as team:\(team)")
+        default:
+            throw UsageError(description: "--to-team and --manager go together; name the new team and its manager")
         }
-        try await change(found, by: .setAccountStatus(set), text)
     }
 
     private func revoke() async throws {
-        let found = try await named().account
-        if let number = settings[Self.tokenNumber] {
-            let revoke = RevokeAccountToken(account: found.account, token: UInt64(number))
-            return try await change(
-                found, by: .revokeAccountToken(revoke), "no longer has token \(number)")
-        }
-        let revoke = RevokeSessions(account: found.account)
-        try await change(found, by: .revokeSessions(revoke), "is logged out everywhere")
+        let revoke = API.RevokeAccountCredentials { ($0.user, $0.token) = (user, settings[Self.tokenNumber]) }
+        try await admin.apply(revoke, revoke.token.map { "\(user) no longer has token \($0)" } ?? "\(user) is logged out everywhere")
     }
 
     private func listTokens() async throws {
-        let owner = try await named()
-        let account = owner.account.account
-        let query = AccountTokensQuery(account: account, wantsLogins: true)
-        let answer = try await admin.cluster.ask(query)
+        let tokens = try await admin.call(API.ListAccountCredentials { $0.user = user }).items
         var table = Table(["token", "kind", "name", "created", "expires", "from"])
-        for login in answer.logins {
-            table.add(["", "\(login.kind)", login.name, login.created.map(date) ?? "", "", ""])
-        }
-        for item in answer.tokens {
+        for token in tokens {
             table.add([
-                "\(item.token)", "\(item.row.kind)", item.row.name, date(item.row.created),
-                item.row.lacksSecondFactor(of: owner)
-                    ? "blocked: no second factor" : item.row.expires.map(date) ?? "never",
-                item.row.origin ?? "",
+                token.id, token.kind.rawValue, token.name, token.created?.text ?? "",
+                token.isBlocked ? "blocked: no second factor" : token.expires?.text ?? "never",
+                token.address ?? "",
             ])
         }
-        admin.say(
-            table.text,
-            JSONValue(
-                array(
-                    answer.logins.map {
-                        object([("kind", .string("\($0.kind)")), ("name", .string($0.name))])
-                    }
-                        + answer.tokens.map { item in
-                            object([
-                                ("token", number(item.token)),
-                                ("kind", .string("\(item.row.kind)")),
-                                ("name", .string(item.row.name)),
-                                ("created", .string(date(item.row.created))),
-                                ("expires", item.row.expires.map { .string(date($0)) } ?? .null),
-                                ("is_read_only", .boolean(item.row.isReadOnly)),
-                                ("origin", item.row.origin.map { .string($0) } ?? .null),
-                            ])
-                        })))
+        admin.say(table.text, tokens.json)
     }
 
-    private func change(
-        _ account: AccountInfo, by command: ControlCommandBody, _ text: String
-    ) async throws {
-        let fact = "\(account.account) (\(account.row.name)) \(text)"
-        guard let answer = try await admin.change(command, "account \(fact)") else { return }
-        admin.say(
-            "Account \(fact).",
-            object([
-                ("account", identifier(account.account)), ("done", .boolean(true)),
-                ("revision", answer.revision.map { number($0) } ?? .null),
-            ]))
+    // MARK: Admin tokens
+    //
+    // The secret never leaves this machine, and `recover` must work while nobody can log in. So
+    // these commands go straight to the control group.
+
+    private func makeToken() async throws {
+        let query = UInt64(user).map { AccountQuery(account: $0) } ?? AccountQuery(name: user)
+        try await makeToken(for: admin.cluster.ask(query).account)
     }
 
     /// Recovers an administrator's account. Without a token no account can be looked up, so the
     /// node's error message has to explain any failure.
     private func recover() async throws {
         let word = settings[Self.user]
-        let found = try await accounts().filter { account in
+        let found = try await admin.cluster.allAccounts().filter { account in
             account.row.isAdministrator && account.row.status == .active
         }
         guard let account = found.first(where: { $0.row.name == word }) else {
@@ -454,32 +367,7 @@ struct UserCommands: ConnectedCommands {
     }
 }
 
-extension AccountInfo {
-    private var identity: JSONValue.Content {
-        guard let identity = row.identity else { return .null }
-        return object([
-            ("issuer", .string(identity.issuer)), ("subject", .string(identity.subject)),
-        ]).content
-    }
-
-    /// Nil if the cluster has only the default region.
-    fileprivate func region(in table: RegionTable) -> String? {
-        table.regions.isEmpty ? nil : table.name(of: table.region(ofAccount: account))
-    }
-
-    fileprivate func json(_ regions: RegionTable) -> JSONValue {
-        var members: [(String, JSONValue.Content)] = [
-            ("account", identifier(account)), ("name", .string(row.name)),
-            ("display_name", .string(row.displayName)),
-            ("email", row.email.map { .string($0) } ?? .null), ("status", .string("\(row.status)")),
-            ("is_administrator", .boolean(row.isAdministrator)),
-            ("is_auditor", .boolean(row.isAuditor == true)),
-            ("has_second_factor", .boolean(row.hasSecondFactor)),
-            ("sso_identity", identity),
-            ("requests_per_minute", row.requestsPerMinute.map { number($0) } ?? .null),
-            ("created", .string(date(row.created))), ("revision", number(row.revision)),
-        ]
-        if let name = region(in: regions) { members.append(("region", .string(name))) }
-        return object(members)
-    }
+extension API.Account {
+    fileprivate var statusText: String { isContained == true ? "contained" : status.rawValue }
+    fileprivate var usedText: String { used.map { shortByteCount(UInt64($0)) } ?? "unknown" }
 }

@@ -1,8 +1,6 @@
-internal import Cluster
+internal import APIModel
 internal import CommandLine
-internal import Control
 internal import JSON
-internal import Schema
 
 /// Commands for user groups and email domains, which files can be shared with.
 struct UserGroupCommands: ConnectedCommands {
@@ -70,71 +68,42 @@ struct UserGroupCommands: ConnectedCommands {
 
     private var name: String { admin.settings[Self.group] }
 
-    private func change(_ command: ControlCommandBody, _ result: String) async throws {
-        guard try await admin.change(command, result) != nil else { return }
-        admin.say("Done: \(result).", object([("done", .boolean(true))]))
-    }
-
-    private func groupNumber() async throws -> UInt64 {
-        do {
-            let answer = try await admin.cluster.control(.group(GroupQuery(name: name)))
-            if case .groups(let found) = answer, let group = found.groups.first {
-                return group.group
-            }
-        } catch let error as ControlError where error.code == .noGroup {}
-        throw AdminCommands.Refused(
-            description: "there is no group \(name); `cairn admin group list` lists them")
-    }
-
     private func createGroup() async throws {
-        try await change(
-            .createGroup(CreateGroup(name: name, notes: "")), "group \(name) is created")
+        try await admin.apply(API.CreateGroup { $0.name = name }, "group \(name) is created")
     }
 
     private func deleteGroup() async throws {
-        try await change(
-            .removeGroup(RemoveGroup(group: groupNumber())), "group \(name) is deleted")
+        try await admin.apply(API.DeleteGroup { $0.group = name }, "group \(name) is deleted")
     }
 
     private func setMember(_ isMember: Bool) async throws {
-        let group = try await groupNumber()
-        let account = try await UserCommands(admin: admin).named().account
-        let members = [AccountNumber(account: account.account)]
-        try await change(
-            isMember
-                ? .addMembers(AddMembers(group: group, accounts: members))
-                : .removeMembers(RemoveMembers(group: group, accounts: members)),
-            "\(account.row.name) \(isMember ? "is in" : "has left") \(name)")
+        let user = admin.settings[Self.user]
+        try await isMember
+            ? admin.apply(API.AddGroupMember { ($0.group, $0.user) = (name, user) }, "\(user) is in \(name)")
+            : admin.apply(API.RemoveGroupMember { ($0.group, $0.user) = (name, user) }, "\(user) is not in \(name)")
     }
 
     private func setDomain(_ isAllowed: Bool) async throws {
         let name = admin.settings[Self.domain]
-        try await change(
-            isAllowed
-                ? .putDomain(PutDomain(name: name, notes: ""))
-                : .removeDomain(RemoveDomain(name: name)),
-            "domain \(name) is \(isAllowed ? "added" : "removed")")
+        try await isAllowed
+            ? admin.apply(API.AddDomain { $0.name = name }, "domain \(name) is added")
+            : admin.apply(API.RemoveDomain { $0.name = name }, "domain \(name) is removed")
     }
 
     private func listGroups() async throws {
+        let accounts = try await admin.list(API.ListAccounts())
         var table = Table(["group", "members"])
         var items: [JSONValue] = []
-        for item in try await admin.cluster.allGroups() {
-            let names = try await UserCommands(admin: admin).accounts(in: item.group).map(
-                \.row.name)
-            table.add([item.row.name, names.joined(separator: " ")])
-            items.append(
-                object([
-                    ("name", .string(item.row.name)),
-                    ("members", array(names.map { JSONValue(.string($0)) })),
-                ]))
+        for group in try await admin.call(API.ListGroups()).items {
+            let names = accounts.filter { $0.groups.contains(group.id) }.map(\.name)
+            table.add([group.name, names.joined(separator: " ")])
+            items.append(object([("name", .string(group.name)), ("members", names.json.content)]))
         }
         admin.say(table.text, JSONValue(array(items)))
     }
 
     private func listDomains() async throws {
-        let names = try await admin.cluster.allDomains().map(\.name)
-        admin.say(
-            names.joined(separator: "\n"), JSONValue(array(names.map { JSONValue(.string($0)) })))
+        let names = try await admin.call(API.ListDomains()).items.map(\.name)
+        admin.say(names.joined(separator: "\n"), names.json)
     }
 }

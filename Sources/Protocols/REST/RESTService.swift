@@ -1,7 +1,8 @@
 package import APIModel
+package import Administration
 package import Files
 package import Frontend
-internal import Identity
+package import Identity
 package import JSON
 package import Thumbnails
 
@@ -17,23 +18,34 @@ package final class RESTService: Sendable {
         let clusterStatus: @Sendable () async throws -> JSONValue
         let backgroundStatus: @Sendable () async -> JSONValue
         let history: @Sendable (API.HistoryPeriod) async -> API.NodeHistory
+        /// The fingerprint of the cluster's certificate authority.
+        let authority: [UInt8]
+        let relay: Relay
+
+        /// Passes an encoded request of `cairn admin` to a node, and returns its answer.
+        package typealias Relay =
+            @Sendable ([UInt8], _ node: String?, Caller, _ site: String) async throws -> [UInt8]
 
         package init(
             gateways: @escaping @Sendable () async -> [String],
             publicURLs: @escaping @Sendable () async -> [UInt64: String],
             clusterStatus: @escaping @Sendable () async throws -> JSONValue,
             backgroundStatus: @escaping @Sendable () async -> JSONValue,
-            history: @escaping @Sendable (API.HistoryPeriod) async -> API.NodeHistory
+            history: @escaping @Sendable (API.HistoryPeriod) async -> API.NodeHistory,
+            authority: [UInt8], relay: @escaping Relay
         ) {
             self.gateways = gateways
             self.publicURLs = publicURLs
             self.clusterStatus = clusterStatus
             self.backgroundStatus = backgroundStatus
             self.history = history
+            self.authority = authority
+            self.relay = relay
         }
     }
 
     let files: Files
+    let administration: Administration
     let admitter: RequestAdmitter
     let thumbnails: Thumbnails
     let listingPages = ListingPageCache()
@@ -43,9 +55,10 @@ package final class RESTService: Sendable {
     var directory: UserDirectory { authenticator.directory }
 
     package init(
-        _ files: Files, _ admitter: RequestAdmitter, _ thumbnails: Thumbnails, node: Node
+        _ files: Files, _ administration: Administration, _ admitter: RequestAdmitter, _ thumbnails: Thumbnails, node: Node
     ) {
         self.files = files
+        self.administration = administration
         self.admitter = admitter
         self.thumbnails = thumbnails
         self.node = node

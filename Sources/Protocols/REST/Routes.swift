@@ -5,9 +5,9 @@ extension RESTService {
             serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
             rewindRoutes,
             adviceRoutes, usageRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
-            sharingRoutes, policyRoutes, auditRoutes, takeoutRoutes, teamRoutes, feedRoutes,
+            sharingRoutes, policyRoutes, takeoutRoutes, teamRoutes, feedRoutes,
             editingRoutes,
-            securityRoutes, holdRoutes,
+            holdRoutes,
             searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes, pageRoutes,
         ].flatMap(\.self))
 }

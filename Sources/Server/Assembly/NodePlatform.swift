@@ -32,8 +32,6 @@ package protocol NodePlatform: Sendable {
     var replicasPath: String { get }
     func write(_ record: NodeRecord) throws
     func openStore(cacheByteCount: Int) throws(StoreError) -> any Store
-    /// The rows of all replicas at this moment. Nil until the store is open.
-    func storeSnapshot() -> (any StoreSnapshot)?
     func openDisks(_ logger: Logger) throws -> (
         places: [StorageNode.Disk], unavailable: [DiskReport]
     )

@@ -1,3 +1,4 @@
+package import Administration
 package import Files
 package import Identity
 package import Jobs
@@ -13,6 +14,8 @@ internal import World
 package final class NodeServices: Sendable {
     package let admission: Admission
     package let authenticator: Authenticator
+    package let administration: Administration
+    package let relay: AdminRelay
     package let files: Files
     private let node: RunningNode
     private let log: Log
@@ -28,9 +31,11 @@ package final class NodeServices: Sendable {
         var backupLoops: [Task<Void, Never>] = []
     }
 
+    /// `operations` are those of modules that need outside services, such as mail.
     package init(
         _ node: RunningNode, admission settings: Admission.Settings = Admission.Settings(),
-        logins: Authenticator.Options = Authenticator.Options(), log: Log
+        logins: Authenticator.Options = Authenticator.Options(),
+        operations: [any AdminOperation.Type] = [], log: Log
     ) throws {
         let (world, limits) = (node.platform.world, node.settings.limits)
         self.node = node
@@ -41,6 +46,10 @@ package final class NodeServices: Sendable {
         authenticator = Authenticator(
             node.replicas.client, admission, clock: world.clock, random: world.random,
             on: try world.makeLane("passwords", true), options)
+        administration = Administration(authenticator) { node.platform.problem(with: $0, as: $1) }
+        relay = AdminRelay(
+            native: node.native, authenticator: authenticator,
+            operations: Administration.operations + operations)
         let lanes = try (0...node.platform.coreCount).map {
             try world.makeLane($0 == 0 ? "decompression" : "hashing-\($0)", true)
         }
@@ -59,7 +68,10 @@ package final class NodeServices: Sendable {
         whenSettingsChange follow: @escaping @Sendable (SettingsAnswer) -> Void = { _ in }
     ) async throws {
         let (node, authenticator, supervisor) = (node, authenticator, node.supervisor)
-        node.backups.setService { try await BackupWorker.test($0, on: node, authenticator) }
+        node.native.administration.setService { [relay, administration] in
+            try await $0.run(relay.operations, in: administration)
+        }
+        node.native.backups.setService { try await BackupWorker.test($0, on: node, authenticator) }
         let indexing = try await SearchIndexing(
             files, authenticator, node: node, whenSettingsChange: follow)
         let jobs = try BackgroundJobs(

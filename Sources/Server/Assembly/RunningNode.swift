@@ -117,6 +117,10 @@ package final class RunningNode: Sendable {
             storage: storage, supervisor: supervisor)
         let native = NativeService(record, parts, monitor, software: settings.software)
         self.native = native
+        await storage.disk.setRelayService { [weak native] bytes in
+            guard let native, let relayed = decoded(RelayedRequest.self, bytes) else { return nil }
+            return encoded(await native.answer(to: relayed))
+        }
         nativeEndpoint = try native.listen(at: settings.adminListen, on: lane, refused: refused)
         maintenance = NodeMaintenance(
             record, replicas, versions: settings.versions,
@@ -168,9 +172,6 @@ package final class RunningNode: Sendable {
     }
 
     package var jobs: JobReports { native.jobs }
-    package var mail: GatewayAccess<ClientMail> { native.mail }
-    package var identityProvider: GatewayAccess<ClientCheckProvider> { native.identityProvider }
-    package var backups: GatewayAccess<ClientTestBackups> { native.backups }
 
     /// The HTTP address of each gateway in the cluster.
     package func gateways() async -> [String] {

@@ -1,4 +1,5 @@
 internal import APIModel
+internal import Administration
 internal import Assembly
 internal import Cluster
 internal import DAV
@@ -43,7 +44,7 @@ package final class HTTPService: Sendable {
         let running = node.running
         services = try NodeServices(
             running, admission: settings.admissionOfNode,
-            logins: Self.loginOptions(log.logger(for: "login")), log: log)
+            logins: Self.loginOptions(log.logger(for: "login")), operations: Mailer.operations, log: log)
         let (admission, authenticator) = (services.admission, services.authenticator)
         let history = ActivityHistory(clock: SystemClock.shared)
         let admitter = RequestAdmitter(
@@ -61,13 +62,9 @@ package final class HTTPService: Sendable {
         let embedding = EmbeddingJobs(
             files: files, authenticator: authenticator, health: queries.health)
         let (table, handlers) = try Self.services(
-            of: node, files, thumbnails, workFolder, admitter, history)
+            of: node, services, files, thumbnails, workFolder, admitter, history)
         let scanner = ScanJobs(socket: settings.clamdSocket, files, authenticator)
         let mailer = Mailer(authenticator)
-        running.mail.setService { Array(try await mailer.answer($0).utf8) }
-        running.identityProvider.setService {
-            try await authenticator.checked($0.provider, secret: $0.secret).encoded()
-        }
         let mailJobs = MailJobs(mailer, files, logger: log.logger(for: "mail"))
         let pushJobs = PushJobs(
             files, authenticator, clock: SystemClock.shared, logger: log.logger(for: "push"))
@@ -198,12 +195,12 @@ package final class HTTPService: Sendable {
     }
 
     private static func services(
-        of node: NodeServer, _ files: Files, _ thumbnails: Thumbnails, _ workFolder: WorkFolder,
+        of node: NodeServer, _ services: NodeServices, _ files: Files, _ thumbnails: Thumbnails, _ workFolder: WorkFolder,
         _ admitter: RequestAdmitter,
         _ history: ActivityHistory
     ) throws -> (ServiceTable, [any JobHandler]) {
         let rest = RESTService(
-            files, admitter, thumbnails,
+            files, services.administration, admitter, thumbnails,
             node: RESTService.Node(
                 gateways: { await node.running.gateways() },
                 publicURLs: { await node.running.publicURLs() },
@@ -215,7 +212,8 @@ package final class HTTPService: Sendable {
                         $0.node = Int(clamping: node.running.node)
                         $0.samples = history.samples(ofLast: period == .day ? 24 * 60 : 60)
                     }
-                }))
+                }, authority: node.authority,
+                relay: { [relay = services.relay] in try await relay.pass($0, to: $1, for: $2, at: $3) }))
         let table = ServiceTable(
             rest: rest, dav: DAVService(files, admitter, thumbnails),
             scim: SCIMService(admitter),

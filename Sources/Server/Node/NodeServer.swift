@@ -98,6 +98,9 @@ package final class NodeServer: Sendable {
         return record
     }
 
+    /// The fingerprint of the cluster's certificate authority.
+    package var authority: [UInt8] { platform.authority }
+
     /// Starts taking part in the cluster, and announces `endpoint` as the node's HTTP address.
     package func begin(servingHTTPAt endpoint: Endpoint, publicURL: String? = nil) async {
         await storage.disk.setProblemSource { [weak self] in

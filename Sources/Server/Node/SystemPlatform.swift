@@ -21,7 +21,7 @@ final class SystemPlatform: NodePlatform {
     let adminNetwork: any MessageNetwork
     let signer: (any CertificateSigner)?
     let folder: DataFolder
-    private let authority: [UInt8]
+    let authority: [UInt8]
     private let nodeTLS: TLS
     private let adminTLS: TLS
     private let store = Mutex<RocksStore?>(nil)
@@ -91,8 +91,6 @@ final class SystemPlatform: NodePlatform {
         store.withLock { $0 = opened }
         return opened
     }
-
-    func storeSnapshot() -> (any StoreSnapshot)? { store.withLock { $0?.snapshot() } }
 
     func problem(with text: String, as format: SettingDefinition.Format) -> String? {
         format.problem(with: text)

@@ -7,8 +7,8 @@ package import Schema
 internal import Synchronization
 package import World
 
-/// Implements every operation on accounts and credentials. It has an extension for each role:
-/// admitting requests, logging in, managing one's own credentials, and administration.
+/// Finds out who sends a request: it logs users in, admits requests, and lets users manage their own
+/// credentials. It also gives `Administration` and `Notifier` their access to the control group.
 ///
 /// 1. Each request passes a read barrier of the control group before its token counts. So revoking
 ///    a token, disabling an account and changing a group take effect at once, on every gateway.
@@ -37,8 +37,8 @@ package final class Authenticator: Sendable {
     package let directory: UserDirectory
     package let admission: Admission
     package let random: any RandomSource
-    let groups: LocalClient
-    let clock: any Clock
+    package let groups: LocalClient
+    package let clock: any Clock
     let options: Options
     let checker: PasswordChecker
     let providerClient: ProviderClient
@@ -67,7 +67,7 @@ package final class Authenticator: Sendable {
         rateLimiter = RequestRateLimiter(directory, clock: clock)
     }
 
-    var deadline: Instant { clock.now() + .seconds(10) }
+    package var deadline: Instant { clock.now() + .seconds(10) }
     /// Setting the clock back revives no credential.
     var now: UInt64 { max(clock.wallTime().stored, groups.dateReached) }
 
@@ -100,6 +100,11 @@ package final class Authenticator: Sendable {
         return sealer
     }
 
+    package func temporaryPassword(for caller: Caller) async throws -> (String, PasswordVerifier) {
+        let password = try TemporaryPassword.draw(at: now, from: random.bytes)
+        return (password, try await checker.hash(password, isTemporary: true, for: caller.client))
+    }
+
     // MARK: Queries
 
     private func clusterKey() async throws -> ClusterKeyRow? {
@@ -110,7 +115,7 @@ package final class Authenticator: Sendable {
         try await query(SettingsQuery())
     }
 
-    func account(_ question: AccountQuery, after point: ReadPoint? = nil) async throws
+    package func account(_ question: AccountQuery, after point: ReadPoint? = nil) async throws
         -> AccountAnswer?
     {
         switch try await directory.ask(.account(question), after: point, until: deadline) {
@@ -136,7 +141,7 @@ package final class Authenticator: Sendable {
         return answer
     }
 
-    func query<Question: ControlQuestion>(_ asked: Question, by actor: AccountID = .guest)
+    package func query<Question: ControlQuestion>(_ asked: Question, by actor: AccountID = .guest)
         async throws -> Question.Answer
     {
         try Question.answer(from: await query(asked.question, by: actor))
@@ -145,7 +150,7 @@ package final class Authenticator: Sendable {
     // MARK: Commands
 
     /// Who sends a command. The control group checks the actor's rights, and records the act.
-    struct CommandIssuer {
+    package struct CommandIssuer {
         /// The acting account. `.guest` (account 0) stands for the cluster itself.
         var actor = AccountID.guest
         var address: String?
@@ -161,12 +166,12 @@ package final class Authenticator: Sendable {
             CommandIssuer(actor: caller.account, address: caller.address, isSelfService: true)
         }
 
-        static func administrator(_ caller: Caller) -> CommandIssuer {
+        package static func administrator(_ caller: Caller) -> CommandIssuer {
             CommandIssuer(actor: caller.account, address: caller.address)
         }
     }
 
-    func command(
+    package func command(
         _ body: ControlCommandBody, from sender: CommandIssuer, request: IdempotencyKey? = nil
     )
         async throws -> ControlAnswer
@@ -182,10 +187,8 @@ package final class Authenticator: Sendable {
 
     /// Runs a command that has to check something first. A retry gets the first answer without
     /// these checks, so a password that the first attempt replaced doesn't count as a failed login.
-
-    func command(
+    package func command(
         from sender: CommandIssuer, request: IdempotencyKey?,
-
         preparing prepare: () async throws -> ControlCommandBody
     ) async throws -> ControlAnswer {
         if let first = try await firstAnswer(to: request, from: sender) { return first }

@@ -106,10 +106,14 @@ package struct Command<Action: Sendable>: Sendable {
 package struct HelpSection: Sendable {
     package let title: String
     package let keys: [KeyDeclaration]
+    /// The keys that the help shows.
+    let listedKeys: [KeyDeclaration]
 
-    package init(_ title: String, _ keys: [any AnyKey]) {
+    /// `unlisted` keys work too, but the help of a parent command describes them.
+    package init(_ title: String, _ keys: [any AnyKey], unlisted: [KeyDeclaration] = []) {
         self.title = title
-        self.keys = keys.map(\.declaration)
+        listedKeys = keys.map(\.declaration)
+        self.keys = listedKeys + unlisted
     }
 }
 

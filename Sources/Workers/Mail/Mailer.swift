@@ -3,7 +3,7 @@ internal import Control
 package import Identity
 internal import Outbound
 internal import Platform
-package import Schema
+internal import Schema
 internal import World
 
 /// Sends mail through the server that the cluster's settings name.
@@ -33,24 +33,7 @@ package struct Mailer: Sendable {
 
     package init(_ authenticator: Authenticator) { self.authenticator = authenticator }
 
-    /// Answers a request of `cairn admin`.
-    package func answer(_ request: ClientMail) async throws -> String {
-        switch request.step {
-        case .seal(let seal):
-            let sealed = try await authenticator.sealer().seal(
-                Array(seal.credentials.utf8), context: Self.context(of: seal.server))
-            return Base64URL.encode(sealed)
-        case .test(let test): return try await sendTest(to: test.address)
-        case .loginLink(let link):
-            let account = AccountID(rawValue: link.account)
-            return try await authenticator.mailLoginLink(with: link.password, to: account) ?? ""
-        }
-    }
-
-    private func sendTest(to address: String) async throws -> String {
-        guard let recipient = MailAddress(address) else {
-            throw Misconfigured(description: "the recipient is not an email address")
-        }
+    func sendTest(to recipient: MailAddress) async throws -> String {
         let configuration = try await configuration(authenticator.settings())
         let letter = Letter(
             subject: "Test mail from \(configuration.title)",
@@ -111,5 +94,5 @@ package struct Mailer: Sendable {
 
     /// Credentials open only for their server. Otherwise any administrator could learn them, by
     /// naming a server of their own.
-    private static func context(of server: String) -> [UInt8] { Array("mail \(server)".utf8) }
+    static func context(of server: String) -> [UInt8] { Array("mail \(server)".utf8) }
 }

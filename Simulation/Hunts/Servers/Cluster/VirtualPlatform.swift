@@ -63,7 +63,6 @@ final class VirtualPlatform: NodePlatform, NodeMonitor, LogSink, @unchecked Send
         return MemoryStore(on: server.rows)
     }
 
-    func storeSnapshot() -> (any StoreSnapshot)? { MemoryStore(on: server.rows).snapshot() }
     func problem(with text: String, as format: SettingDefinition.Format) -> String? { nil }
 
     func openDisks(_ logger: Logger) throws -> (

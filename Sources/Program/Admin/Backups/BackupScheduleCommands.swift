@@ -1,3 +1,4 @@
+internal import Administration
 internal import Archives
 internal import Backup
 internal import Cluster

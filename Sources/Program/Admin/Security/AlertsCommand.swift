@@ -1,8 +1,6 @@
-internal import Cluster
+internal import APIModel
 internal import CommandLine
-internal import Control
-internal import JSON
-internal import Schema
+internal import World
 
 /// Lists security alerts.
 struct AlertsCommand: ConnectedCommands {
@@ -25,32 +23,9 @@ struct AlertsCommand: ConnectedCommands {
     let admin: AdminCommands
 
     func run() async throws {
-        let found = try await admin.cluster.ask(AlertsQuery(after: 0))
+        let alerts = Array(try await admin.call(API.ListAlerts()).items.prefix(admin.settings[Self.limit]))
         var table = Table(["time", "kind", "alert"])
-        var items: [JSONValue] = []
-        for alert in found.alerts.reversed().prefix(admin.settings[Self.limit]).map(\.alert) {
-            let (user, owner) = try await (name(of: alert.account), name(of: alert.owner))
-            let text = alert.sentence(user: user, owner: owner)
-            table.add([date(alert.time), alert.kind.name, text])
-            items.append(
-                object([
-                    ("time", .string(date(alert.time))), ("kind", .string(alert.kind.name)),
-                    ("text", .string(text)), ("user", user.map { .string($0) } ?? .null),
-                    ("owner", owner.map { .string($0) } ?? .null),
-                    ("address", alert.address.map { .string($0) } ?? .null),
-                    ("since", alert.since.map { .string(date($0)) } ?? .null),
-                    ("count", alert.count.map { number($0) } ?? .null),
-                ]))
-        }
-        admin.say(items.isEmpty ? "No security alerts." : table.text, JSONValue(array(items)))
-    }
-
-    private func name(of account: UInt64?) async throws -> String? {
-        guard let account else { return nil }
-        do {
-            let answer = try await admin.cluster.control(.account(AccountQuery(account: account)))
-            if case .account(let found) = answer { return found.account.row.name }
-        } catch let error as ControlError where error.code == .noAccount {}
-        return nil
+        for alert in alerts { table.add([alert.time.text, alert.kind, alert.text]) }
+        admin.say(alerts.isEmpty ? "No security alerts." : table.text, alerts.json)
     }
 }

@@ -1,10 +1,6 @@
-internal import Accounts
-internal import Cluster
+internal import APIModel
 internal import CommandLine
-internal import Control
 internal import JSON
-internal import NativeClient
-internal import Schema
 internal import World
 
 /// Stops an account that may have been taken over, or returns it to its owner.
@@ -25,46 +21,39 @@ struct ContainCommand: ConnectedCommands {
         examples: ["cairn admin user contain anna"],
         arguments: [UserCommands.user],
         sections: [
-            HelpSection("Options", [since, undo, UserCommands.page, Terminal.dryRun]),
+            HelpSection("Options", [since, undo, Terminal.dryRun]),
             ClusterConnectionFlags.section,
         ],
         action: perform { try await $0.run() })
 
     let admin: AdminCommands
-    private var users: UserCommands { UserCommands(admin: admin) }
 
     func run() async throws {
-        let found = try await users.named().account
-        try await admin.settings[Self.undo] ? release(found) : contain(found)
+        let account = try await admin.call(API.GetAccount { $0.user = admin.settings[UserCommands.user] })
+        try await admin.settings[Self.undo] ? release(account) : contain(account)
     }
 
-    private func contain(_ found: AccountInfo) async throws {
-        let (name, now) = (found.row.name, try await admin.cluster.time())
-        let since = now - min(now, UInt64(admin.settings[Self.since].nanoseconds))
-        let command = ControlCommandBody.containAccount(
-            ContainAccount(account: found.account, since: since))
-        if admin.isDryRun {
-            try await admin.cluster.attempt(command)
-        } else {
-            _ = try await admin.cluster.control(command)
+    private func contain(_ account: API.Account) async throws {
+        let (name, now) = (account.name, Int64(clamping: try await admin.cluster.time()))
+        let since = WallTime(nanosecondsSince1970: now - min(now, admin.settings[Self.since].nanoseconds))
+        let contain = API.ContainAccount { ($0.user, $0.since) = (account.id, since) }
+        if admin.isDryRun { try await admin.check(contain) } else { try await admin.call(contain) }
+        let rewinds: [API.SuggestedRewind]
+        do {
+            rewinds = try await admin.call(API.ListSuggestedRewinds { ($0.user, $0.since) = (account.id, since) }).items
+        } catch  where !admin.isDryRun {
+            throw AdminCommands.Refused(
+                description: "\(name) is contained, but its changes can't be listed "
+                    + "(\(explained(error))); run this command again")
         }
-        let rewinds = try await rewinds(of: found, since: since)
         let advice =
             rewinds.isEmpty
-            ? "It has changed no files since \(date(since))."
+            ? "It has changed no files since \(since.text)."
             : "To undo its changes, the owner of each drive can run:\n\n"
                 + rewinds.map { "    \($0.command)  # \($0.owner), changes: \($0.changeCount)" }
                 .joined(separator: "\n")
         guard !admin.isDryRun else {
-            return admin.plan([
-                "Disable \(name) and its links, and revoke its credentials.", advice,
-            ])
-        }
-        let items = rewinds.map {
-            object([
-                ("owner", .string($0.owner)), ("change_count", number($0.changeCount)),
-                ("time", .string($0.time.text)), ("command", .string($0.command)),
-            ])
+            return admin.plan(["Disable \(name) and its links, and revoke its credentials.", advice])
         }
         admin.say(
             """
@@ -74,44 +63,17 @@ struct ContainCommand: ConnectedCommands {
             \(advice)
 
             To return the account to its owner: cairn admin user contain \(name) --undo
-            """,
-            object([
-                ("account", identifier(found.account)), ("done", .boolean(true)),
-                ("rewinds", array(items)),
-            ]))
+            """, object([("done", .boolean(true)), ("rewinds", rewinds.json.content)]))
     }
 
-    private func rewinds(of found: AccountInfo, since: UInt64) async throws -> [SuggestedRewind] {
-        do {
-            return try await admin.cluster.suggestedRewinds(for: found.account, since: since) {
-                try await admin.cluster.client.read($0, $1)
-            }
-        } catch  where !admin.isDryRun {
+    private func release(_ account: API.Account) async throws {
+        let name = account.name
+        guard account.isContained == true else {
             throw AdminCommands.Refused(
-                description: "\(found.row.name) is contained, but its changes can't be listed "
-                    + "(\(explained(error))); run this command again")
+                description: "\(name) isn't contained; `cairn admin user enable` enables a disabled account")
         }
-    }
-
-    private func release(_ found: AccountInfo) async throws {
-        let name = found.row.name
-        guard found.row.isContained else {
-            throw AdminCommands.Refused(
-                description:
-                    "\(name) isn't contained; `cairn admin user enable` enables a disabled account")
-        }
-        let page = try await users.pageAddress()
-        let password = try TemporaryPassword.draw(at: try await admin.cluster.time())
-        let change = ChangeAccount(
-            status: SetAccountStatus(
-                account: found.account, revision: found.row.revision, status: .active),
-            password: SetPassword(
-                account: found.account, password: try PasswordHash.make(password, isTemporary: true)
-            ))
-        guard
-            try await admin.change(.changeAccount(change), "enable \(name), with a new password")
-                != nil
-        else { return }
-        await users.say(password, of: found.account, at: page, "Enabled \(name) again.")
+        let update = API.UpdateAccount { ($0.user, $0.status, $0.resetsPassword) = (account.id, .active, true) }
+        guard let invitation = try await admin.change(update, "enable \(name), with a new password") else { return }
+        UserCommands(admin: admin).say(invitation, "Enabled \(name) again.")
     }
 }

@@ -1,10 +1,9 @@
+internal import APIModel
 internal import Cluster
 internal import CommandLine
-internal import Control
 internal import JSON
 internal import NativeClient
 internal import Platform
-internal import Requests
 internal import Schema
 internal import World
 
@@ -45,9 +44,9 @@ struct AuditCommand: ConnectedCommands {
                 ], action: perform { try await $0.run() })
         ])
 
-    /// How far each poll looks back, in nanoseconds. An entry appears only when it is committed,
+    /// How far each poll looks back. An entry appears only when it is committed,
     /// and each group has its own clock.
-    private static let overlap: UInt64 = 60 * 1_000_000_000
+    private static let overlap = Duration.seconds(60)
     private static let columns = [
         "time", "account", "from", "action", "drive", "subject", "name", "details",
     ]
@@ -55,117 +54,59 @@ struct AuditCommand: ConnectedCommands {
     let admin: AdminCommands
 
     func run() async throws {
-        let (filter, limit) = (try await filter(), admin.settings[Self.limit])
-        let found = try await entries(filter, countMax: limit + 1)
-        if admin.settings[Self.follow] { return try await follow(filter, found) }
+        let (settings, now) = (admin.settings, SystemClock.shared.wallTime())
+        let query = API.ListAuditLog {
+            ($0.user, $0.drive) = (settings[Self.user], settings[Self.drive])
+            $0.item = settings[Self.file].map { String($0.dropFirst($0.hasPrefix("id:") ? 3 : 0)) }
+            ($0.since, $0.until) = (settings[Self.since]?.past(from: now), settings[Self.until]?.past(from: now))
+            $0.isClusterOnly = settings[Self.clusterOnly]
+        }
+        let limit = settings[Self.limit]
+        let found = try await admin.list(query, limit: limit + 1)
+        if settings[Self.follow] { return try await follow(query, found) }
         var table = Table(Self.columns)
         for entry in found.prefix(limit) { table.add(entry.cells) }
-        admin.say(table.text, JSONValue(.array(found.prefix(limit).map(\.json))))
-        if found.count > limit, !admin.settings[Terminal.json] {
+        admin.say(table.text, Array(found.prefix(limit)).json)
+        if found.count > limit, !settings[Terminal.json] {
             Terminal.say("Older entries exist; raise --limit, or use --until.\n")
         }
     }
 
-    private func follow(_ filter: AuditLog.Filter, _ first: [AuditLogEntry]) async throws {
-        let limit = admin.settings[Self.limit]
-        let omitted = first.dropFirst(limit).first?.position
-        var (filter, found) = (filter, first)
+    private func follow(_ query: API.ListAuditLog, _ first: [API.AuditLogEntry]) async throws {
+        let omitted = first.dropFirst(admin.settings[Self.limit]).first?.position
+        var (query, found) = (query, first)
         var printed: Set<AuditLogEntry.Position> = []
         var polled = try await admin.cluster.time()
         while true {
-            for entry in found.reversed() where omitted.map({ entry.position > $0 }) ?? true {
-                guard printed.insert(entry.position).inserted else { continue }
+            for entry in found.reversed() {
+                guard let position = entry.position, omitted.map({ position > $0 }) ?? true,
+                    printed.insert(position).inserted
+                else { continue }
                 let cells = entry.cells.map { $0.isEmpty ? "-" : Terminal.escaped($0) }
                 admin.say(cells.joined(separator: "  "), entry.json)
             }
-            filter.since = max(filter.since, polled - min(polled, Self.overlap))
-            (printed, found) = (printed.filter { $0.time >= filter.since }, [])
+            // The API has times in milliseconds, so the next poll may begin a little earlier.
+            let since = Int64(clamping: polled) - Self.overlap.nanoseconds
+            query.since = max(query.since ?? .zero, WallTime(nanosecondsSince1970: since))
+            (printed, found) = (printed.filter { $0.time + 1_000_000 >= since }, [])
             try await Task.sleep(for: .seconds(2))
             do {
-                (polled, found) = try await (admin.cluster.time(), entries(filter, countMax: .max))
+                (polled, found) = try await (admin.cluster.time(), admin.list(query))
             } catch {
-                if case ClientError.refused(let failure) = error, failure.reason == .unauthorized {
+                if case ClientError.refused(let failure) = error, [.unauthorized, nil].contains(failure.reason) {
                     throw error
                 }
                 Terminal.say("\(explained(error)); retrying\n")
             }
         }
     }
-
-    private func filter() async throws -> AuditLog.Filter {
-        let (settings, log) = (admin.settings, try await log())
-        var filter = AuditLog.Filter()
-        filter.includesDrives = !settings[Self.clusterOnly]
-        if let name = settings[Self.user] { filter.user = try await log.account(named: name) }
-        if let name = settings[Self.drive] {
-            filter.drive = try await log.drive(named: name)
-        }
-        if let id = settings[Self.file] {
-            let parts = id.dropFirst(id.hasPrefix("id:") ? 3 : 0).split(separator: "-")
-            guard parts.count == 2, let drive = UInt64(parts[0], radix: 16),
-                let item = UInt64(parts[1])
-            else {
-                throw UsageError(
-                    description: "--file: \(id) isn't an ID such as 9e3779b97f4a7c15-17")
-            }
-            (filter.drive, filter.item) = (drive, item)
-        }
-        let now = SystemClock.shared.wallTime()
-        func stored(_ time: TimeArgument) -> UInt64 {
-            UInt64(clamping: time.past(from: now).nanosecondsSince1970)
-        }
-        filter.since = settings[Self.since].map(stored) ?? 0
-        filter.until = settings[Self.until].map(stored) ?? .max
-        return filter
-    }
-
-    private func entries(_ filter: AuditLog.Filter, countMax: Int) async throws -> [AuditLogEntry] {
-        let log = try await log()
-        var entries: [AuditLogEntry] = []
-        while entries.count < countMax {
-            let count = min(countMax - entries.count, 1_000)
-            let page = try await log.entries(
-                filter, before: entries.last?.position, countMax: count)
-            entries += page
-            if page.count < count { break }
-        }
-        return entries
-    }
-
-    private func log() async throws -> AuditLog {
-        let (cluster, slots) = (admin.cluster, try await admin.cluster.slots())
-        return AuditLog(cluster) { drive, actor, question in
-            let query = DriveQuery(drive: drive, actor: actor, time: 0, question: question)
-            let bytes = try await cluster.client.read(
-                slots.shard(of: drive), ShardQuery(question: .drive(query)).encoded())
-            return switch try ShardQueryAnswer(decoding: bytes).answer {
-            case .drive(let found): found.answer
-            case .refused(let error): .refused(error)
-            default: .refused(DriveError(code: .malformed))
-            }
-        }
-    }
 }
 
-extension AuditLogEntry {
-    fileprivate var cells: [String] {
-        [
-            date(position.time), user, address ?? "", action, drive ?? "",
-            file ?? subject.map { "\($0)" } ?? "", name ?? "", details,
-        ]
-    }
+extension API.AuditLogEntry {
+    fileprivate var position: Cluster.AuditLogEntry.Position? { .init(id) }
 
-    fileprivate var json: JSONValue {
-        func text(_ text: String?) -> JSONValue.Content { text.map { .string($0) } ?? .null }
-        return object([
-            ("id", text("\(position)")), ("change", number(position.sequence)),
-            ("time", text(date(position.time))), ("account", identifier(account)),
-            ("user", text(user)),
-            ("from", text(address)), ("action", text(action)), ("drive", text(drive)),
-            ("file", text(file)), ("subject", subject.map(identifier) ?? .null),
-            ("name", text(name)), ("value", value.map(identifier) ?? .null),
-            ("details", text(details)),
-        ])
+    fileprivate var cells: [String] {
+        [time.text, userName, address ?? "", action, drive ?? "", subject ?? "", name ?? "", details]
     }
 }
 

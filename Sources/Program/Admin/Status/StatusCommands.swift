@@ -48,7 +48,7 @@ struct StatusCommands: ConnectedCommands {
                     ? try await ClusterStatus.takeAfterReplicaCheck(cluster)
                     : try await ClusterStatus.take(cluster)
                 // Learn other addresses, since the given node may be the next to fail.
-                cluster = try cluster.knowing(look.addressesForClients)
+                cluster = cluster.knowing(look.addressesForClients)
                 let now = SystemClock.shared.now()
                 show(look, rates: before.map { rates(from: $0.look, to: look, in: now - $0.at) })
                 before = (look, now)

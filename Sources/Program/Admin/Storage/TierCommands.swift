@@ -8,7 +8,7 @@ internal import Schema
 /// Commands that choose the erasure code, and show the tiers.
 struct TierCommands: ConnectedCommands {
     private static let code = Key(
-        required: "code", .string,
+        required: "scheme", .string,
         help: "The numbers of data and parity fragments: 4+2, 3+2 or 2+2. Or off.")
     private static let now = Key(
         "now", .boolean, default: false,

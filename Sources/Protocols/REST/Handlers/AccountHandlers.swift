@@ -1,4 +1,5 @@
 internal import APIModel
+internal import Administration
 internal import Files
 internal import HTTP
 internal import Identity
@@ -9,8 +10,7 @@ extension RESTService {
         Route(logIn), Route(getLoginLink), Route(logOut), Route(getMe), Route(changePassword),
         Route(createTwoFactorSecret), Route(enableTwoFactor), Route(disableTwoFactor),
         Route(listTokens), Route(createToken), Route(revokeToken), Route(findRecipients),
-        Route(confirmLogin), Route(listCredentials), Route(listAccountCredentials),
-        Route(createAccessKey), Route(getPush), Route(subscribeToPush), Route(unsubscribeFromPush),
+        Route(confirmLogin), Route(listCredentials), Route(createAccessKey), Route(getPush), Route(subscribeToPush), Route(unsubscribeFromPush),
     ]
 
     private func logIn(_ input: API.LogIn, _ call: APICall) async throws -> API.Session {
@@ -152,20 +152,8 @@ extension RESTService {
     private func listCredentials(_: API.ListCredentials, _ call: APICall) async throws
         -> API.ResultPage<API.Token>
     {
-        try await credentials(of: call.caller.account, call)
-    }
-
-    private func listAccountCredentials(_ input: API.ListAccountCredentials, _ call: APICall)
-        async throws -> API.ResultPage<API.Token>
-    {
-        try await credentials(of: AccountID(parameter: input.user), call)
-    }
-
-    private func credentials(of account: AccountID, _ call: APICall) async throws
-        -> API.ResultPage<API.Token>
-    {
-        let all = try await authenticator.listCredentials(of: account, for: call.caller)
-        return API.ResultPage(all.map { API.Token($0) }, total: all.count)
+        let all = try await authenticator.listCredentials(of: call.caller.account, for: call.caller)
+        return API.ResultPage(all.map { API.Token($0) })
     }
 
     private func createToken(_ input: API.CreateToken, _ call: APICall) async throws -> API.NewToken
@@ -216,29 +204,5 @@ extension API.UserName {
         id = "\(user.id)"
         name = user.name
         displayName = user.displayName
-    }
-}
-
-extension API.Token {
-    fileprivate init(_ token: TokenInfo) {
-        self.init()
-        id = token.id.map { "\($0)" } ?? ""
-        (scope, isBlocked) = (token.isAdministrative ? .administration : .files, token.isBlocked)
-        kind =
-            switch token.kind {
-            case .session: .session
-            case .apiToken: .program
-            case .administrator: .administrator
-            case .accessKey: .accessKey
-            case .password: .password
-            case .passkey: .passkey
-            case .identity: .identity
-            }
-        name = token.name
-        created = token.created
-        address = token.address
-        expires = token.expires
-        isReadOnly = token.isReadOnly
-        isCurrent = token.isCurrent
     }
 }

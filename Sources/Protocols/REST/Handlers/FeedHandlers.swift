@@ -1,4 +1,5 @@
 internal import APIModel
+internal import Administration
 internal import Files
 internal import Frontend
 internal import HTTP

@@ -4,45 +4,11 @@ internal import Frontend
 internal import HTTP
 internal import Identity
 
-// Handlers for legal holds, the records of exports, and erasure.
+// Handlers for the records of held drives and of exports.
 extension RESTService {
     static let holdRoutes = [
-        Route(listHolds), Route(addHold), Route(releaseHold), Route(listHeldRecords),
-        Route(listOwnRecords), Route(responding: downloadHeldVersion), Route(purgeDeletedData),
-        Route(eraseAccount),
+        Route(listHeldRecords), Route(listOwnRecords), Route(responding: downloadHeldVersion),
     ]
-
-    private func listHolds(_: API.ListHolds, _ call: APICall) async throws
-        -> API.ResultPage<API.Hold>
-    {
-        var holds: [API.Hold] = []
-        for found in try await authenticator.holds(for: call.caller) {
-            var hold = API.Hold()
-            (hold.caseName, hold.account, hold.created) = (
-                found.caseName, "\(found.account)", found.created
-            )
-            hold.name = found.name
-            hold.createdBy = await directory.name(of: found.createdBy)
-            holds.append(hold)
-        }
-        return API.ResultPage(holds, total: holds.count)
-    }
-
-    private func addHold(_ input: API.AddHold, _ call: APICall) async throws -> API.NoContent {
-        try await authenticator.addHold(
-            input.caseName, on: input.name, isDryRun: input.isDryRun,
-            for: call.caller)
-        return API.NoContent()
-    }
-
-    private func releaseHold(_ input: API.ReleaseHold, _ call: APICall) async throws
-        -> API.NoContent
-    {
-        try await authenticator.releaseHold(
-            input.caseName, on: AccountID(parameter: input.account),
-            for: call.caller)
-        return API.NoContent()
-    }
 
     private func listHeldRecords(_ input: API.ListHeldRecords, _ call: APICall) async throws
         -> API.ResultPage<API.HeldRecord>
@@ -98,22 +64,6 @@ extension RESTService {
             content, tag: "\(content.tag)",
             headers: caching + HeaderField.attachment(content.name, type: content.mediaType),
             for: call.request, from: files, auditor)
-    }
-
-    private func purgeDeletedData(_ input: API.PurgeDeletedData, _ call: APICall) async throws
-        -> API.NoContent
-    {
-        try await authenticator.purgeDeletedData(
-            of: AccountID(parameter: input.user), for: call.caller)
-        return API.NoContent()
-    }
-
-    private func eraseAccount(_ input: API.EraseAccount, _ call: APICall) async throws
-        -> API.NoContent
-    {
-        try await authenticator.eraseAccount(
-            AccountID(parameter: input.user), for: call.caller)
-        return API.NoContent()
     }
 }
 

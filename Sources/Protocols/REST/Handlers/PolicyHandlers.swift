@@ -4,9 +4,7 @@ internal import Identity
 
 // Handlers for the policies of drives.
 extension RESTService {
-    static let policyRoutes = [
-        Route(getPolicies), Route(updateTeamPolicy), Route(updateClusterPolicy),
-    ]
+    static let policyRoutes = [Route(getPolicies), Route(updateTeamPolicy)]
 
     private func getPolicies(_ input: API.GetPolicies, _ call: APICall) async throws
         -> API.DrivePolicies
@@ -22,14 +20,6 @@ extension RESTService {
         -> API.NoContent
     {
         try await files.changePolicy(ofTeam: input.team, input.policy.changes, for: call.caller)
-        return API.NoContent()
-    }
-
-    private func updateClusterPolicy(_ input: API.UpdateClusterPolicy, _ call: APICall) async throws
-        -> API.NoContent
-    {
-        try await files.changeClusterPolicy(
-            input.policy.changes, for: call.caller)
         return API.NoContent()
     }
 }

@@ -8,9 +8,7 @@ internal import JSON
 extension RESTService {
     static let singleSignOnRoutes = [
         Route(beginProviderLogin), Route(confirmWithProvider), Route(beginLinking),
-        Route(finishProviderLogin), Route(unlinkIdentity), Route(getIdentityProvider),
-        Route(setIdentityProvider), Route(removeIdentityProvider), Route(checkIdentityProvider),
-        Route(responding: backChannelLogOut),
+        Route(finishProviderLogin), Route(unlinkIdentity), Route(responding: backChannelLogOut),
     ]
 
     private func beginProviderLogin(_: API.BeginProviderLogin, _ call: APICall) async throws
@@ -51,52 +49,6 @@ extension RESTService {
     {
         try await authenticator.unlinkIdentity(
             for: call.caller)
-        return API.NoContent()
-    }
-
-    private func getIdentityProvider(_: API.GetIdentityProvider, _ call: APICall) async throws
-        -> API.IdentityProvider
-    {
-        let settings = try await authenticator.providerSettings(for: call.caller)
-        return API.IdentityProvider {
-            $0.issuer = settings.issuer
-            $0.client = settings.client
-            $0.label = settings.label
-            $0.scopes = settings.scopes
-            $0.subjectClaim = settings.subjectClaim
-            $0.groupsClaim = settings.groupsClaim
-            $0.administratorGroup = settings.administratorGroup
-        }
-    }
-
-    private func setIdentityProvider(_ input: API.SetIdentityProvider, _ call: APICall) async throws
-        -> API.NoContent
-    {
-        var settings = ProviderSettings()
-        settings.issuer = input.issuer
-        settings.client = input.client
-        settings.label = input.label
-        settings.scopes = input.scopes
-        settings.subjectClaim = input.subjectClaim
-        settings.groupsClaim = input.groupsClaim
-        settings.administratorGroup = input.administratorGroup
-        try await authenticator.setProvider(
-            settings, secret: input.secret, for: call.caller)
-        return API.NoContent()
-    }
-
-    private func removeIdentityProvider(_ input: API.RemoveIdentityProvider, _ call: APICall)
-        async throws -> API.NoContent
-    {
-        try await authenticator.setProvider(
-            nil, for: call.caller)
-        return API.NoContent()
-    }
-
-    private func checkIdentityProvider(_: API.CheckIdentityProvider, _ call: APICall) async throws
-        -> API.NoContent
-    {
-        try await authenticator.checkProvider(for: call.caller)
         return API.NoContent()
     }
 

@@ -5,8 +5,7 @@ internal import Identity
 // Handlers for team drives.
 extension RESTService {
     static let teamRoutes = [
-        Route(listTeams), Route(listAllTeams), Route(getTeam), Route(createTeam), Route(updateTeam),
-        Route(deleteTeam), Route(restoreTeam), Route(appointManager), Route(listTeamTrash),
+        Route(listTeams), Route(listAllTeams), Route(getTeam), Route(appointManager), Route(listTeamTrash),
         Route(emptyTeamTrash), Route(listTeamAuditTrail),
     ]
 
@@ -24,33 +23,6 @@ extension RESTService {
 
     private func getTeam(_ input: API.GetTeam, _ call: APICall) async throws -> API.Team {
         try await team(named: input.name, call)
-    }
-
-    private func createTeam(_ input: API.CreateTeam, _ call: APICall) async throws -> API.Team {
-        let created = try await authenticator.createTeam(
-            input.name, manager: input.manager, quota: input.quota.map { UInt64($0) },
-            region: input.region,
-            for: call.caller)
-        return try await team(named: created.name, call)
-    }
-
-    private func updateTeam(_ input: API.UpdateTeam, _ call: APICall) async throws -> API.NoContent
-    {
-        try await authenticator.updateTeam(input.name, quota: UInt64(input.quota), for: call.caller)
-        return API.NoContent()
-    }
-
-    private func deleteTeam(_ input: API.DeleteTeam, _ call: APICall) async throws -> API.NoContent
-    {
-        try await authenticator.updateTeam(input.name, isDeleted: true, for: call.caller)
-        return API.NoContent()
-    }
-
-    private func restoreTeam(_ input: API.RestoreTeam, _ call: APICall) async throws
-        -> API.NoContent
-    {
-        try await authenticator.updateTeam(input.name, isDeleted: false, for: call.caller)
-        return API.NoContent()
     }
 
     private func appointManager(_ input: API.AppointManager, _ call: APICall) async throws

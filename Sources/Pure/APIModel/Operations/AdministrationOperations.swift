@@ -1,6 +1,7 @@
 package import World
 
-// Operations on the cluster, its accounts, groups and domains.
+// Operations on the cluster, its accounts, groups and domains. A path may have the name of an account
+// or a group in place of its ID.
 extension API {
     package struct GetClusterStatus: APIOperation {
         package typealias Output = FreeFormObject
@@ -28,6 +29,17 @@ extension API {
             ] + Field.embedding(\.paging, Paging.fields)
     }
 
+    package struct GetAccount: APIOperation {
+        package typealias Output = Account
+        package static let definition = OperationDefinition(
+            .get, "admin/users/{user_id}", "Get an account.", access: .administrator)
+
+        package var user = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("user_id", \.user)]
+    }
+
     package struct CreateAccount: APIOperation {
         package typealias Output = Invitation
         package static let definition = OperationDefinition(
@@ -40,6 +52,7 @@ extension API {
         package var email: String?
         package var isAdministrator = false
         package var quota: Int?
+        package var region: String?
 
         package init() {}
         package static let fields: [Field<Self>] =
@@ -49,19 +62,22 @@ extension API {
                 .optional("email", \.email),
                 .defaulted("is_administrator", \.isAdministrator),
                 .optional("quota", \.quota),
+                .optional("region", \.region, "The region that stores the drive. It can't be changed."),
             ]
     }
 
     package struct UpdateAccount: APIOperation {
         package typealias Output = Invitation
         package static let definition = OperationDefinition(
-            .patch, "admin/users/{user_id}", "Disable a user, or set quota or password.",
+            .patch, "admin/users/{user_id}", "Change, disable or enable an account.",
             access: .administrator)
 
         package var user = ""
         package var status: Account.Status?
+        package var displayName: String?
         package var email: String?
         package var quota: Int??
+        package var isAdministrator: Bool?
         package var isAuditor: Bool?
         package var requestsPerMinute: Int??
         package var resetsPassword = false
@@ -70,10 +86,12 @@ extension API {
         package static let fields: [Field<Self>] =
             [
                 .path("user_id", \.user),
-                .optional("status", \.status),
-                .optional("email", \.email),
+                .optional("status", \.status, "`active` or `disabled`."),
+                .optional("display_name", \.displayName),
+                .optional("email", \.email, "An empty text removes the address."),
+                .optional("is_administrator", \.isAdministrator),
                 .clearable("quota", \.quota, "Null for the default."),
-                .optional("is_auditor", \.isAuditor, "Appointing an auditor needs a recent login."),
+                .optional("is_auditor", \.isAuditor),
                 .clearable(
                     "requests_per_minute", \.requestsPerMinute,
                     "The rate limit on each node. 0 for no limit, and null for the default."),
@@ -81,6 +99,55 @@ extension API {
                     "reset_password", \.resetsPassword,
                     "Also closes every other way into the account."),
             ]
+    }
+
+    package struct DeleteAccount: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "admin/users/{user_id}", "Permanently delete an account and its drive.", access: .administrator)
+
+        package var user = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("user_id", \.user)]
+    }
+
+    package struct ConvertAccountToTeam: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .post, "admin/users/{user_id}/to-team", "Delete an account, and keep its drive as a team drive.", access: .administrator)
+
+        package var user = ""
+        package var team = ""
+        package var manager = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("user_id", \.user), .required("team", \.team, "The new team's name."),
+.required("manager", \.manager, "A user's name."),]
+    }
+
+    package struct DisableAccountTwoFactor: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "admin/users/{user_id}/two-factor", "Turn off an account's two-factor authentication, and end its sessions.", access: .administrator)
+
+        package var user = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("user_id", \.user)]
+    }
+
+    package struct RevokeAccountCredentials: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "admin/users/{user_id}/credentials", "Revoke an account's sessions, tokens and keys.", access: .administrator)
+
+        package var user = ""
+        package var token: Int?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("user_id", \.user),
+.optional("token_id", \.token, in: .query, "Revokes only this one."),]
     }
 
     package struct ListGroups: APIOperation {
@@ -191,7 +258,7 @@ extension API {
 
     /// An account as administrators see it.
     package struct Account: APIObject {
-        package enum Status: String, APIEnumeration { case active, disabled }
+        package enum Status: String, APIEnumeration { case active, disabled, deleted }
 
         package var id = ""
         package var name = ""
@@ -204,7 +271,11 @@ extension API {
         package var hasTwoFactor = false
         package var quota: Int?
         package var effectiveQuota = 0
-        package var used = 0
+        package var used: Int?
+        package var requestsPerMinute: Int?
+        package var region: String?
+        package var providerSubject: String?
+        package var lockedUntil: WallTime?
         package var groups: [String] = []
         package var created = WallTime.zero
 
@@ -221,7 +292,11 @@ extension API {
             .required("has_two_factor", \.hasTwoFactor),
             .nullable("quota", \.quota, "Null if the default applies."),
             .required("effective_quota", \.effectiveQuota),
-            .required("used", \.used),
+            .nullable("used", \.used, "Null while the drive is unavailable."),
+            .optional("requests_per_minute", \.requestsPerMinute, "Replaces the cluster's limit."),
+            .optional("region", \.region, "Absent if the cluster has only the default region."),
+            .optional("sso_subject", \.providerSubject, "The user's ID at the identity provider."),
+            .optional("locked_until", \.lockedUntil, "Set after too many failed logins."),
             .required("group_ids", \.groups),
             .required("created_at", \.created),
         ]
@@ -234,6 +309,7 @@ extension API {
         package var name: String?
         package var loginLink: String?
         package var mailedTo: String?
+        package var mailError: String?
         package var password: String?
         package var expires: WallTime?
 
@@ -244,6 +320,7 @@ extension API {
             .optional(
                 "login_link", \.loginLink, "Opens the page where the user chooses a password."),
             .optional("mailed_to", \.mailedTo, "The address to which the link is being mailed."),
+            .optional("mail_error", \.mailError, "Why the link isn't being mailed."),
             .optional("password", \.password, "A temporary password, for use without a browser."),
             .optional("expires_at", \.expires, "The expiry of the link and the password."),
         ]

@@ -39,6 +39,7 @@ extension API {
         package var item: String?
         package var since: WallTime?
         package var until: WallTime?
+        package var isClusterOnly = false
         package var paging = Paging()
 
         package init() {}
@@ -48,6 +49,7 @@ extension API {
                 .optional("drive", \.drive, in: .query, "A user's name, or `team:NAME`."),
                 .optional("file_id", \.item, in: .query), .optional("since", \.since, in: .query),
                 .optional("until", \.until, in: .query),
+                .defaulted("cluster_only", \.isClusterOnly, in: .query, "Leaves out the drives, and so works while a shard is down."),
             ] + Field.embedding(\.paging, Paging.fields)
     }
 }

@@ -151,10 +151,36 @@ extension API {
         package static let fields: [Field<Self>] = []
     }
 
+    package struct LinkAccount: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .put, "admin/users/{user_id}/sso", "Link an account to a user at the provider.", access: .administrator)
+
+        package var user = ""
+        package var subject = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("user_id", \.user),
+.required("subject", \.subject, "The user's ID at the provider."),]
+    }
+
+    package struct UnlinkAccount: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "admin/users/{user_id}/sso", "Unlink an account from its user at the provider.", access: .administrator)
+
+        package var user = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("user_id", \.user)]
+    }
+
     package struct CheckIdentityProvider: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .post, "admin/sso/check", "Check the provider's keys and the client secret.",
+            .post, "admin/sso/check", 
+            "Check the provider's keys, the client secret, and that nobody can be locked out or "
+                + "overlooked by SCIM.",
             access: .administrator, retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}

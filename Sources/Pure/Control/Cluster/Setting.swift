@@ -91,7 +91,7 @@ package struct SettingDefinition: Sendable {
     /// One sentence that explains the setting to operators.
     package let summary: String
     package fileprivate(set) var format: Format?
-    /// Commands never show the value of a secret.
+    /// Only the cluster itself reads the value of a secret. Accounts get `hiddenText`.
     package fileprivate(set) var isSecret = false
     /// The NOUN of `cairn admin NOUN set`, if only that command may change the setting.
     package fileprivate(set) var setBy: String?
@@ -99,6 +99,8 @@ package struct SettingDefinition: Sendable {
     fileprivate init(_ name: String, _ kind: Kind, _ value: SettingValue, _ summary: String) {
         (self.name, self.kind, defaultValue, self.summary) = (name, kind, value, summary)
     }
+
+    package static let hiddenText = "(hidden)"
 
     /// All settings, sorted by name.
     package static let all: [Self] = [

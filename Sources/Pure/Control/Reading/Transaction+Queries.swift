@@ -6,7 +6,10 @@ extension Transaction {
     func settings() throws(Failure) -> SettingsAnswer {
         var items: [SettingInfo] = []
         for setting in SettingDefinition.all {
-            let row = try row(SettingRow.self, at: ControlKeys.setting(setting.name))
+            var row = try row(SettingRow.self, at: ControlKeys.setting(setting.name))
+            if setting.isSecret, actor != 0, row?.value.text?.isEmpty == false {
+                row?.value.text = SettingDefinition.hiddenText
+            }
             let value = row?.value ?? setting.defaultValue
             items.append(SettingInfo(name: setting.name, value: value, row: row))
         }

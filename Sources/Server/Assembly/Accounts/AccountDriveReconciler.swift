@@ -147,8 +147,8 @@ actor AccountDriveReconciler {
     private func settleAll() async throws {
         let settings = try await control.settings()
         retentionTimes = settings.policy.retention
-        let quota = try await control.settings()[.quota]
-        let rewindTime = UInt64(try await control.settings()[.rewindTime].nanoseconds)
+        let quota = settings[.quota]
+        let rewindTime = UInt64(settings[.rewindTime].nanoseconds)
         var last: UInt64 = 0
         while true {
             let query = AccountsQuery(after: last, countMax: 100)

@@ -13,7 +13,7 @@ internal import World
 /// answers return in batches too.
 ///
 /// `@unchecked Sendable`: everything except `inbox` is only used on the loop.
-final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Sendable {
+final class NativeConnection: ConnectionHandler, @unchecked Sendable {
     private enum State {
         case greeting
         case checking
@@ -30,10 +30,10 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
     /// join. The connection is then closed to free its slot for other clients.
     private static let unauthenticatedTimeMax = Duration.seconds(60)
 
-    let service: NativeService
+    private let service: NativeService
     private let loop: any Lane
     private let link: any MessageConnection
-    let origin: String
+    private let origin: String
     private var state = State.greeting
     private var timer: (any LaneTimer)?
     private var waitingCount = 0
@@ -150,85 +150,18 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
     // MARK: Requests
 
     private func take(_ requests: [ClientRequest], _ account: UInt64) {
-        var allowed: [ClientRequest] = []
+        var admitted: [ClientRequest] = []
         for request in requests {
             service.monitor.asked(request.body)
             waitingCount += 1
-            guard waitingCount <= NativeService.waitingMax else {
-                answer(
-                    request.ticket,
-                    .refused(
-                        .notDone(
-                            .overloaded,
-                            "\(waitingCount) requests are pending on this connection; try "
-                                + "again a little later", retryAfter: .milliseconds(100))))
-                continue
-            }
-            if let work = service.work(for: request.body) {
-                service.supervisor.start { [self] in answer(request.ticket, await work()) }
-                continue
-            }
-            if case .mark(let mark) = request.body, let confirmation = mark.confirmation {
-                confirm(confirmation, in: request, by: account)
-                continue
-            }
-            switch allow(request.body, to: account) {
-            case .success(let body):
-                allowed.append(ClientRequest(ticket: request.ticket, body: body))
-            case .failure(let failure): answer(request.ticket, .refused(failure))
+            if waitingCount <= NativeService.waitingMax {
+                admitted.append(request)
+            } else {
+                let reason = "\(waitingCount) requests are pending on this connection; try again later"
+                answer(request.ticket, .refused(.notDone(.overloaded, reason, retryAfter: .milliseconds(100))))
             }
         }
-        guard !allowed.isEmpty else { return }
-        let batch = allowed
-        service.replicas.host.enter { [self] host in
-            for request in batch { ask(request.body, request.ticket, service, host) }
-        }
-    }
-
-    private func confirm(
-        _ confirmation: ClockConfirmation, in request: ClientRequest, by account: UInt64
-    ) {
-        service.supervisor.start { [self] in
-            if let failure = await service.confirm(confirmation, by: account, from: origin) {
-                return answer(request.ticket, .refused(failure))
-            }
-            service.replicas.host.enter { [self] host in
-                ask(request.body, request.ticket, service, host)
-            }
-        }
-    }
-
-    /// Passes a client's request to this node's replicas. Runs on the executor of the
-    /// `ReplicaHost`.
-    private func ask(
-        _ body: ClientRequestBody, _ ticket: UInt64, _ service: NativeService,
-        _ host: isolated ReplicaHost
-    ) {
-        switch body {
-        case .status: answer(ticket, .status(service.status(host)))
-        case .export(let export):
-            host.openExport(of: export.group) { self.answer(ticket, $0) { .exported($0) } }
-        case .page(let page):
-            host.readExport(page) { self.answer(ticket, $0) { .page($0) } }
-        case .log(let log):
-            host.exportLog(
-                of: log.group, from: LogIndex(log.first), through: LogIndex(log.through)
-            ) { self.answer(ticket, $0) { .log($0) } }
-        case .transfer(let transfer):
-            host.transferLeadership(transfer.group, to: transfer.to.map { NodeID($0) }) { error in
-                self.answer(
-                    ticket,
-                    error.map {
-                        ClientAnswerBody.refused(.notDone(.notTransferred, "\($0)"))
-                    }
-                        ?? .done(ClientDone(answer: [])))
-            }
-        default:
-            guard let group = body.group, StateMachineFactory.hasDrives(group), !host.serves(group)
-            else { return host.ask(body, ticket: ticket, client: self) }
-            // Backups and `cairn admin job status` need every shard, but may know only one node.
-            host.forward(body, to: group) { self.answer(ticket, $0) }
-        }
+        AdminSession(service, account: account, origin: origin) { self.answer($0, $1) }.take(admitted)
     }
 
     private func handleUnauthenticated(_ request: ClientRequest) {
@@ -318,9 +251,9 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                 service.replicas.host.enter { [self] host in
                     do throws(RequestRefusal) {
                         try host.skipEntry(LogIndex(skip.index), of: skip.group)
-                        answered(request.ticket, .done([]))
+                        answer(request.ticket, .done(ClientDone(answer: [])))
                     } catch {
-                        answered(request.ticket, .refused(error))
+                        answer(request.ticket, .refused(error.failure))
                     }
                 }
             default:
@@ -336,21 +269,6 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
     }
 
     // MARK: Answers
-
-    private func answer<Value>(
-        _ ticket: UInt64, _ result: Result<Value, RequestRefusal>,
-        _ body: (Value) -> ClientAnswerBody
-    ) {
-        switch result {
-        case .success(let value): answer(ticket, body(value))
-        case .failure(let reason): answer(ticket, .refused(reason.failure))
-        }
-    }
-
-    /// Receives the answer to a request, on the thread of the `ReplicaHost`.
-    func answered(_ ticket: UInt64, _ answer: Answer) {
-        self.answer(ticket, answer.body)
-    }
 
     /// Queues an answer. Callable from any thread.
     private func answer(_ ticket: UInt64, _ body: ClientAnswerBody) {

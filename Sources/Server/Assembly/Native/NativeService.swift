@@ -42,8 +42,7 @@ final class NativeService: Sendable {
     let monitor: any NodeMonitor
     let supervisor: Supervisor
     let jobs = JobReports()
-    let mail = GatewayAccess<ClientMail>()
-    let identityProvider = GatewayAccess<ClientCheckProvider>()
+    let administration = GatewayAccess<AdminCall>()
     let backups = GatewayAccess<ClientTestBackups>()
     private let parts: NodeParts
     private let software: String
@@ -252,8 +251,6 @@ final class NativeService: Sendable {
                 .contents(await self.storage.client.contents(of: asked, within: .seconds(30)))
             }
         case .searchIndexes(let asked): return { await self.storage.answer(asked) }
-        case .mail(let asked): return { await self.mail.answer(asked) }
-        case .checkProvider(let asked): return { await self.identityProvider.answer(asked) }
         case .testBackups(let asked): return { await self.backups.answer(asked) }
         case .check(let asked): return { await self.check(asked.group) }
         default:
@@ -277,17 +274,11 @@ final class NativeService: Sendable {
         }
         defer { isChecking.store(false, ordering: .relaxed) }
         do {
-            // Opening an export writes the latest changes to the store. It expires by itself.
-            let _: ExportedState = try await withCheckedThrowingContinuation { opened in
-                replicas.host.enter { $0.openExport(of: group) { opened.resume(with: $0) } }
+            let state: GroupStateSnapshot = try await withCheckedThrowingContinuation { taken in
+                replicas.host.enter { $0.takeSnapshot(of: group) { taken.resume(with: $0) } }
             }
             let problems = try await replicas.platform.withLane("check") { [replicas] _ in
-                guard let snapshot = replicas.platform.storeSnapshot() else {
-                    throw StoreError(.failed, "the store isn't open")
-                }
-                let (rows, limits) = (
-                    ReadOnlyStateMachineView(of: group, in: snapshot), replicas.limits
-                )
+                let (rows, limits) = (state.rows, replicas.limits)
                 return try group == StateMachineFactory.control
                     ? ControlConsistencyChecker.problems(in: rows, limits: limits.control)
                     : ConsistencyChecker.problems(in: rows, limits: limits.drive)

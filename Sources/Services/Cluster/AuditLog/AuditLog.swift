@@ -91,14 +91,7 @@ package struct AuditLog: Sendable {
     private func drives(_ filter: Filter) async throws -> [UInt64] {
         guard filter.includesDrives else { return [] }
         if let drive = filter.drive { return [drive] }
-        var drives: [UInt64] = []
-        var query = AccountsQuery(after: 0, countMax: 1_000)
-        while case .accounts(let page) = try await control.ask(.accounts(query)) {
-            drives += page.accounts.map { SharedWithMeDrives.drive(ofAccount: $0.account) }
-            guard page.hasMore, let last = page.accounts.last else { return drives }
-            query.after = last.account
-        }
-        throw ControlError(code: .malformed)
+        return try await control.allAccounts().map { SharedWithMeDrives.drive(ofAccount: $0.account) }
     }
 
     private func rows(

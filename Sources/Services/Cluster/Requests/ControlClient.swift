@@ -45,6 +45,13 @@ extension ControlClient {
         try await all(\.shards, \.hasMore) { ShardsQuery(after: $0?.shard, countMax: 1_000) }
     }
 
+    /// All accounts, including teams and deleted accounts.
+    package func allAccounts() async throws -> [AccountInfo] {
+        try await all(\.accounts, \.hasMore) {
+            AccountsQuery(after: $0?.account ?? 0, countMax: 1_000)
+        }
+    }
+
     /// All user groups.
     package func allGroups() async throws -> [AccountGroupInfo] {
         try await all(\.groups, \.hasMore) { GroupsQuery(after: $0?.group ?? 0, countMax: 1_000) }
@@ -52,6 +59,17 @@ extension ControlClient {
 
     package func allDomains() async throws -> [DomainInfo] {
         try await all(\.domains, \.hasMore) { DomainsQuery(after: $0?.name ?? "", countMax: 1_000) }
+    }
+
+    /// The names of the linked accounts that would stay active after their owners have left.
+    package func accountsThatSCIMOverlooks() async throws -> [String] {
+        var (names, question) = ([] as [String], IdentityProviderQuery(unmanagedAfter: 0))
+        while question.unmanagedAfter != nil {
+            let page = try await ask(question)
+            names += page.unmanaged.map(\.name)
+            question.unmanagedAfter = page.next
+        }
+        return names
     }
 
     /// Joins the pages of a list. `page` makes the query for the elements after the last one.

@@ -1,4 +1,3 @@
-internal import Cluster
 internal import Drive
 package import Identity
 internal import Schema
@@ -33,29 +32,11 @@ extension Files {
         return DriveUsage(found.drive)
     }
 
-    /// Lists accounts for an administrator, each with the bytes that it uses.
-    package func listAccounts(matching text: String, _ page: PageRequest, for caller: Caller)
-        async throws -> ResultPage<(account: Account, used: UInt64)>
-    {
-        let scope = CursorScope("accounts", [text], for: caller)
-        let (accounts, next) = try await authenticator.listAccounts(
-            matching: text, after: number(of: page.cursor, in: scope), limit: page.limit,
-            for: caller)
-        var elements: [(account: Account, used: UInt64)] = []
-        for account in accounts { elements.append((account, try await byteCountUsed(by: account))) }
-        return ResultPage(elements: elements, cursor: try await cursor(atNumber: next, in: scope))
-    }
-
-    private func byteCountUsed(by account: Account) async throws -> UInt64 {
-        let answer = try await groups.query(
-            drive: account.drive.rawValue, by: Schema.Actor(user: account.user.id.rawValue),
-            .driveStat(DriveStatQuery()), until: deadline)
-        switch answer {
-        case .driveStat(let found): return found.drive.byteCountUsed
-        // A drive is created on first use, so an account may have none yet.
-        case .refused(let refused) where refused.code == .noDrive: return 0
-        case .refused(let refused): throw refused
-        default: throw ServiceError.unexpectedAnswer
-        }
+    /// Adds a takeout to the caller's audit trail, even if the caller's token is read-only.
+    func recordTakeout(for caller: Caller) async throws {
+        _ = try await changeOnce(
+            DriveTransaction(
+                drive: caller.drive.rawValue, actor: caller.actor,
+                operations: [DriveOperation(action: .recordTakeout(RecordTakeout()))]))
     }
 }

@@ -29,7 +29,7 @@ package struct DrivePolicies: Sendable {
     package let effective: Policy
 }
 
-/// A change to a policy. With nil, a team follows the cluster, and the cluster uses the default.
+/// A change to a team's policy. With nil, the team follows the cluster.
 package enum PolicyChange: Sendable {
     case allowsLinks(Bool?)
     case linkAgeMax(seconds: Int?)
@@ -99,17 +99,6 @@ extension Files {
         } catch let error as DriveError where error.code == .noItem || error.code == .noDrive {
             throw Team.notFound
         }
-    }
-
-    /// Changes one policy of the cluster. Several settings can't be changed atomically.
-    package func changeClusterPolicy(
-        _ changes: [PolicyChange], for caller: Caller
-    ) async throws {
-        guard changes.count == 1 else {
-            throw ServiceError(.invalid, "bad_field", "name exactly one setting to change")
-        }
-        try await authenticator.setClusterPolicy(
-            changes[0].command(under: nil), for: caller)
     }
 
     /// Applies grants. A drive that admits only members doesn't know the groups of users, so after

@@ -14,12 +14,11 @@ package struct User: Sendable {
     }
 }
 
-/// An account, as its owner and administrators see it.
+/// An account, as its owner sees it.
 package struct Account: Sendable {
     package let user: User
     package let email: String?
     package let isActive: Bool
-    package let isContained: Bool
     package let isAdministrator: Bool
     package let isAuditor: Bool
     package let hasTwoFactor: Bool
@@ -35,7 +34,6 @@ package struct Account: Sendable {
         user = User(found.account)
         email = row.email
         isActive = row.status == .active
-        isContained = row.containment?.isActive == true
         isAdministrator = row.isAdministrator
         isAuditor = row.isAuditor == true
         hasTwoFactor = row.hasSecondFactor
@@ -45,12 +43,6 @@ package struct Account: Sendable {
         groups = found.groups.map { GroupID(rawValue: $0.group) }
         created = WallTime(stored: row.created)
     }
-}
-
-package struct UserGroup: Sendable {
-    package let id: GroupID
-    package let name: String
-    package let memberCount: Int
 }
 
 /// Users, groups and domains that an item can be shared with.

@@ -13,6 +13,26 @@ extension Authenticator {
         return Account(found)
     }
 
+    /// Returns the caller with the right to read everything in a drive that the case holds.
+    /// `isAudited` records the access in the cluster's audit trail.
+    package func auditor(
+        of id: AccountID, in caseName: String, isAudited: Bool = false, _ caller: Caller
+    ) async throws -> Caller {
+        try caller.requireAuditor()
+        let question = HoldsQuery(name: caseName, account: id.rawValue, countMax: 1)
+        guard case .holds(let page) = try await query(.holds(question), by: caller.account),
+            let hold = page.holds.first, hold.name == caseName.lowercased(),
+            hold.account == id.rawValue
+        else { throw ControlError(code: .noHold, name: caseName) }
+        if isAudited {
+            let read = ChangeHold(action: .read, name: caseName, account: id.rawValue)
+            _ = try await command(.changeHold(read), from: .user(caller))
+        }
+        var auditor = caller
+        auditor.actor.isAuditor = true
+        return auditor
+    }
+
     /// The cluster's name, as the web interface shows it.
     package func clusterTitle() async throws -> String {
         try await settings()[.clusterTitle]

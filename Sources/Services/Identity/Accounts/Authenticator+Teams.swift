@@ -1,6 +1,6 @@
 internal import Cluster
 internal import Control
-internal import Schema
+package import Schema
 package import World
 
 /// The owner of a team drive. The drive itself knows the members.
@@ -15,7 +15,7 @@ package struct Team: Sendable {
     package var drive: DriveID { id.drive }
     package var isDeleted: Bool { deleted != nil }
 
-    fileprivate init?(_ info: AccountInfo, defaultQuota: UInt64) {
+    package init?(_ info: AccountInfo, defaultQuota: UInt64) {
         guard let name = info.row.teamName, let mark = info.row.team, info.row.status != .deleted
         else { return nil }
         id = AccountID(rawValue: info.account)
@@ -30,8 +30,7 @@ package struct Team: Sendable {
         .notFound, "no_team", "you have no team drive with that name; see `cairn team list`")
 }
 
-// The administration of teams. Each change is made in the control group, and then in the drive. If
-// the gateway fails in between, the control group's leader updates the drive.
+// Finding teams and their managers.
 extension Authenticator {
     /// Looks up a team, even a deleted one. It checks no rights.
     package func team(named name: String) async throws -> Team {
@@ -52,48 +51,7 @@ extension Authenticator {
     package func allTeams(for caller: Caller) async throws -> [Team] {
         try caller.requireAdministrator()
         let quota = try await settings()[.quota]
-        var teams: [Team] = []
-        var query = AccountsQuery(after: 0, countMax: 1_000)
-        while case .accounts(let page) = try await directory.ask(.accounts(query)) {
-            teams += page.accounts.compactMap { Team($0, defaultQuota: quota) }
-            guard page.hasMore, let last = page.accounts.last else { break }
-            query.after = last.account
-        }
-        return teams
-    }
-
-    /// Creates a team, which the caller manages unless `manager` names another user.
-    package func createTeam(
-        _ name: String, manager: String? = nil, quota: UInt64? = nil, region: String? = nil,
-        for caller: Caller
-    ) async throws -> Team {
-        try await changeTeam(for: caller) {
-            if let old = try? await team(named: name), old.isDeleted {
-                throw ServiceError(
-                    .conflict, "name_taken",
-                    "the deleted team drive \(old.name) keeps its name while it can be restored; "
-                        + "restore it, or choose another name")
-            }
-            var number = caller.account.rawValue
-            if let manager { number = try await self.manager(named: manager).rawValue }
-            var create = CreateTeam(name: name, manager: number, byteCountMax: quota)
-            if let region {
-                let answer = try await directory.ask(ClusterQuery())
-                create.region = try (answer.regions ?? .empty).region(named: region)
-            }
-            return .createTeam(create)
-        }
-    }
-
-    /// Changes a team's quota, or deletes or restores the team.
-    @discardableResult
-    package func updateTeam(
-        _ name: String, quota: UInt64? = nil, isDeleted: Bool? = nil, for caller: Caller
-    ) async throws -> Team {
-        try await changeTeam(for: caller) {
-            let number = try await team(named: name).id.rawValue
-            return .updateTeam(UpdateTeam(team: number, byteCountMax: quota, isDeleted: isDeleted))
-        }
+        return try await directory.allAccounts().compactMap { Team($0, defaultQuota: quota) }
     }
 
     /// Resolves the name of a user who is to manage a team.
@@ -103,22 +61,5 @@ extension Authenticator {
             throw DriveError(code: .managerInvalid)
         }
         return AccountID(rawValue: number)
-    }
-
-    private func changeTeam(
-        for caller: Caller, _ prepare: () async throws -> ControlCommandBody
-    ) async throws -> Team {
-        try caller.requireAdministrator()
-        let answer = try await command(
-            from: .administrator(caller), request: caller.request, preparing: prepare)
-        guard let found = try await account(AccountQuery(account: answer.number ?? 0)),
-            let team = Team(found.account, defaultQuota: found.byteCountMax)
-        else { throw Team.notFound }
-        for body in found.account.teamDriveCommands(quota: team.quota, rewindTime: found.rewindTime)
-        {
-            let answer = try await groups.command(drive: found.drive, body, until: deadline)
-            if let refused = answer.refused, refused.code != .driveExists { throw refused }
-        }
-        return team
     }
 }

@@ -164,5 +164,5 @@ package final class UserDirectory: ControlClient {
 }
 
 extension AccountRow {
-    var visibleName: String { displayName.isEmpty ? name : displayName }
+    package var visibleName: String { displayName.isEmpty ? name : displayName }
 }

@@ -17,20 +17,11 @@ package struct SecurityAlert: Sendable {
     package let folder: (drive: DriveID, number: UInt64)?
 }
 
-// Raising and listing security alerts.
+// Raising and describing security alerts.
 extension Authenticator {
     /// Stores an alert, unless it repeats one of the last hour. Its notifications follow.
     package func raise(_ alert: Alert) async throws {
         _ = try await command(.changeAlerts(ChangeAlerts(step: .raise(alert))), from: .cluster)
-    }
-
-    /// Lists the stored alerts, newest first.
-    package func listAlerts(for caller: Caller) async throws -> [SecurityAlert] {
-        try caller.requireAdministrator()
-        let found = try await query(AlertsQuery(after: 0))
-        var alerts: [SecurityAlert] = []
-        for row in found.alerts.reversed() { alerts.append(await describe(row.alert)) }
-        return alerts
     }
 
     /// Alerts show unique names, because an intruder can choose any display name.

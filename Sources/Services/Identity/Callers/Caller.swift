@@ -77,6 +77,13 @@ package struct Caller: Sendable {
         actor.address = address
     }
 
+    /// An administrator whom a node's admin port has authenticated. Account 0 is the cluster itself.
+    /// `secret` is known only to the client, and protects what is stored for its retries.
+    package init(administrator account: AccountID, from address: String, secret: String) {
+        self.init(account: account, name: "", drive: account.drive, quota: 0)
+        (isAdministrator, credential, actor.address) = (true, secret, address)
+    }
+
     init(_ answer: AccountAnswer, isReadOnly: Bool, address: String?) {
         self.init(
             account: AccountID(rawValue: answer.account.account), name: answer.account.row.name,
@@ -108,6 +115,15 @@ package struct Caller: Sendable {
                 .forbidden, "forbidden",
                 "only administrators of the cluster may do that, with a session or a token for administration"
             )
+        }
+    }
+
+    package func requireAuditor() throws {
+        guard isAuditor else {
+            throw ServiceError(
+                .forbidden, "forbidden",
+                "only auditors may do that, with a session or a token for administration; "
+                    + "an administrator appoints one with `cairn admin user set NAME --auditor`")
         }
     }
 

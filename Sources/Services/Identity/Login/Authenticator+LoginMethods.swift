@@ -46,7 +46,7 @@ extension Authenticator {
             passkeys: found.credentials.passkeys.map { PasskeyInfo($0) })
     }
 
-    func credentials(of account: UInt64) async throws -> CredentialsAnswer? {
+    package func credentials(of account: UInt64) async throws -> CredentialsAnswer? {
         let question = CredentialsQuery(account: AccountQuery(account: account))
         guard case .credentials(let found) = try await directory.ask(.credentials(question)) else {
             return nil

@@ -67,16 +67,8 @@ extension Authenticator {
     }
 
     func activeAdministrators() async throws -> [UInt64] {
-        var (found, after) = ([] as [UInt64], 0 as UInt64)
-        while case .accounts(let page) = try await query(
-            .accounts(AccountsQuery(after: after, countMax: 1000)))
-        {
-            found += page.accounts.filter { $0.row.isAdministrator && $0.row.status == .active }
-                .map(\.account)
-            guard page.hasMore, let last = page.accounts.last else { break }
-            after = last.account
-        }
-        return found
+        try await directory.allAccounts()
+            .filter { $0.row.isAdministrator && $0.row.status == .active }.map(\.account)
     }
 
     func add(
@@ -117,7 +109,7 @@ extension Authenticator {
     }
 
     /// An account that has never used its drive has none yet.
-    func send(_ body: DriveCommandBody, toDriveOf owner: AccountAnswer) async throws {
+    package func send(_ body: DriveCommandBody, toDriveOf owner: AccountAnswer) async throws {
         var answer = try await groups.command(drive: owner.drive, body, until: deadline)
         if answer.refused?.code == .noDrive {
             let create = CreateDrive(

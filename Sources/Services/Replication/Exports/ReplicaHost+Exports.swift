@@ -69,6 +69,20 @@ extension ReplicaHost {
         enqueue(.capture(group, .export(number)))
     }
 
+    /// Takes a snapshot with all applied entries, for a reader in this process.
+    package func takeSnapshot(
+        of group: UInt64,
+        whenTaken: @escaping @Sendable (Result<GroupStateSnapshot, RequestRefusal>) -> Void
+    ) {
+        openExport(of: group) { [self] opened in
+            whenTaken(
+                opened.flatMap { opened in
+                    let source = assumeIsolated { $0.exports.removeValue(forKey: opened.export)?.source }
+                    return source.map { .success($0) } ?? .failure(.stopping)
+                })
+        }
+    }
+
     func isOpen(_ number: UInt64, _ source: GroupStateSnapshot) {
         guard let whenOpen = exports[number]?.whenOpen else { return }
         exports[number]?.source = source

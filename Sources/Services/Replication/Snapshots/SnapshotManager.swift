@@ -11,6 +11,7 @@ package struct GroupStateSnapshot: Sendable {
     let snapshot: any StoreSnapshot
 
     var id: SnapshotID { SnapshotID(index: base.index, term: base.term) }
+    package var rows: ReadOnlyStateMachineView { ReadOnlyStateMachineView(of: group, in: snapshot) }
 }
 
 /// A job for the snapshot lane. Short jobs run at once and in order. Long jobs (`build`, `verify`,

@@ -95,6 +95,13 @@ extension StorageClient {
         }
     }
 
+    /// Sends an encoded `RelayedRequest` to another node, and returns its encoded `ClientAnswer`.
+    package func relay(_ request: [UInt8], to node: UInt64, within time: Duration)
+        async throws(StorageError) -> [UInt8]
+    {
+        try await ask(node, .relay(RelayMessage()), body: request, until: now + time).data
+    }
+
     /// Whether the disk of each node has failed. Omits nodes that don't answer.
     package func diskFailures() async -> [UInt64: Bool] {
         guard let view else { return [:] }

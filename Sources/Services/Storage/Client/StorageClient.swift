@@ -311,7 +311,7 @@ package actor StorageClient {
             if buffer.byteCount >= request.byteCount {
                 end(reply.ticket, .success(Reply(body: reply.reply, bytes: buffer)))
             }
-        case .index:
+        case .index, .relay:
             let data = [UInt8](copying: bytes)
             end(reply.ticket, .success(Reply(body: reply.reply, bytes: nil, data: data)))
         default: end(reply.ticket, .success(Reply(body: reply.reply, bytes: nil)))

@@ -169,7 +169,8 @@ extension StorageNode {
             answer(ticket, caller) { (node) throws(StorageError) in
                 .problems(await node.problems())
             }
-        case .index: answerFromIndex([UInt8](copying: bytes), ticket, caller)
+        case .index: answer(bytes, with: indexService, as: .index(IndexMessage()), ticket, caller)
+        case .relay: answer(bytes, with: relayService, as: .relay(RelayMessage()), ticket, caller)
         case .describe(let describe):
             answer(ticket, caller) { (node) throws(StorageError) in
                 .state(ChunkState(try await node.state(of: Digest(describe.chunk), kind: kind)))
@@ -216,14 +217,17 @@ extension StorageNode {
         } catch { send(.failed(error.failure), ticket, caller) }
     }
 
-    private func answerFromIndex(
-        _ request: [UInt8], _ ticket: UInt64, _ caller: InboundStorageConnection
+    /// Passes a request's bytes to another part of this process.
+    private func answer(
+        _ bytes: RawSpan, with service: @escaping @Sendable ([UInt8]) async -> [UInt8]?,
+        as reply: StorageReplyReply, _ ticket: UInt64, _ caller: InboundStorageConnection
     ) {
+        let request = [UInt8](copying: bytes)
         answer(ticket, caller) { (node) throws(StorageError) in
-            guard let response = await node.indexService(request),
+            guard let response = await service(request),
                 response.count <= StorageFrame.pieceByteCountMax
-            else { throw StorageError(.refused(.busy), "the search index can't answer now") }
-            let head = StorageReply(ticket: ticket, reply: .index(IndexMessage()))
+            else { throw StorageError(.refused(.busy), "the node can't answer this request now") }
+            let head = StorageReply(ticket: ticket, reply: reply)
             if unsafe node.frame.send(head, response.span.bytes, on: caller.link) == .refused {
                 caller.link.abort()
             }

@@ -101,6 +101,7 @@ package actor StorageNode {
     var frame = StorageFrame()
     private(set) var problems: @Sendable () async -> NodeProblems = { NodeProblems() }
     private(set) var indexService: @Sendable ([UInt8]) async -> [UInt8]? = { _ in nil }
+    private(set) var relayService: @Sendable ([UInt8]) async -> [UInt8]? = { _ in nil }
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -173,6 +174,11 @@ package actor StorageNode {
     /// Sets the callback that answers requests to this process's search indexes.
     package func setIndexService(_ service: @escaping @Sendable ([UInt8]) async -> [UInt8]?) {
         indexService = service
+    }
+
+    /// Sets the callback that answers the requests of administrators, which gateways pass on.
+    package func setRelayService(_ service: @escaping @Sendable ([UInt8]) async -> [UInt8]?) {
+        relayService = service
     }
 
     package func serve(until end: Instant) { servesUntil = end }

@@ -4,12 +4,10 @@ internal import NativeClient
 internal import Replication
 internal import Schema
 
-extension NativeConnection {
-    /// Authorises a request, and makes it run as the connection's account (invariant 2 of
+extension AdminSession {
+    /// Authorises a request, and makes it run as the session's account (invariant 2 of
     /// `NativeService`).
-    func allow(
-        _ body: ClientRequestBody, to account: UInt64
-    ) -> Result<ClientRequestBody, Schema.Failure> {
+    func allow(_ body: ClientRequestBody) -> Result<ClientRequestBody, Schema.Failure> {
         func isOpen(_ group: UInt64) -> Bool {
             group == StateMachineFactory.control || group == StateMachineFactory.map
         }
@@ -48,11 +46,11 @@ extension NativeConnection {
                 return .success(.read(read))
             case .open, .status, .report, .locate, .readChunks, .verifyChunks, .tierRound,
                 .transfer, .mark,
-                .export, .page, .log, .mail, .checkProvider, .searchIndexes, .testBackups, .check:
+                .export, .page, .log, .administer, .searchIndexes, .testBackups, .check:
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:
                 return .failure(
-                    .notDone(.noAccess, "this request needs a connection in recovery mode"))
+                    .notDone(.noAccess, "recovery needs an admin token, or --data on a node's machine"))
             case .join, .renew, .standing:
                 return .failure(.notDone(.noAccess, "this request is only for nodes"))
             }
@@ -85,12 +83,10 @@ extension NativeConnection {
         return DriveCommand(body: .job(job))
     }
 
-    /// Whether a shard's query only lists jobs or audit rows, counts changes, or asks which chunks
-    /// are in use.
+    /// Whether a shard's query only lists jobs, or asks which chunks are in use.
     static func isForAdministrators(_ query: [UInt8]) -> Bool {
         switch (try? ShardQuery(decoding: query))?.question {
-        case .jobs, .footprint, .references: true
-        case .drive(let query): if case .audit = query.question { true } else { false }
+        case .jobs, .references: true
         default: false
         }
     }

@@ -1,0 +1,20 @@
+internal import Accounts
+package import World
+
+/// A temporary password, with which a user logs in and chooses their own.
+package struct Invitation: Sendable {
+    package let account: AccountID
+    package let password: String
+
+    package init(account: AccountID, password: String) {
+        self.account = account
+        self.password = password
+    }
+
+    package var expires: WallTime { WallTime(stored: TemporaryPassword.end(of: password)) }
+
+    /// Returns the invitation's login URL. `page` is the base URL of the web interface.
+    package func link(at page: String) -> String {
+        LoginLink(account: account.rawValue, password: password).address(at: page)
+    }
+}
