@@ -34,8 +34,15 @@ extension RegionTable {
     /// hasn't heard of a region never mistakes its drives for the default region's.
     package func region(ofAccount account: UInt64) -> UInt32? {
         let number = UInt32(account >> Self.accountShift)
-        return number >= first && number <= Self.numberMax ? number : nil
+        return number >= first && number <= Self.numberMax && !wasRemoved(number) ? number : nil
     }
+
+    package func wasRemoved(_ region: UInt32?) -> Bool {
+        region.map { (removed ?? 0) >> $0 & 1 == 1 } ?? false
+    }
+
+    /// Numbers are never reused.
+    package var nextNumber: UInt32 { first + UInt32(regions.count + (removed ?? 0).nonzeroBitCount) }
 }
 
 extension RegionRow {

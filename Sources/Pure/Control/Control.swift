@@ -156,6 +156,7 @@ extension Transaction {
         case .putZone(let command): try putZone(command)
         case .removeZone(let command): try removeZone(command)
         case .addRegion(let command): try addRegion(command)
+        case .removeRegion(let command): try removeRegion(command)
         case .addShard(let command): try addShard(command)
         case .setShardState(let command): try setShardState(command)
         case .setShardMembers(let command): try setShardMembers(command)

@@ -33,7 +33,7 @@ package struct SlotMap: Sendable {
     /// that has since lost the drive and was removed. So the next read asks for the whole table,
     /// not only for changes.
     package mutating func learn(_ drive: UInt64, isIn shard: UInt64) {
-        // A slot never leaves its region, so a shard outside it can only be a former one.
+        // A slot leaves its region only when that is removed, and the next table says so. Until then a shard outside it can only be a former one.
         if let regional, regional.defaultShards.contains(shard),
             regional.table.region(ofShard: self.shard(of: drive)) != nil
         {

@@ -77,7 +77,7 @@ final class SearchIndexing: Sendable {
             gateways: isOn ? gateways.all : [], unreachable: gateways.unreachable,
             own: node.node, language: settings[.searchLanguage])
         // The regions' rows change often, and the layout doesn't depend on them.
-        layout.regions = RegionTable(first: regions.first)
+        layout.regions = RegionTable(first: regions.first, removed: regions.removed)
         layout.gatewayRegions = gateways.regions
         await indexer.follow(layout)
         return true

@@ -125,8 +125,8 @@ struct ShardCommands: ConnectedCommands {
         admin.say(table.text, JSONValue(.array(items)))
     }
 
-    private func add() async throws {
-        let region = try await RegionFlag.region(admin.settings, admin.cluster)
+    /// The node on which a new shard starts.
+    func founder(in region: UInt32?) async throws -> UInt64 {
         var loads: [UInt64: Int] = [:]
         let nodes = try await ClusterStatus.take(admin.cluster).nodes.filter {
             $0.node.row.state == .active && $0.node.row.roles.metadata
@@ -143,6 +143,11 @@ struct ShardCommands: ConnectedCommands {
             throw AdminCommands.Refused(
                 description: "no active node has the metadata role; see `cairn admin node list`")
         }
+        return first
+    }
+
+    private func add() async throws {
+        let first = try await founder(in: RegionFlag.region(admin.settings, admin.cluster))
         let members = [ShardMember(node: first, role: .voter)]
         guard
             let answer = try await change(

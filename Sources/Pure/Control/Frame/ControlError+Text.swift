@@ -45,6 +45,7 @@ extension ControlErrorCode {
         case .otherRegion: "other_region"
         case .regionNotReady: "region_not_ready"
         case .noEmptySlots: "no_empty_slots"
+        case .regionInUse: "region_in_use"
         case .noColdStore: "no_cold_store"
         case .coldStoreExists: "cold_store_exists"
         case .noZone: "no_zone"
@@ -203,6 +204,8 @@ extension ControlError: CustomStringConvertible {
             "this data must stay in region \(name); choose a node or a shard of that region"
         case .regionNotReady:
             "region \(name) can't hold drives yet; `cairn admin region list` shows what it lacks"
+        case .regionInUse:
+            "the region still has the drive of \(name); move its files, and delete it first"
         case .noEmptySlots:
             "a region needs \(limit) slots without drives, and only \(value) can be spared; use a "
                 + "separate cluster"

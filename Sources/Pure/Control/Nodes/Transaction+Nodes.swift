@@ -273,8 +273,9 @@ extension Transaction {
                 throw refusal(.nodeInUse, number, value: shard)
             }
         }
-        guard asStorage else { return }
-        try inRegion(node(number).region) { () throws(Failure) in try requireUnplaced(number) }
+        let region = try node(number).region
+        guard asStorage, try regionTable()?.wasRemoved(region) != true else { return }
+        try inRegion(region) { () throws(Failure) in try requireUnplaced(number) }
     }
 
     private func requireUnplaced(_ number: UInt64) throws(Failure) {

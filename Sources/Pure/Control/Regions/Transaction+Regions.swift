@@ -10,6 +10,9 @@ package import Schema
 //    region, and puts the drive into a slot of the region. So only the region's shards ever
 //    hold the drive, or refer to its chunks.
 // 4. Each region has its own chunk placement and backup schedule.
+// 5. Removing a region needs no answer from its nodes, which may be lost. Its slots are empty by
+//    then, so they don't move: a new shard takes them at once. An older one might remember having
+//    given them away. The region's nodes keep its number, and so get no data until they are removed.
 extension Transaction {
     private static let regionSlotCount: UInt32 = 256
     /// The default region keeps at least as many slots as any other.
@@ -21,7 +24,7 @@ extension Transaction {
         guard !table.numbers.contains(where: { table.name(of: $0) == name }) else {
             throw refusal(.nameTaken, name: name)
         }
-        let number = table.first + UInt32(table.regions.count)
+        let number = table.nextNumber
         let hasSpace = table.regions.count < Self.regionCountMax && number <= RegionTable.numberMax
         let empty = hasSpace ? try emptySlots(table) : []
         guard empty.count >= Self.regionSlotCount else {
@@ -40,6 +43,81 @@ extension Transaction {
         return try record(.regionAdded, UInt64(number), name: name)
     }
 
+    /// Removes a region (invariant 5).
+    func removeRegion(_ removal: RemoveRegion) throws(Failure) -> ControlAnswer {
+        guard var table = try regionTable(), let region = table[removal.region] else {
+            throw refusal(.noRegion, name: "\(removal.region)")
+        }
+        var shards: [UInt64] = []
+        try forEach(in: .shard) { (number, row: ShardRow) throws(Failure) in
+            if row.region == region.number { shards.append(number) }
+        }
+        var slots = try slotTable()
+        let orphans = (0..<HashSlots.count).filter { shards.contains(slots[$0]) }
+        try endAccounts(of: region.number, table, whoseSlotsAre: Set(orphans))
+        try endMoves(to: shards)
+        if !orphans.isEmpty {
+            let (number, oldest) = (removal.heir ?? 0, shards[0])
+            guard number > oldest else { throw refusal(.shardNotEmpty, oldest, value: UInt64(orphans.count)) }
+            try requireServing(number)
+            try requireRegion(shard(number).region, toBe: nil)
+            for slot in orphans { slots[slot] = number }
+            try put(slots)
+            try count(orphans.count, slotsOf: number)
+        }
+        // Without the list of changes, every node reads the whole table.
+        try removeRows(withPrefix: ControlKeys.table(.slotChange))
+        cluster.slotEpoch += 1
+        cluster.slotEpochFirst = cluster.slotEpoch + 1
+        for number in shards {
+            remove(ControlKeys.shard(number))
+            cluster.shardCount -= 1
+        }
+        try removeRows(withPrefix: ControlKeys.table(.regional) + [UInt8](fixed: UInt64(region.number)))
+        table.regions.removeAll { $0.number == region.number }
+        table.removed = (table.removed ?? 0) | 1 << UInt64(region.number)
+        try put(table, at: ControlKeys.regions)
+        return try record(.regionRemoved, UInt64(region.number), name: region.name)
+    }
+
+    /// Refuses a region that has a drive in use or on hold. Its deleted teams can't be restored any more.
+    private func endAccounts(of region: UInt32, _ table: RegionTable, whoseSlotsAre slots: Set<UInt32>)
+        throws(Failure)
+    {
+        var teams: [(UInt64, AccountRow)] = []
+        try forEach(in: .account) { (number, row: AccountRow) throws(Failure) in
+            guard table.region(ofAccount: number) == region else { return }
+            guard !row.isOnHold else { throw refusal(.onHold, number) }
+            if row.team != nil, row.status == .disabled { return teams.append((number, row)) }
+            guard row.status == .deleted else { throw refusal(.regionInUse, name: row.name) }
+        }
+        // A domain's list of shares is in the slot that its name gives.
+        try scan(ControlKeys.table(.domain)) { (key, _) throws(Failure) in
+            let name = Self.text(key)
+            guard slots.contains(HashSlots.slot(of: SharedWithMeDrives.drive(ofDomain: name))) else { return true }
+            throw refusal(.regionInUse, name: "domain:" + name.prefix(200))
+        }
+        for (number, before) in teams {
+            var team = before
+            team.status = .deleted
+            try erase(&team, number)
+            try replace(before, with: team, number)
+        }
+    }
+
+    /// A move that has begun in another region's shard has to end first.
+    private func endMoves(to shards: [UInt64]) throws(Failure) {
+        var moves: [(UInt64, SlotMoveRow)] = []
+        try forEach(in: .move) { (number, move: SlotMoveRow) throws(Failure) in
+            guard shards.contains(move.to) else { return }
+            guard move.state == .planned || shards.contains(move.from) else {
+                throw refusal(.shardBusy, move.to, value: number)
+            }
+            moves.append((number, move))
+        }
+        for (number, move) in moves { removeMove(number, move) }
+    }
+
     /// The default region's slots without a drive of an account, a group or a domain.
     private func emptySlots(_ table: RegionTable) throws(Failure) -> [UInt32] {
         var used: Set<UInt32> = []
@@ -53,9 +131,9 @@ extension Transaction {
             }
         }
         try note(.account) { (key) throws(Failure) in
-            // The accounts of the other regions come last.
+            // The accounts of the other regions come last. Those of removed regions have no drives.
             let account = try Self.number(key)
-            guard table.region(ofAccount: account) == nil else { return nil }
+            guard account >> RegionTable.accountShift < table.first else { return nil }
             return SharedWithMeDrives.drive(ofAccount: account)
         }
         try note(.group) { (key) throws(Failure) in
@@ -174,15 +252,17 @@ extension Transaction {
             user.status = .disabled
             try replace(before, with: user, number)
         }
-        let prefix = ControlKeys.table(.regional)
+        try removeRows(withPrefix: ControlKeys.table(.regional))
+        try put(RegionTable(first: table.nextNumber), at: ControlKeys.regions)
+    }
+
+    private func removeRows(withPrefix prefix: [UInt8]) throws(Failure) {
         var keys: [[UInt8]] = []
         try scan(prefix) { (key, _) throws(Failure) in
             keys.append(prefix + key)
             return true
         }
         for key in keys { remove(key) }
-        let first = table.first + UInt32(table.regions.count)
-        try put(RegionTable(first: first), at: ControlKeys.regions)
     }
 }
 

@@ -77,7 +77,7 @@ extension Transaction {
         return answer
     }
 
-    private func requireServing(_ number: UInt64) throws(Failure) {
+    func requireServing(_ number: UInt64) throws(Failure) {
         let shard = try dataShard(number)
         guard shard.state == .serving else {
             throw refusal(
