@@ -20,6 +20,8 @@ package final class APIClient: @unchecked Sendable {
     private(set) var isLearning = false
     /// Reports a slow request to the user. Set only for interactive commands.
     private(set) var reportWait: ((_ gateway: String, _ isColdStoreDown: Bool) -> Void)?
+    /// Called for the first list that lacks the items of a failed region.
+    package var reportPartialList: (() -> Void)?
     /// The error from an outage that `refreshGateways` ran into. The next request fails with it,
     /// instead of waiting as long again.
     private var knownOutage: Refused?
@@ -137,7 +139,9 @@ package final class APIClient: @unchecked Sendable {
             request.headers.append("Idempotency-Key: \(key ?? Self.newIdempotencyKey())")
         }
         request.body = body
-        return try send(request, to: path, sink: sink)
+        let response = try send(request, to: path, sink: sink)
+        if response.headers["cairn-partial"] != nil { reportPartialList.take()?() }
+        return response
     }
 
     static func newIdempotencyKey() -> String {

@@ -314,6 +314,9 @@ package enum FileCommands {
         waitReason: String = "the cluster is busy, electing a leader, or without a quorum"
     ) throws -> APIClient {
         let client = try APIClient(login(settings, for: paths))
+        client.reportPartialList = {
+            Terminal.say("warning: a region is unavailable, so some items may be missing\n")
+        }
         client.failFast { gateway, isColdStoreDown in
             let reason = isColdStoreDown ? "the cold store is unavailable" : waitReason
             Terminal.say(

@@ -33,12 +33,17 @@ extension RESTService: ProtocolService {
         } handle: { caller, ticket in
             var caller = caller
             caller.device = request.header("Cairn-Device").flatMap { UInt64($0, radix: 16) }
+            if route.mayBePartial { caller.skippedRegions = SkippedRegions() }
             let call = APICall(request, origin, caller, parameters, ticket)
             defer {
                 call.bodyMemory?.release()
                 hasWaited = call.hasWaited
             }
-            return try await route.run(self, call).compressed(for: request)
+            var response = try await route.run(self, call)
+            if caller.skippedRegions?.isEmpty == false {
+                response.headers.append(HeaderField("Cairn-Partial", "region_unavailable"))
+            }
+            return response.compressed(for: request)
         }
     }
 

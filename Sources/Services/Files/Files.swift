@@ -27,6 +27,8 @@ package struct Files: Sendable {
         package var hashedPageCountMax = 65_536
         /// The timeout for a request to a Raft group.
         package var answerTime = Duration.seconds(10)
+        /// The time after which a list does without another region. An election ends sooner.
+        package var otherRegionAnswerTime = Duration.seconds(3)
         /// The timeout for storing or reading a chunk.
         package var chunkTime = Duration.seconds(60)
         /// The time after which a search does without an index.
@@ -114,9 +116,18 @@ package struct Files: Sendable {
     private func queryOnce(
         _ question: DriveQueryQuestion, in drive: DriveID, _ caller: Caller
     ) async throws -> DriveQueryAnswerAnswer {
-        let answer = try await groups.query(
-            drive: drive.rawValue, by: caller.actor, question,
-            after: caller.takeReadPoint(for: drive), until: deadline)
+        let skipped = caller.skippedRegions.flatMap { areInSameRegion(drive, caller.drive) ? nil : $0 }
+        var region: UInt32? { regions?.table?.region(ofAccount: drive.owner.rawValue) }
+        if skipped?.contains(region) == true { throw DriveError(code: .noDrive) }
+        let answer: DriveQueryAnswerAnswer
+        do {
+            answer = try await groups.query(
+                drive: drive.rawValue, by: caller.actor, question, after: caller.takeReadPoint(for: drive),
+                until: skipped == nil ? deadline : clock.now() + settings.otherRegionAnswerTime)
+        } catch  where skipped != nil {
+            skipped?.insert(region)
+            throw DriveError(code: .noDrive)
+        }
         if case .refused(let refused) = answer { throw refused }
         return answer
     }

@@ -10,6 +10,7 @@ final class Route: Sendable {
     let definition: OperationDefinition
     /// The authentication that the route requires. Nil if it needs no credentials.
     let requirement: AuthRequirement?
+    let mayBePartial: Bool
     let run: @Sendable (RESTService, APICall) async throws -> Response
 
     /// `handler` is a method of the service, which returns the operation's output.
@@ -58,6 +59,7 @@ final class Route: Sendable {
         name = operation.name
         definition = operation.definition
         requirement = Self.requirement(of: operation.definition)
+        mayBePartial = operation is any PartialList.Type
         self.run = run
     }
 

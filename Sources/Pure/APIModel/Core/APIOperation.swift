@@ -85,6 +85,10 @@ package struct OperationDefinition: Sendable {
     package static let changesNothing = "It changes nothing, so it can be repeated."
 }
 
+/// A list that spans drives, and does without those of a region that is down. Its response then has
+/// the header `Cairn-Partial`.
+package protocol PartialList: APIOperation {}
+
 /// Who may call an operation. Every operation has to choose, and all other callers are refused.
 /// The drive then checks the caller's role on the item.
 package enum Access: Sendable {

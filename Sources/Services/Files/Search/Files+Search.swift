@@ -97,6 +97,8 @@ extension Files {
         ownedBy owner: AccountID? = nil, _ caller: Caller,
         question: (UInt32, [UInt8]?) -> DriveQueryQuestion
     ) async throws -> SearchResults {
+        var caller = caller
+        if only != nil { caller.skippedRegions = nil }
         var place = SearchPosition(drive: only ?? caller.drive)
         if let bytes = try await position(of: page.cursor, in: scope) {
             place = try SearchPosition(bytes)

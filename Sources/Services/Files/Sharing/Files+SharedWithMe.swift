@@ -120,7 +120,9 @@ extension Files {
     private func shared(_ question: SharedQuery, in list: DriveID, _ caller: Caller) async throws
         -> SharedAnswer
     {
-        try await query(question, in: list, caller)
+        do { return try await query(question, in: list, caller) } catch let error as DriveError
+            where error.code == .noDrive && caller.skippedRegions != nil
+        { return SharedAnswer() }
     }
 
     // MARK: Declining

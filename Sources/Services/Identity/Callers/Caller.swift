@@ -43,6 +43,8 @@ package struct Caller: Sendable {
     package internal(set) var auditsReads = false
     /// Whether the node itself acts for the account. It then uses none of the account's allowance.
     package var isBackground = false
+    /// If set, the drives of another region count as missing while it doesn't answer.
+    package var skippedRegions: SkippedRegions?
     /// The request's idempotency key, if the client has sent one.
     package var request: IdempotencyKey?
     /// The caller's identity as it is sent to the shards, which check its permissions.
