@@ -50,7 +50,7 @@ package final class HTTPService: Sendable {
         let admitter = RequestAdmitter(
             authenticator, isDrained: { running.readiness.obstacle == Readiness.drained })
         let monitor = RequestMonitor(
-            admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess)
+            admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess, spans: node.spans)
         var files = services.files
         let queries = QueryEmbeddings(EmbeddingsHealth(authenticator))
         files.embedder = queries

@@ -30,7 +30,7 @@ package final class NodeServer: Sendable {
     package let running: RunningNode
     private let platform: SystemPlatform
     private let monitor: ServerMonitor
-    private let spans: SpanExporter?
+    package let spans: SpanExporter?
     private let log: Log
     private let renewer: CertificateRenewer
     private let loops = Mutex<[Task<Void, Never>]>([])

@@ -3,6 +3,7 @@ internal import Files
 internal import Frontend
 internal import HTTP
 internal import Identity
+internal import Node
 internal import Platform
 internal import REST
 internal import Telemetry
@@ -30,6 +31,7 @@ final class RequestMonitor: Sendable {
     private let admitter: RequestAdmitter
     private let history: ActivityHistory
     private let traces = TraceIDGenerator(seededBy: SystemRandom())
+    private let spans: SpanExporter?
     private let accessLog: Logger?
     private let logger: Logger
     private let requests: MetricFamily<Counter>
@@ -39,10 +41,11 @@ final class RequestMonitor: Sendable {
 
     init(
         _ admitter: RequestAdmitter, _ history: ActivityHistory, registry: MetricsRegistry,
-        log: Log, logsAccess: Bool
+        log: Log, logsAccess: Bool, spans: SpanExporter?
     ) {
         self.admitter = admitter
         self.history = history
+        self.spans = spans
         accessLog = logsAccess ? log.logger(for: "access") : nil
         logger = log.logger(for: "http")
         requests = registry.counter(
@@ -67,6 +70,18 @@ final class RequestMonitor: Sendable {
             request.header("traceparent").flatMap { TraceID(traceparent: $0) } ?? traces.next()
         var outcome = Outcome(
             trace: trace, address: origin.address, began: SystemClock.shared.now())
+        guard let spans else { return await respond(to: request, from: origin, with: service, &outcome) }
+        var response = Response(status: 500)
+        await spans.trace(trace, traceparent: request.header("traceparent")) {
+            response = await respond(to: request, from: origin, with: service, &outcome)
+            return (outcome.record.operation, outcome.status)
+        }
+        return response
+    }
+
+    private func respond(
+        to request: Request, from origin: RequestOrigin, with service: any ProtocolService, _ outcome: inout Outcome
+    ) async -> Response {
         var response: Response
         do {
             response = try await service.respond(to: request, from: origin, noting: &outcome.record)
@@ -85,7 +100,7 @@ final class RequestMonitor: Sendable {
         outcome.status = response.status
         count(outcome)
         request.whenFinished { [self, outcome] in finish($0, outcome) }
-        response.headers.append(HeaderField("Cairn-Trace-Id", trace.text))
+        response.headers.append(HeaderField("Cairn-Trace-Id", outcome.trace.text))
         if request.target.text.hasPrefix(API.prefix) {
             response.headers += request.crossOriginHeaders
         }

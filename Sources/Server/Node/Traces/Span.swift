@@ -3,13 +3,11 @@ package import Replication
 internal import Schema
 internal import World
 
-/// One stage of the work on a log entry, as an OpenTelemetry span.
-///
-/// An entry belongs to the trace of its request, whose id is stored in the log. Without such an id,
-/// the trace id is derived from group, term and index. So all nodes compute the same trace and span
-/// ids for an entry.
+/// An OpenTelemetry span: an HTTP request, a chunk's way to a node, or a stage of a log entry.
 package struct Span: Equatable, Sendable {
-    /// A traced entry, and the trace that it belongs to.
+    /// A traced entry. It belongs to the trace of its request, whose id is stored in the log. Without
+    /// such an id, the trace id is derived from group, term and index. So all nodes compute the same
+    /// trace and span ids for an entry.
     package struct Entry: Equatable, Sendable {
         package let group: UInt64
         package let term: Term
@@ -43,7 +41,8 @@ package struct Span: Equatable, Sendable {
         package var root: UInt64 { span(0, on: 0) }
     }
 
-    package let entry: Entry
+    let traceHigh: UInt64
+    let traceLow: UInt64
     package let name: String
     package let id: UInt64
     /// The parent span's ID, or zero if the span has no parent.
@@ -51,20 +50,31 @@ package struct Span: Equatable, Sendable {
     /// The span's start and end, in nanoseconds since 1970.
     package let start: UInt64
     package let end: UInt64
-    /// The number of commands that went through this stage together.
-    let count: Int
+    /// Whether the span covers a whole request, which OpenTelemetry calls a server span.
+    var isRequest = false
+    var hasFailed = false
+    var attributes: [Attribute] = []
 
+    struct Attribute: Equatable, Sendable {
+        let key: String
+        let value: UInt64
+    }
+}
+
+extension Span {
+    /// `count` is the number of commands that went through this stage together.
     package init(
         _ name: String, of entry: Entry, id: UInt64, parent: UInt64, start: UInt64, end: UInt64,
         count: Int
     ) {
-        self.name = name
-        self.entry = entry
-        self.id = id
-        self.parent = parent
-        self.start = start
-        self.end = max(start, end)
-        self.count = count
+        let values = [
+            ("group", entry.group), ("term", entry.term.rawValue), ("index", entry.index.rawValue),
+            ("count", UInt64(count)),
+        ]
+        self.init(
+            traceHigh: entry.trace.high, traceLow: entry.trace.low, name: name, id: id,
+            parent: parent, start: start, end: max(start, end), isRequest: id == entry.root,
+            attributes: values.map { Attribute(key: "cairn.\($0)", value: $1) })
     }
 }
 
@@ -83,18 +93,13 @@ extension Span {
             "{\"key\":\"\(key)\",\"value\":{\"intValue\":\"\(value)\"}}"
         }
         let items = spans.map { span in
-            let trace = span.entry.trace
             let parent = span.parent == 0 ? "" : "\"parentSpanId\":\"\(hex(span.parent))\","
-            let attributes = [
-                attribute("cairn.group", span.entry.group),
-                attribute("cairn.term", span.entry.term.rawValue),
-                attribute("cairn.index", span.entry.index.rawValue),
-                attribute("cairn.count", span.count),
-            ]
-            return "{\"traceId\":\"\(hex(trace.high))\(hex(trace.low))\","
+            let attributes = span.attributes.map { attribute($0.key, $0.value) }
+            return "{\"traceId\":\"\(hex(span.traceHigh))\(hex(span.traceLow))\","
                 + "\"spanId\":\"\(hex(span.id))\",\(parent)\"name\":\"\(span.name)\","
-                + "\"kind\":\(span.id == span.entry.root ? 2 : 1),\"startTimeUnixNano\":\"\(span.start)\","
+                + "\"kind\":\(span.isRequest ? 2 : 1),\"startTimeUnixNano\":\"\(span.start)\","
                 + "\"endTimeUnixNano\":\"\(span.end)\","
+                + (span.hasFailed ? "\"status\":{\"code\":2}," : "")
                 + "\"attributes\":[\(attributes.joined(separator: ","))]}"
         }
         let resource = [

@@ -1,3 +1,4 @@
+internal import NativeClient
 package import Platform
 internal import Raft
 package import Replication
@@ -7,15 +8,15 @@ internal import Synchronization
 package import Telemetry
 package import World
 
-/// Exports spans to a collector by OTLP over HTTP. It covers every n-th log entry, and all entries
-/// whose request is already traced.
+/// Exports spans to a collector by OTLP over HTTP. It covers every n-th HTTP request and log entry,
+/// and all that belong to a caller's trace.
 ///
 /// Spans wait in a bounded queue. They are dropped and counted if the queue is full or the
 /// collector refuses them. Nothing waits for the collector.
 package final class SpanExporter: SpanSink {
     package struct Settings: Sendable {
         package var collector: Endpoint
-        /// One in this many entries of each group is traced.
+        /// One in this many requests, and entries of each group, is traced.
         package var every: UInt64
         package var interval: Duration = .seconds(2)
 
@@ -34,6 +35,7 @@ package final class SpanExporter: SpanSink {
     private let loop: EventLoop
     private let queue = Mutex<[Span]>([])
     private let task = Mutex<Task<Void, Never>?>(nil)
+    private let requestCount = Atomic<UInt64>(0)
     private let sent: Counter
     private let dropped: Counter
 
@@ -64,6 +66,38 @@ package final class SpanExporter: SpanSink {
     }
 
     // MARK: Recording
+
+    /// Runs an HTTP request, and traces it if its turn has come or if its `traceparent` header asks
+    /// for that. `body` returns the operation's name and the response's status.
+    package func trace(
+        _ id: TraceID, traceparent: String?, _ body: () async -> (name: String, status: Int)
+    ) async {
+        // A malformed header is ignored, as W3C's Trace Context demands.
+        let parent = traceparent.flatMap { try? RequestTrace.parsing($0) }
+        guard parent != nil || requestCount.add(1, ordering: .relaxed).newValue % settings.every == 0
+        else { return _ = await body() }
+        let (own, start) = (UInt64.random(in: 1 ... .max), now)
+        let trace = ActiveTrace(RequestTrace(high: id.high, low: id.low, span: own)) { [self] name, node in
+            let start = now
+            return { [self] hasFailed in
+                enqueue([
+                    Span(
+                        traceHigh: id.high, traceLow: id.low, name: name, id: .random(in: 1 ... .max),
+                        parent: own, start: start, end: now, hasFailed: hasFailed,
+                        attributes: [.init(key: "cairn.node", value: node)])
+                ])
+            }
+        }
+        let (name, status) = await ActiveTrace.$current.withValue(trace) { await body() }
+        enqueue([
+            Span(
+                traceHigh: id.high, traceLow: id.low, name: name, id: own, parent: parent?.span ?? 0,
+                start: start, end: now, isRequest: true, hasFailed: status >= 500,
+                attributes: [.init(key: "http.response.status_code", value: UInt64(status))])
+        ])
+    }
+
+    private var now: UInt64 { clock.now() + offset }
 
     package func take(_ times: CommandStageTimes) {
         for (index, trace) in times.traced {
@@ -104,7 +138,7 @@ package final class SpanExporter: SpanSink {
     package func applied(_ group: UInt64, _ entries: [AppliedEntry], in time: Duration) {
         guard let first = entries.first, let last = entries.last else { return }
         let index = followed(first.index, through: last.index)
-        let now = clock.now() + offset
+        let now = now
         for found in entries where found.trace != nil || found.index == index {
             let entry = Span.Entry(
                 group: group, term: found.term, index: found.index, request: found.trace)

@@ -6,13 +6,12 @@ package import World
 /// Requests of gateways. A refusal by the drive or the control group is returned in the answer.
 extension LocalClient {
     package func command(
-        drive: UInt64, _ body: DriveCommandBody, until deadline: Instant, id: UInt128? = nil,
-        trace: RequestTrace? = nil
+        drive: UInt64, _ body: DriveCommandBody, until deadline: Instant, id: UInt128? = nil
     ) async throws(Failure) -> DriveAnswer {
         countRequest(for: drive)
         if !initialSlots.staysInRegion(drive) { try await findRegion(of: drive, until: deadline) }
         let command = GroupClient.Question.command(
-            try bytes(of: DriveCommand(body: body)), trace: trace)
+            try bytes(of: DriveCommand(body: body)), trace: ActiveTrace.current?.request)
         return try message(
             bytes(await ask(.drive(drive), until: deadline, id: id) { _ in command }))
     }
@@ -82,8 +81,7 @@ extension LocalClient {
     package func command(
         control body: ControlCommandBody, by account: UInt64, from origin: String? = nil,
         request: ControlRequest? = nil, isSelfService: Bool = false, until deadline: Instant,
-        id: UInt128? = nil,
-        trace: RequestTrace? = nil
+        id: UInt128? = nil
     ) async throws(Failure) -> ControlAnswer {
         let command = ControlCommand(
             actor: account, origin: origin, request: request,
@@ -91,7 +89,7 @@ extension LocalClient {
         return try message(
             await self.command(
                 group: StateMachineFactory.control, bytes(of: command), until: deadline, id: id,
-                trace: trace))
+                trace: ActiveTrace.current?.request))
     }
 
     /// Queries the control group. `point` saves the read barrier if the same request has just passed

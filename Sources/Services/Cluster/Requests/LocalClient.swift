@@ -60,10 +60,9 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     // MARK: Async interface
 
     package func command(
-        group: UInt64, _ operation: [UInt8], until deadline: Instant, id: UInt128? = nil,
-        trace: RequestTrace? = nil
+        group: UInt64, _ operation: [UInt8], until deadline: Instant, id: UInt128? = nil
     ) async throws(Failure) -> [UInt8] {
-        let command = GroupClient.Question.command(operation, trace: trace)
+        let command = GroupClient.Question.command(operation, trace: ActiveTrace.current?.request)
         return try await bytes(ask(.group(group), until: deadline, id: id) { _ in command })
     }
 
