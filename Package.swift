@@ -220,7 +220,10 @@ let package = Package(
             ]),
         module(
             "S3", in: "Protocols",
-            uses: ["Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World", "XML"]),
+            uses: [
+                "Caches", "Coding", "Crypto", "Files", "Frontend", "HTTP", "Identity", "World",
+                "XML",
+            ]),
         module(
             "SCIM", in: "Protocols", optimize: .none,
             uses: ["Frontend", "HTTP", "Identity", "JSON", "World"]),
@@ -264,7 +267,7 @@ let package = Package(
         module(
             "Thumbnails", in: "Workers", optimize: .size,
             uses: [
-                "Control", "CSandbox", "Drive", "Files", "Identity", "Jobs", "OfficeText",
+                "Caches", "Control", "CSandbox", "Drive", "Files", "Identity", "Jobs", "OfficeText",
                 "Platform", "Schema", "World",
             ]),
 
@@ -293,14 +296,14 @@ let package = Package(
         module(
             "Files", in: "Services",
             uses: [
-                "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity", "Jobs",
-                "KeyValue", "Names", "Schema", "Storage", "TextIndex", "TextMerge", "World",
+                "Caches", "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity",
+                "Jobs", "KeyValue", "Names", "Schema", "Storage", "TextIndex", "TextMerge", "World",
             ]),
         module(
             "Identity", in: "Services",
             uses: [
-                "Accounts", "Cluster", "Coding", "Control", "Crypto", "Drive", "JSON", "KeyValue",
-                "Replication", "Schema", "World",
+                "Accounts", "Caches", "Cluster", "Coding", "Control", "Crypto", "Drive", "JSON",
+                "KeyValue", "Replication", "Schema", "World",
             ]),
         module(
             "Jobs", in: "Services", optimize: .size,
@@ -333,7 +336,9 @@ let package = Package(
         module("Control", in: "Pure", optimize: .size, uses: ["KeyValue", "Placement", "Schema"]),
         module(
             "Drive", in: "Pure",
-            uses: ["Crypto", "KeyValue", "Names", "Schema", "TextMerge", "World"]),
+            uses: [
+                "Caches", "Crypto", "KeyValue", "Names", "Schema", "TextMerge", "World",
+            ]),
         module("IgnoreRules", in: "Pure"),
         module("Names", in: "Pure"),
         module("Placement", in: "Pure"),
@@ -366,6 +371,7 @@ let package = Package(
         module("XML", in: "System", uses: ["CExpat", "CombiningMarks"]),
 
         // What every layer may use.
+        module("Caches", in: "Base"),
         module("Coding", in: "Base", uses: ["CISAL", "CZstd"]),
         module("CombiningMarks", in: "Base"),
         module("Crypto", in: "Base", uses: ["COpenSSL", "World"]),

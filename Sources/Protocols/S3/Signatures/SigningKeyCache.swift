@@ -1,3 +1,4 @@
+internal import Caches
 internal import Crypto
 internal import Synchronization
 
@@ -6,19 +7,10 @@ internal import Synchronization
 /// A signing key never changes, and says nothing about whether its access key is still valid. Only
 /// keys that have verified a signature are stored, so guessing can't displace them.
 package final class SigningKeyCache: Sendable {
-    private static let countMax = 4_096
-
-    private let keys = Mutex<[String: SecretBytes]>([:])
+    private let keys = Mutex(BoundedCache<String, SecretBytes>(sizeMax: 4_096))
 
     package init() {}
 
     subscript(name: String) -> SecretBytes? { keys.withLock { $0[name] } }
-
-    /// A full cache starts again empty.
-    func store(_ key: SecretBytes, as name: String) {
-        keys.withLock { keys in
-            if keys.count == Self.countMax { keys = [:] }
-            keys[name] = key
-        }
-    }
+    func store(_ key: SecretBytes, as name: String) { keys.withLock { $0[name] = key } }
 }

@@ -1,3 +1,4 @@
+internal import Caches
 internal import KeyValue
 internal import Schema
 internal import Synchronization
@@ -27,8 +28,8 @@ package final class AncestorCache {
     }
 
     /// The item rows of folders. `folders` and `names` also hold only folders.
-    private var items: GenerationalCache<ItemKey, ItemRow>
-    private var folders: GenerationalCache<ItemKey, EntryRow>
+    private var items: BoundedCache<ItemKey, ItemRow>
+    private var folders: BoundedCache<ItemKey, EntryRow>
     /// Encoded rows of files and folders by key, including keys that have no row.
     private var rows: RowCache
     /// The bytes of small files that queries have read. They are kept apart from `rows`, because
@@ -37,11 +38,11 @@ package final class AncestorCache {
     /// Hashes of the names in each folder that was empty when it was first seen. A set may have
     /// extra hashes, but a name whose hash is missing is free. Hashes are valid only in this
     /// process.
-    private var names: GenerationalCache<ItemKey, Set<Int>>
+    private var names: BoundedCache<ItemKey, Set<Int>>
     private var listings = ListingCache()
-    private var paths: GenerationalCache<Path, UInt64>
-    private var drives: GenerationalCache<UInt64, (row: DriveRow, era: UInt64)>
-    private var raised = GenerationalCache<UInt64, UnraisedChanges>(countMax: 32)
+    private var paths: BoundedCache<Path, UInt64>
+    private var drives: BoundedCache<UInt64, (row: DriveRow, era: UInt64)>
+    private var raised = BoundedCache<UInt64, UnraisedChanges>(sizeMax: 32)
     private var slots: [UInt32: SlotRow] = [:]
     private var eraNext: UInt64 = 0
     /// The drive that the last command has changed.
@@ -64,13 +65,13 @@ package final class AncestorCache {
         budget.enter()
         self.budget = budget
         countMax = budget.countMaxOfShard
-        items = GenerationalCache(countMax: countMax)
-        folders = GenerationalCache(countMax: countMax)
+        items = BoundedCache(sizeMax: countMax)
+        folders = BoundedCache(sizeMax: countMax)
         rows = RowCache(byteCountMax: budget.byteCountMaxOfShard)
         contents = RowCache(byteCountMax: budget.contentByteCountMaxOfShard)
-        names = GenerationalCache(countMax: Self.folderCount(countMax))
-        paths = GenerationalCache(countMax: countMax)
-        drives = GenerationalCache(countMax: countMax)
+        names = BoundedCache(sizeMax: Self.folderCount(countMax))
+        paths = BoundedCache(sizeMax: countMax)
+        drives = BoundedCache(sizeMax: countMax)
     }
 
     package convenience init(byteCountMax: Int = 64 << 20) {
@@ -88,11 +89,11 @@ package final class AncestorCache {
         countMax = budget.countMaxOfShard
         rows.byteCountMax = budget.byteCountMaxOfShard
         contents.byteCountMax = budget.contentByteCountMaxOfShard
-        items.countMax = countMax
-        folders.countMax = countMax
-        names.countMax = Self.folderCount(countMax)
-        paths.countMax = countMax
-        drives.countMax = countMax
+        items.sizeMax = countMax
+        folders.sizeMax = countMax
+        names.sizeMax = Self.folderCount(countMax)
+        paths.sizeMax = countMax
+        drives.sizeMax = countMax
     }
 
     // MARK: Rows

@@ -29,7 +29,7 @@ struct ListingCache {
         let number: UInt64
     }
 
-    /// The cache has two generations, like `GenerationalCache`, but counts children.
+    /// The cache has two generations, like `BoundedCache`, but counts children.
     private var new: [Folder: Listing] = [:]
     private var old: [Folder: Listing] = [:]
     private var newCount = 0

@@ -1,3 +1,4 @@
+internal import Caches
 internal import Drive
 internal import Identity
 internal import Schema
@@ -21,7 +22,7 @@ final class FolderSizeCache: Sendable {
         case tooLarge
     }
 
-    private let sizes = Mutex(GenerationalCache<Key, Size>(countMax: 32_000))
+    private let sizes = Mutex(BoundedCache<Key, Size>(sizeMax: 32_000))
 
     func size(_ key: Key) -> Size? { sizes.withLock { $0.value(key) } }
 

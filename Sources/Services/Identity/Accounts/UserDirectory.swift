@@ -1,3 +1,4 @@
+internal import Caches
 internal import Cluster
 internal import Control
 package import Schema
@@ -19,10 +20,9 @@ package final class UserDirectory: ControlClient {
 
     private let groups: LocalClient
     private let clock: any Clock
-    private let names = Mutex<[Key: CachedNames]>([:])
+    private let names = Mutex(BoundedCache<Key, CachedNames>(sizeMax: 5_000))
 
     private static let keptTime = Duration.seconds(60)
-    private static let countMax = 10_000
     /// Limits how many pages of accounts a search by name scans.
     private static let searchedPageCountMax = 10
 
@@ -84,10 +84,7 @@ package final class UserDirectory: ControlClient {
             }
         }
         let found = CachedNames(name: name, userName: userName, at: now)
-        names.withLock { names in
-            if names.count >= Self.countMax { names = [:] }
-            names[key] = found
-        }
+        names.withLock { $0[key] = found }
         return found
     }
 

@@ -1,3 +1,4 @@
+internal import Caches
 internal import Synchronization
 internal import World
 
@@ -18,9 +19,9 @@ internal import World
 package final class RequestGate: Sendable {
     private struct State {
         /// The owners of recently valid credentials, by the credentials' hash.
-        var owners = BoundedCache<Int, ClientID>()
+        var owners = BoundedCache<Int, ClientID>(sizeMax: 16_384)
         /// For each client, when its token bucket for undelayed error responses is full again.
-        var refusalsPaidAt = BoundedCache<ClientID, Instant>()
+        var refusalsPaidAt = BoundedCache<ClientID, Instant>(sizeMax: 16_384)
         var latest: (client: ClientID, time: Instant)?
         /// When any client other than the most recently active one was last active.
         var previous: Instant?
@@ -239,22 +240,5 @@ extension Credentials {
         hasher.combine(link?.code)
         hasher.combine(link?.key)
         return hasher.finalize()
-    }
-}
-
-/// A dictionary of bounded size, which forgets the entries that weren't set for the longest time.
-private struct BoundedCache<Key: Hashable, Value> {
-    private static var generationCountMax: Int { 16_384 }
-
-    private var young: [Key: Value] = [:]
-    private var old: [Key: Value] = [:]
-
-    subscript(key: Key) -> Value? {
-        get { young[key] ?? old[key] }
-        set {
-            if young.count >= Self.generationCountMax { (young, old) = ([:], young) }
-            young[key] = newValue
-            if !old.isEmpty { old[key] = nil }
-        }
     }
 }

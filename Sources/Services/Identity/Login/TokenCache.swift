@@ -1,3 +1,4 @@
+internal import Caches
 internal import Replication
 internal import Schema
 internal import Synchronization
@@ -24,20 +25,10 @@ final class TokenCache: Sendable {
         fileprivate var weight: Int { 1 + caller.actor.groups.count / 16 }
     }
 
-    private static let weightMax = 8_192
+    private let entries = Mutex(BoundedCache<FixedBytes<32>, Entry>(sizeMax: 8_192) { $0.weight })
 
-    private let state = Mutex<(entries: [FixedBytes<32>: Entry], weight: Int)>(([:], 0))
+    subscript(hash: FixedBytes<32>) -> Entry? { entries.withLock { $0[hash] } }
 
-    subscript(hash: FixedBytes<32>) -> Entry? { state.withLock { $0.entries[hash] } }
-
-    /// Stores an entry, or removes the token. A full cache starts again empty.
-    func set(_ entry: Entry?, for hash: FixedBytes<32>) {
-        state.withLock { state in
-            state.weight -= state.entries.removeValue(forKey: hash)?.weight ?? 0
-            guard let entry else { return }
-            if state.weight + entry.weight > Self.weightMax { state = ([:], 0) }
-            state.entries[hash] = entry
-            state.weight += entry.weight
-        }
-    }
+    /// Stores an entry, or removes the token.
+    func set(_ entry: Entry?, for hash: FixedBytes<32>) { entries.withLock { $0[hash] = entry } }
 }
