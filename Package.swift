@@ -142,7 +142,7 @@ let package = Package(
             "Client", in: "Clients",
             uses: [
                 "APIModel", "CCurl", "Chunking", "CLinuxFiles", "Coding", "Crypto", "Descriptors",
-                "IgnoreRules", "JSON", "Platform", "Vault", "World",
+                "IgnoreRules", "JSON", "Outbound", "Platform", "Vault", "World",
             ]),
         module(
             "Commands", in: "Clients", optimize: .none,

@@ -1,10 +1,12 @@
 internal import CCurl
+internal import Outbound
 package import Synchronization
+internal import World
 
 /// One connection to a gateway, through libcurl. Calls block, so each thread has its own.
 ///
 /// `@unchecked Sendable`: a connection has one user at a time.
-@safe package final class HTTPConnection: @unchecked Sendable {
+package final class HTTPConnection: @unchecked Sendable {
     package enum Body {
         case none
         case bytes([UInt8])
@@ -58,41 +60,31 @@ package import Synchronization
         package init() {}
     }
 
-    private let handle: OpaquePointer
+    private let curl: Curl
     let progress: ByteCounters
-    /// Runs the requests, and holds their open connections.
-    private lazy var runner = SupervisedRunner()
 
     package init(authority: String?, progress: ByteCounters) throws {
-        guard let handle = unsafe curl_easy_init() else {
+        // Direct transfers alternate between the storage nodes, so several connections stay open.
+        guard let curl = Curl(Curl.Connections(keeping: 16)) else {
             throw Failure(kind: .notConnected, description: "libcurl can't be used")
         }
-        unsafe self.handle = OpaquePointer(handle)
+        self.curl = curl
         self.progress = progress
-        set(CURLOPT_NOSIGNAL, 1)
-        set(CURLOPT_CONNECTTIMEOUT, 5)
+        curl.set(CURLOPT_CONNECTTIMEOUT, 5)
         // Keepalive probes reveal a dead machine within about half a minute, also in a long poll.
-        set(CURLOPT_TCP_KEEPALIVE, 1)
-        set(CURLOPT_TCP_KEEPIDLE, 15)
-        set(CURLOPT_TCP_KEEPINTVL, 2)
-        set(CURLOPT_BUFFERSIZE, 512 << 10)
-        set(CURLOPT_UPLOAD_BUFFERSIZE, 1 << 20)
-        if let authority { unsafe _ = cairn_set_text(native, CURLOPT_CAINFO, authority) }
-    }
-
-    deinit { unsafe curl_easy_cleanup(native) }
-
-    private var native: UnsafeMutableRawPointer { unsafe UnsafeMutableRawPointer(handle) }
-
-    private func set(_ option: CURLoption, _ value: Int) {
-        unsafe _ = cairn_set_long(native, option, value)
+        curl.set(CURLOPT_TCP_KEEPALIVE, 1)
+        curl.set(CURLOPT_TCP_KEEPIDLE, 15)
+        curl.set(CURLOPT_TCP_KEEPINTVL, 2)
+        curl.set(CURLOPT_BUFFERSIZE, 512 << 10)
+        curl.set(CURLOPT_UPLOAD_BUFFERSIZE, 1 << 20)
+        if let authority { curl.set(CURLOPT_CAINFO, authority) }
     }
 
     /// Connects and verifies the certificate, without sending a request. Don't reuse the connection.
     package func handshake(with url: String) throws(Failure) {
-        unsafe _ = cairn_set_text(native, CURLOPT_URL, url)
-        set(CURLOPT_CONNECT_ONLY, 1)
-        let code = unsafe curl_easy_perform(native)
+        curl.set(CURLOPT_URL, url)
+        curl.set(CURLOPT_CONNECT_ONLY, 1)
+        let code = curl.perform(nil)
         guard code == CURLE_OK else { throw Self.failure(code, url) }
     }
 
@@ -100,54 +92,11 @@ package import Synchronization
     /// this function, so that no request can be sent over it.
     static func unverifiedChain(of url: String) throws -> [String] {
         let connection = try HTTPConnection(authority: nil, progress: ByteCounters())
-        defer { withExtendedLifetime(connection) {} }
-        connection.set(CURLOPT_SSL_VERIFYPEER, 0)
-        connection.set(CURLOPT_SSL_VERIFYHOST, 0)
-        connection.set(CURLOPT_CERTINFO, 1)
+        connection.curl.set(CURLOPT_SSL_VERIFYPEER, 0)
+        connection.curl.set(CURLOPT_SSL_VERIFYHOST, 0)
+        connection.curl.set(CURLOPT_CERTINFO, 1)
         try connection.handshake(with: url)
-        guard let chain = unsafe cairn_certificates(connection.native) else { return [] }
-        var certificates: [String] = []
-        for index in 0..<Int(unsafe chain.pointee.num_of_certs) {
-            var next = unsafe chain.pointee.certinfo[index]
-            while let field = unsafe next {
-                let text = unsafe String(cString: field.pointee.data)
-                if text.hasPrefix("Cert:") { certificates.append(String(text.dropFirst(5))) }
-                unsafe next = field.pointee.next
-            }
-        }
-        return certificates
-    }
-
-    /// The state that a request shares with its libcurl callbacks.
-    fileprivate final class Transfer {
-        let body: Body
-        var position = 0
-        var response = Response()
-        let sink: (([UInt8]) -> Bool)?
-        let progress: ByteCounters
-        let supervision: Supervision
-
-        init(_ request: Request, _ sink: (([UInt8]) -> Bool)?, _ progress: ByteCounters) {
-            (body, supervision) = (request.body, request.supervision)
-            self.sink = sink
-            self.progress = progress
-        }
-
-        func read(into room: UnsafeMutableRawBufferPointer) -> Int {
-            var count = 0
-            switch body {
-            case .none: break
-            case .bytes(let bytes):
-                count = min(room.count, bytes.count - position)
-                if let limit = supervision.upLimit { count = limit.take(upTo: count) }
-                unsafe bytes[position..<position + count].withUnsafeBytes {
-                    unsafe room.copyMemory(from: $0)
-                }
-            }
-            position += count
-            progress.sent.wrappingAdd(count, ordering: .relaxed)
-            return count
-        }
+        return connection.curl.certificates
     }
 
     /// Successful bodies go to `sink`, if it is given. The sink returns false to abort.
@@ -156,58 +105,46 @@ package import Synchronization
         _ request: Request, to sink: (([UInt8]) -> Bool)? = nil,
         isDead: (Duration) -> Bool = { _ in false }
     ) throws(Failure) -> Response {
-        let transfer = Transfer(request, sink, progress)
-        unsafe _ = cairn_set_text(native, CURLOPT_URL, request.url)
-        unsafe _ = cairn_set_text(native, CURLOPT_CUSTOMREQUEST, request.method)
-        set(CURLOPT_NOBODY, request.method == "HEAD" ? 1 : 0)
+        let (exchange, supervision) = (Exchange(request, sink, progress), request.supervision)
+        curl.set(CURLOPT_URL, request.url)
+        curl.set(CURLOPT_CUSTOMREQUEST, request.method)
+        curl.set(CURLOPT_NOBODY, request.method == "HEAD" ? 1 : 0)
+        curl.set(CURLOPT_HTTPHEADER, lines: request.headers + ["Expect:"])
         switch request.body {
-        case .none: set(CURLOPT_UPLOAD, 0)
+        case .none: curl.set(CURLOPT_UPLOAD, 0)
         case .bytes(let bytes):
-            set(CURLOPT_UPLOAD, 1)
-            unsafe _ = cairn_set_offset(native, CURLOPT_INFILESIZE_LARGE, bytes.count)
+            curl.set(CURLOPT_UPLOAD, 1)
+            curl.set(CURLOPT_INFILESIZE, bytes.count)
         }
-        var headers: UnsafeMutablePointer<curl_slist>?
-        for header in request.headers + ["Expect:"] {
-            unsafe headers = curl_slist_append(headers, header)
+        supervision.interruption?.attach(curl)
+        defer { supervision.interruption?.attach(nil) }
+        var isInterrupted: Bool { supervision.interruption?.isTriggered == true }
+        var (byteCount, progressed, seemsDead) = (0, ContinuousClock.now, false)
+        let code =
+            isInterrupted
+            ? CURLE_ABORTED_BY_CALLBACK
+            : curl.perform(exchange) {
+                if abs(curl.transferredByteCount - byteCount) >= supervision.progressByteCountMin {
+                    (byteCount, progressed, seemsDead) = (curl.transferredByteCount, .now, false)
+                }
+                let silence = progressed.duration(to: .now)
+                guard silence < supervision.silenceMax, !seemsDead, !isInterrupted else { return nil }
+                // Finding that out takes time, so the request gets another turn before it is aborted.
+                seemsDead = isDead(silence)
+                return seemsDead ? .zero : min(supervision.silenceMax - silence, .seconds(1))
+            }
+        if code == CURLE_ABORTED_BY_CALLBACK {
+            throw isInterrupted
+                ? Failure(kind: .interrupted, description: "the request was interrupted")
+                : Failure(kind: .timedOut, description: "\(request.url): the server doesn't answer")
         }
-        defer { unsafe curl_slist_free_all(headers) }
-        unsafe _ = cairn_set_pointer(native, CURLOPT_HTTPHEADER, headers)
-        let context = unsafe Unmanaged.passUnretained(transfer).toOpaque()
-        unsafe _ = cairn_set_transfer(native, CURLOPT_READFUNCTION) {
-            buffer, size, count, context in
-            guard let buffer = unsafe buffer, let context = unsafe context else { return 0 }
-            let transfer = unsafe Unmanaged<Transfer>.fromOpaque(context).takeUnretainedValue()
-            return unsafe transfer.read(into: .init(start: buffer, count: size * count))
-        }
-        unsafe _ = cairn_set_transfer(native, CURLOPT_WRITEFUNCTION) {
-            buffer, size, count, context in
-            guard let buffer = unsafe buffer, let context = unsafe context else { return 0 }
-            let transfer = unsafe Unmanaged<Transfer>.fromOpaque(context).takeUnretainedValue()
-            return unsafe transfer.take(.init(start: buffer, count: size * count))
-                ? size * count : 0
-        }
-        unsafe _ = cairn_set_transfer(native, CURLOPT_HEADERFUNCTION) {
-            buffer, size, count, context in
-            guard let buffer = unsafe buffer, let context = unsafe context else { return 0 }
-            let transfer = unsafe Unmanaged<Transfer>.fromOpaque(context).takeUnretainedValue()
-            transfer.takeHeader(
-                unsafe String(
-                    decoding: UnsafeRawBufferPointer(start: buffer, count: size * count),
-                    as: UTF8.self))
-            return size * count
-        }
-        for option in [CURLOPT_READDATA, CURLOPT_WRITEDATA, CURLOPT_HEADERDATA] {
-            unsafe _ = cairn_set_pointer(native, option, context)
-        }
-        defer { withExtendedLifetime(transfer) {} }
-        let code = unsafe try runner.run(native, to: request.url, request.supervision, isDead)
         guard code == CURLE_OK else { throw Self.failure(code, request.url) }
-        transfer.response.status = unsafe cairn_status(native)
-        return transfer.response
+        exchange.response.status = curl.status
+        return exchange.response
     }
 
     private static func failure(_ code: CURLcode, _ url: String) -> Failure {
-        let reason = unsafe String(cString: curl_easy_strerror(code))
+        let reason = Curl.describe(code)
         let kind: Failure.Kind =
             switch code {
             case CURLE_COULDNT_CONNECT, CURLE_COULDNT_RESOLVE_HOST, CURLE_COULDNT_RESOLVE_PROXY:
@@ -226,27 +163,50 @@ package import Synchronization
     }
 }
 
-extension HTTPConnection.Transfer {
-    fileprivate func takeHeader(_ line: String) {
+/// One request's body and response.
+private final class Exchange: Curl.Exchange {
+    var response = HTTPConnection.Response()
+    private var unsent: ArraySlice<UInt8> = []
+    private let sink: (([UInt8]) -> Bool)?
+    private let progress: HTTPConnection.ByteCounters
+    private let supervision: Supervision
+
+    init(_ request: HTTPConnection.Request, _ sink: (([UInt8]) -> Bool)?, _ progress: HTTPConnection.ByteCounters) {
+        if case .bytes(let bytes) = request.body { unsent = bytes[...] }
+        supervision = request.supervision
+        self.sink = sink
+        self.progress = progress
+    }
+
+    func nextBytes(countMax: Int) -> ArraySlice<UInt8> {
+        var count = min(countMax, unsent.count)
+        if let limit = supervision.upLimit { count = limit.take(upTo: count) }
+        progress.sent.wrappingAdd(count, ordering: .relaxed)
+        defer { unsent = unsent.dropFirst(count) }
+        return unsent.prefix(count)
+    }
+
+    func take(header: RawSpan) -> Bool {
+        let line = String(decoding: [UInt8](copying: header), as: UTF8.self)
         if line.hasPrefix("HTTP/") {
             response = HTTPConnection.Response()
             response.status = line.split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0
-            return
+        } else if let colon = line.firstIndex(of: ":") {
+            let value = line[line.index(after: colon)...].drop { $0 == " " }
+            response.headers[line[..<colon].lowercased()] = String(value.prefix { !$0.isNewline })
         }
-        guard let colon = line.firstIndex(of: ":") else { return }
-        let value = line[line.index(after: colon)...].drop { $0 == " " }
-        response.headers[line[..<colon].lowercased()] = String(value.prefix { !$0.isNewline })
+        return true
     }
 
-    fileprivate func take(_ bytes: UnsafeRawBufferPointer) -> Bool {
-        progress.received.wrappingAdd(bytes.count, ordering: .relaxed)
-        supervision.downLimit?.take(bytes.count)
-        if let sink, (200..<300).contains(response.status) { return sink(unsafe Array(bytes)) }
+    func take(body bytes: RawSpan) -> Bool {
+        progress.received.wrappingAdd(bytes.byteCount, ordering: .relaxed)
+        supervision.downLimit?.take(bytes.byteCount)
+        if let sink, (200..<300).contains(response.status) { return sink([UInt8](copying: bytes)) }
         let byteCountMax = supervision.responseByteCountMax
         if response.body.isEmpty, let declared = Int(response.headers["content-length"] ?? "") {
             response.body.reserveCapacity(min(max(0, declared), byteCountMax))
         }
-        unsafe response.body += bytes
+        unsafe bytes.withUnsafeBytes { unsafe response.body += $0 }
         return response.body.count < byteCountMax
     }
 }

@@ -17,7 +17,7 @@ package final class SignedHTTPClient: Sendable {
     private let accessKey: String
     private let secret: String
     private let timeout: Duration
-    private let idle = Mutex<[ConnectionCache]>([])
+    private let idle = Mutex<[Curl.Connections]>([])
 
     /// A request fails if less than a kilobyte a second has moved for `timeout`.
     package init(region: String, accessKey: String, secret: String, timeout: Duration) {
@@ -32,7 +32,7 @@ package final class SignedHTTPClient: Sendable {
         _ method: String, _ url: String, headers: [String], body: [UInt8], timeLimit: Duration,
         responseByteCountMax: Int, until isStopped: () -> Bool
     ) throws(OutboundError) -> Response {
-        let connections = idle.withLock { $0.popLast() } ?? ConnectionCache()
+        let connections = idle.withLock { $0.popLast() } ?? Curl.Connections()
         let transfer = try Transfer(
             url, protocols: "http,https", sending: body, timeout: timeLimit,
             responseByteCountMax: responseByteCountMax, reusing: connections)

@@ -1,8 +1,9 @@
+internal import Outbound
 internal import Synchronization
 
 /// Lets one thread abort the requests that another thread is running, or is about to run.
 package final class Interruption: Sendable {
-    private let state = Mutex<(isTriggered: Bool, runner: SupervisedRunner?)>((false, nil))
+    private let state = Mutex<(isTriggered: Bool, runner: Curl?)>((false, nil))
 
     package init() {}
 
@@ -16,5 +17,5 @@ package final class Interruption: Sendable {
     }
 
     /// Sets the runner that `trigger` has to wake up.
-    func attach(_ runner: SupervisedRunner?) { state.withLock { $0.runner = runner } }
+    func attach(_ runner: Curl?) { state.withLock { $0.runner = runner } }
 }
