@@ -7,7 +7,8 @@ package struct ActiveTrace: Sendable {
     /// The trace's ID, and the request's own span.
     package let request: RequestTrace
     /// Begins a span for work on a node, and returns the function that ends it.
-    package let begin: @Sendable (_ name: String, _ node: UInt64) -> @Sendable (_ hasFailed: Bool) -> Void
+    package let begin:
+        @Sendable (_ name: String, _ node: UInt64) -> @Sendable (_ hasFailed: Bool) -> Void
 
     package init(
         _ request: RequestTrace,

@@ -42,7 +42,9 @@ extension RegionTable {
     }
 
     /// Numbers are never reused.
-    package var nextNumber: UInt32 { first + UInt32(regions.count + (removed ?? 0).nonzeroBitCount) }
+    package var nextNumber: UInt32 {
+        first + UInt32(regions.count + (removed ?? 0).nonzeroBitCount)
+    }
 }
 
 extension RegionRow {

@@ -1,7 +1,6 @@
 internal import CCurl
 internal import Outbound
 package import Synchronization
-internal import World
 
 /// One connection to a gateway, through libcurl. Calls block, so each thread has its own.
 ///
@@ -128,7 +127,9 @@ package final class HTTPConnection: @unchecked Sendable {
                     (byteCount, progressed, seemsDead) = (curl.transferredByteCount, .now, false)
                 }
                 let silence = progressed.duration(to: .now)
-                guard silence < supervision.silenceMax, !seemsDead, !isInterrupted else { return nil }
+                guard silence < supervision.silenceMax, !seemsDead, !isInterrupted else {
+                    return nil
+                }
                 // Finding that out takes time, so the request gets another turn before it is aborted.
                 seemsDead = isDead(silence)
                 return seemsDead ? .zero : min(supervision.silenceMax - silence, .seconds(1))
@@ -171,7 +172,10 @@ private final class Exchange: Curl.Exchange {
     private let progress: HTTPConnection.ByteCounters
     private let supervision: Supervision
 
-    init(_ request: HTTPConnection.Request, _ sink: (([UInt8]) -> Bool)?, _ progress: HTTPConnection.ByteCounters) {
+    init(
+        _ request: HTTPConnection.Request, _ sink: (([UInt8]) -> Bool)?,
+        _ progress: HTTPConnection.ByteCounters
+    ) {
         if case .bytes(let bytes) = request.body { unsent = bytes[...] }
         supervision = request.supervision
         self.sink = sink
@@ -186,8 +190,8 @@ private final class Exchange: Curl.Exchange {
         return unsent.prefix(count)
     }
 
-    func take(header: RawSpan) -> Bool {
-        let line = String(decoding: [UInt8](copying: header), as: UTF8.self)
+    func take(header: [UInt8]) -> Bool {
+        let line = String(decoding: header, as: UTF8.self)
         if line.hasPrefix("HTTP/") {
             response = HTTPConnection.Response()
             response.status = line.split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0
@@ -201,7 +205,9 @@ private final class Exchange: Curl.Exchange {
     func take(body bytes: RawSpan) -> Bool {
         progress.received.wrappingAdd(bytes.byteCount, ordering: .relaxed)
         supervision.downLimit?.take(bytes.byteCount)
-        if let sink, (200..<300).contains(response.status) { return sink([UInt8](copying: bytes)) }
+        if let sink, (200..<300).contains(response.status) {
+            return sink(unsafe bytes.withUnsafeBytes { unsafe Array($0) })
+        }
         let byteCountMax = supervision.responseByteCountMax
         if response.body.isEmpty, let declared = Int(response.headers["content-length"] ?? "") {
             response.body.reserveCapacity(min(max(0, declared), byteCountMax))

@@ -9,9 +9,12 @@ internal import World
 // Runs the operations of `Administration` on a node.
 extension AdminCommands {
     @discardableResult
-    func call<Operation: APIOperation>(_ operation: Operation, onGateway: Bool = false) async throws -> Operation.Output {
+    func call<Operation: APIOperation>(_ operation: Operation, onGateway: Bool = false) async throws
+        -> Operation.Output
+    {
         let bytes = try await send(operation, isDryRun: false, onGateway: onGateway)
-        let json = try JSONValue(parsing: bytes, limits: JSONLimits(byteCountMax: 4 << 20, depthMax: 16))
+        let json = try JSONValue(
+            parsing: bytes, limits: JSONLimits(byteCountMax: 4 << 20, depthMax: 16))
         return try Operation.Output(json: json, .ignore)
     }
 
@@ -21,7 +24,9 @@ extension AdminCommands {
     }
 
     /// Runs an operation. A dry run only checks it, prints `step` and returns nil.
-    func change<Operation: APIOperation>(_ operation: Operation, _ step: String, onGateway: Bool = false)
+    func change<Operation: APIOperation>(
+        _ operation: Operation, _ step: String, onGateway: Bool = false
+    )
         async throws -> Operation.Output?
     {
         guard isDryRun else { return try await call(operation, onGateway: onGateway) }
@@ -57,22 +62,31 @@ extension AdminCommands {
         return elements
     }
 
-    private func send<Operation: APIOperation>(_ operation: Operation, isDryRun: Bool, onGateway: Bool) async throws -> [UInt8] {
+    private func send<Operation: APIOperation>(
+        _ operation: Operation, isDryRun: Bool, onGateway: Bool
+    ) async throws -> [UInt8] {
         let request = ClientAdminister(
             operation: Operation.name, fields: Array(operation.allFields.text.utf8),
             idempotencyKey: String(UInt128.random(in: 0 ... .max), radix: 16), isDryRun: isDryRun)
-        guard (try? request.encoded()) != nil else { throw UsageError(description: "the values are too long") }
-        let answer = try await onGateway ? askGateway(.administer(request)) : cluster.askPatiently(.administer(request))
+        guard (try? request.encoded()) != nil else {
+            throw UsageError(description: "the values are too long")
+        }
+        let answer =
+            try await onGateway
+            ? askGateway(.administer(request)) : cluster.askPatiently(.administer(request))
         guard case .done(let done) = answer else { throw ControlError(code: .malformed) }
         let outcome = try AdminOutcome(decoding: done.answer)
         guard let refusal = outcome.refused else { return outcome.output }
-        if refusal.code == "bad_field" { throw UsageError(description: Terminal.escaped(refusal.message)) }
+        if refusal.code == "bad_field" {
+            throw UsageError(description: Terminal.escaped(refusal.message))
+        }
         throw Refused(description: refusal.message)
     }
 
     /// Asks the first gateway that is reachable, because gateways contact the outside services.
     private func askGateway(_ request: ClientRequestBody) async throws -> ClientAnswerBody {
-        for node in try await cluster.nodes() where node.row.state == .active && node.row.roles.gateway {
+        for node in try await cluster.nodes()
+        where node.row.state == .active && node.row.roles.gateway {
             guard let address = node.row.addressForClients,
                 await ClusterStatus.look(at: node, cluster).report != nil
             else { continue }

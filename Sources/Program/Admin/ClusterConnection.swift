@@ -34,7 +34,8 @@ enum ClusterConnectionFlags {
             + "this trace.", reach: .outsideFile)
 
     static let section = HelpSection(
-        "Cluster", [data, address, token, timeout, Terminal.json, traceparent], unlisted: FileCommands.connection.keys.dropLast() + APITokenCommands.confirmation.keys)
+        "Cluster", [data, address, token, timeout, Terminal.json, traceparent],
+        unlisted: FileCommands.connection.keys.dropLast() + APITokenCommands.confirmation.keys)
 
     /// The nodes to connect to.
     static func addresses(_ settings: Settings) -> [Endpoint] {
@@ -55,9 +56,13 @@ enum ClusterConnectionFlags {
 
     /// The user's own login, unless the options name another way into the cluster.
     static func login(_ settings: Settings) throws -> Login? {
-        guard settings[token] == nil, settings[data] == nil, case .default = settings.source(of: address) else { return nil }
+        guard settings[token] == nil, settings[data] == nil,
+            case .default = settings.source(of: address)
+        else { return nil }
         do { return try FileCommands.login(settings) } catch let error as Login.LoginFileError {
-            throw UsageError(description: "\(error), or give --data FOLDER on the first node's machine, or --admin-token")
+            throw UsageError(
+                description:
+                    "\(error), or give --data FOLDER on the first node's machine, or --admin-token")
         }
     }
 
@@ -144,21 +149,28 @@ final class ClusterConnection: ControlCommandClient {
             addresses = ClusterConnectionFlags.addresses(settings)
         }
         do {
-            trace = owner != nil ? nil : try settings[ClusterConnectionFlags.traceparent].flatMap(RequestTrace.parsing)
+            trace =
+                owner != nil
+                ? nil
+                : try settings[ClusterConnectionFlags.traceparent].flatMap(RequestTrace.parsing)
         } catch {
             throw UsageError(description: "--traceparent: \(error)")
         }
         timeout = settings[ClusterConnectionFlags.timeout]
         (isAlone, idle) = (false, IdleClientPool())
-        client = ClusterClient(addresses, secret: secret, expecting: owner?.node, timeout: timeout, via: dialer)
+        client = ClusterClient(
+            addresses, secret: secret, expecting: owner?.node, timeout: timeout, via: dialer)
     }
 
-    private init(asAdministratorOf other: ClusterConnection, at addresses: [Endpoint], isAlone: Bool) {
+    private init(
+        asAdministratorOf other: ClusterConnection, at addresses: [Endpoint], isAlone: Bool
+    ) {
         (authority, secret, dialer) = (other.authority, other.secret, other.dialer)
         (trace, timeout, idle) = (other.trace, other.timeout, other.idle)
         self.addresses = addresses
         self.isAlone = isAlone
-        client = ClusterClient(addresses, secret: secret, timeout: timeout, isRecovering: isAlone, via: dialer)
+        client = ClusterClient(
+            addresses, secret: secret, timeout: timeout, isRecovering: isAlone, via: dialer)
     }
 
     /// A connection that also tries `others`, in case none of the given nodes answers.
@@ -199,7 +211,9 @@ final class ClusterConnection: ControlCommandClient {
     func forBackups() throws -> BackupConnection {
         guard secret != nil else {
             throw AdminCommands.Refused(
-                description: "a backup reads all users' data, so it needs an admin token; `cairn admin user token create NAME` creates one")
+                description:
+                    "a backup reads all users' data, so it needs an admin token; `cairn admin user token create NAME` creates one"
+            )
         }
         return BackupConnection(addresses, secret: secret, timeout: timeout, via: dialer)
     }
@@ -207,7 +221,8 @@ final class ClusterConnection: ControlCommandClient {
     /// A client for requests that may wait for dead nodes or the cold store. The caller closes it.
     func slowClient(at addresses: [Endpoint]) -> ClusterClient {
         ClusterClient(
-            addresses, secret: secret, timeout: max(timeout, .seconds(120)), silenceMax: .seconds(70), via: dialer)
+            addresses, secret: secret, timeout: max(timeout, .seconds(120)),
+            silenceMax: .seconds(70), via: dialer)
     }
 
     /// Like `slowClient(at:)`, for any node of a region.

@@ -39,7 +39,8 @@ struct ErasureCommands: ConnectedCommands {
     func purge() async throws {
         let purge = API.PurgeDeletedData { $0.user = user }
         try await admin.confirm(purge, "permanently removes the deleted data of \(user)")
-        try await admin.apply(purge, "the deleted data of \(user) is dropped, and garbage collection frees its space")
+        try await admin.apply(
+            purge, "the deleted data of \(user) is dropped, and garbage collection frees its space")
     }
 
     func erase() async throws {

@@ -1,6 +1,7 @@
 internal import APIModel
 internal import Client
 internal import Coding
+internal import KeyValue
 internal import NativeClient
 internal import Platform
 internal import Schema
@@ -66,7 +67,8 @@ final class GatewayNetwork: MessageNetwork {
             worker.client.supervision = Supervision(silenceMax: .seconds(3_600))
             worker.thread.run { [self] in
                 let result = Result {
-                    try ClientAnswer(decoding: Base64.decode(worker.client.call(operation).answer ?? "") ?? [])
+                    try ClientAnswer(
+                        decoding: Base64.decode(worker.client.call(operation).answer ?? "") ?? [])
                 }
                 idle.withLock { $0.append(worker) }
                 whenDone(result)
@@ -86,7 +88,10 @@ private final class RelayedConnection: MessageConnection, @unchecked Sendable {
     private var handler: (any ConnectionHandler)?
     private var hasGreeted = false
 
-    init(to remote: Endpoint, over network: GatewayNetwork, on lane: any Lane, _ handler: any ConnectionHandler) {
+    init(
+        to remote: Endpoint, over network: GatewayNetwork, on lane: any Lane,
+        _ handler: any ConnectionHandler
+    ) {
         self.remote = remote
         self.network = network
         self.lane = lane
@@ -98,24 +103,36 @@ private final class RelayedConnection: MessageConnection, @unchecked Sendable {
             hasGreeted = true
             // A question about the node's status shows whether it is reachable.
             pass(ClientRequest(ticket: 0, body: .status(ClientStatus()))) { answer in
-                if case .refused(let failure) = answer.body { return ClientHelloReply(answer: .refused(failure)) }
-                return ClientHelloReply(answer: .accepted(ClientAccepted(version: 1, cluster: FixedBytes { _ in 0 }, node: 0)))
+                if case .refused(let failure) = answer.body {
+                    return ClientHelloReply(answer: .refused(failure))
+                }
+                return ClientHelloReply(
+                    answer: .accepted(
+                        ClientAccepted(version: 1, cluster: FixedBytes { _ in 0 }, node: 0)))
             }
             return .accepted
         }
-        guard let batch = decoded(ClientRequests.self, [UInt8](copying: head)) else { return .refused }
+        guard let batch = decoded(ClientRequests.self, [UInt8](copying: head)) else {
+            return .refused
+        }
         for request in batch.requests { pass(request) { ClientAnswers(answers: [$0]) } }
         return .accepted
     }
 
-    private func pass(_ request: ClientRequest, reply: @escaping @Sendable (ClientAnswer) -> some Message) {
+    private func pass(
+        _ request: ClientRequest, reply: @escaping @Sendable (ClientAnswer) -> some Message
+    ) {
         network.send(request, to: remote) { [self] result in
             lane.run { [self] in
                 let answer: ClientAnswer
                 switch result {
                 case .success(let received): answer = received
-                case .failure(let error as APIClient.Refused) where error.status < 500 && error.code != "node_unreachable":
-                    let failure = Failure(code: error.code, message: String(error.description.unicodeScalars.prefix(500)), outcome: .notDone)
+                case .failure(let error as APIClient.Refused)
+                where error.status < 500 && error.code != "node_unreachable":
+                    let failure = Failure(
+                        code: error.code,
+                        message: String(error.description.unicodeScalars.prefix(500)),
+                        outcome: .notDone)
                     answer = ClientAnswer(ticket: request.ticket, body: .refused(failure))
                 case .failure(let error): return end(.unreachable(remote, reason: "\(error)"))
                 }
@@ -127,5 +144,7 @@ private final class RelayedConnection: MessageConnection, @unchecked Sendable {
 
     func close() { abort() }
     func abort() { lane.run { [self] in end(.closed) } }
-    private func end(_ reason: NetworkError) { handler.take()?.connectionClosed(self, reason: reason) }
+    private func end(_ reason: NetworkError) {
+        handler.take()?.connectionClosed(self, reason: reason)
+    }
 }

@@ -60,14 +60,18 @@ struct MailCommands: ConnectedCommands {
         let set = try API.SetMailServer {
             ($0.server, $0.sender) = (settings[Self.server], settings[Self.sender])
             $0.credentials = try settings[Self.credentials].map {
-                try SmallFile.text(at: $0).split(whereSeparator: \.isNewline).joined(separator: "\n")
+                try SmallFile.text(at: $0).split(whereSeparator: \.isNewline).joined(
+                    separator: "\n")
             }
         }
-        try await admin.apply(set, "mail is sent through \(set.server); check it with `cairn admin mail test ADDRESS`")
+        try await admin.apply(
+            set, "mail is sent through \(set.server); check it with `cairn admin mail test ADDRESS`"
+        )
     }
 
     private func test() async throws {
-        let sent = try await admin.call(API.SendTestMail { $0.recipient = settings[Self.recipient] }, onGateway: true)
+        let sent = try await admin.call(
+            API.SendTestMail { $0.recipient = settings[Self.recipient] }, onGateway: true)
         admin.say("The server has accepted the mail: \(Terminal.escaped(sent.reply))", sent.json)
     }
 

@@ -53,8 +53,13 @@ struct SettingsCommands: ConnectedCommands {
 
     private func setting() async throws -> API.Setting {
         let name = try SettingDefinition(named: settings[Self.name]).name
-        guard let found = try await admin.call(API.ListSettings()).items.first(where: { $0.name == name }) else {
-            throw AdminCommands.Refused(description: "this cluster's release has no setting \(name)")
+        guard
+            let found = try await admin.call(API.ListSettings()).items.first(where: {
+                $0.name == name
+            })
+        else {
+            throw AdminCommands.Refused(
+                description: "this cluster's release has no setting \(name)")
         }
         return found
     }
@@ -68,7 +73,10 @@ struct SettingsCommands: ConnectedCommands {
         let all = try await admin.call(API.ListSettings()).items
         var table = Table(["setting", "value", "default", "description"])
         for setting in all {
-            table.add([setting.name, setting.value, setting.revision == 0 ? "" : setting.defaultValue, setting.summary])
+            table.add([
+                setting.name, setting.value, setting.revision == 0 ? "" : setting.defaultValue,
+                setting.summary,
+            ])
         }
         admin.say(table.text, all.json)
     }
@@ -85,14 +93,21 @@ struct SettingsCommands: ConnectedCommands {
             if old.name == Setting.replicaCount.name {
                 try await setReplicaCount(to: value, step)
             } else if let text {
-                try await admin.change(API.SetSetting { ($0.name, $0.value, $0.revision) = (old.name, text, revision) }, step) != nil
+                try await admin.change(
+                    API.SetSetting {
+                        ($0.name, $0.value, $0.revision) = (old.name, text, revision)
+                    }, step) != nil
             } else {
-                try await admin.change(API.ResetSetting { ($0.name, $0.revision) = (old.name, revision) }, step) != nil
+                try await admin.change(
+                    API.ResetSetting { ($0.name, $0.revision) = (old.name, revision) }, step) != nil
             }
         guard isDone else { return }
         admin.say(
             "\(old.name) is \(after); it was \(before).",
-            object([("name", .string(old.name)), ("value", .string(new)), ("before", .string(old.value))]))
+            object([
+                ("name", .string(old.name)), ("value", .string(new)),
+                ("before", .string(old.value)),
+            ]))
     }
 
     /// This setting changes what the cluster survives, so it is checked as membership changes are.
@@ -134,4 +149,3 @@ package func parseClusterSettings(_ texts: [String: String]) throws -> [PutSetti
         return PutSetting(name: name, value: try setting.parsed(text))
     }
 }
-

@@ -106,7 +106,9 @@ struct SingleSignOnCommands: ConnectedCommands {
     let admin: AdminCommands
 
     private func disable() async throws {
-        if try await admin.change(API.RemoveIdentityProvider(), "turn single sign-on off") != nil { try await show() }
+        if try await admin.change(API.RemoveIdentityProvider(), "turn single sign-on off") != nil {
+            try await show()
+        }
     }
 
     private func set() async throws {
@@ -116,10 +118,13 @@ struct SingleSignOnCommands: ConnectedCommands {
         // Another provider inherits nothing, because its groups may have other members.
         let kept = set.issuer == stored.issuer ? stored : API.IdentityProvider()
         set.client = settings[Self.client] ?? kept.client
-        guard !set.issuer.isEmpty, !set.client.isEmpty, set.secret != nil || !kept.issuer.isEmpty else {
+        guard !set.issuer.isEmpty, !set.client.isEmpty, set.secret != nil || !kept.issuer.isEmpty
+        else {
             throw UsageError(description: "a new provider needs ISSUER, --client and --credentials")
         }
-        (set.label, set.scopes) = (settings[Self.label] ?? kept.label, settings[Self.scopes] ?? kept.scopes)
+        (set.label, set.scopes) = (
+            settings[Self.label] ?? kept.label, settings[Self.scopes] ?? kept.scopes
+        )
         set.subjectClaim = settings[Self.subjectClaim] ?? kept.subjectClaim
         set.groupsClaim = settings[Self.groupsClaim] ?? kept.groupsClaim
         set.administratorGroup = settings[Self.administratorGroup] ?? kept.administratorGroup
@@ -144,7 +149,9 @@ struct SingleSignOnCommands: ConnectedCommands {
     }
 
     /// Describes a change after which logins may no longer find their accounts.
-    private func lostLinks(from old: API.IdentityProvider, to new: API.SetIdentityProvider) async throws -> String? {
+    private func lostLinks(from old: API.IdentityProvider, to new: API.SetIdentityProvider)
+        async throws -> String?
+    {
         guard !old.issuer.isEmpty else { return nil }
         let isSameIssuer = old.issuer == new.issuer
         let claims = Set([old.subjectClaim, new.subjectClaim].map { $0.isEmpty ? "sub" : $0 })
@@ -182,7 +189,9 @@ struct SingleSignOnCommands: ConnectedCommands {
     }
 
     private func link() async throws {
-        let link = API.LinkAccount { ($0.user, $0.subject) = (admin.settings[Self.user], admin.settings[Self.subject]) }
+        let link = API.LinkAccount {
+            ($0.user, $0.subject) = (admin.settings[Self.user], admin.settings[Self.subject])
+        }
         try await admin.apply(link, "\(link.user) is linked")
     }
 
@@ -211,7 +220,9 @@ struct SingleSignOnCommands: ConnectedCommands {
         ]
         let isRequired = values[.ssoRequired]
         var lines = [
-            provider == nil ? "Single sign-on is off. `cairn admin sso set` turns it on." : "Single sign-on is \(isRequired ? "required" : "on")."
+            provider == nil
+                ? "Single sign-on is off. `cairn admin sso set` turns it on."
+                : "Single sign-on is \(isRequired ? "required" : "on")."
         ]
         var members: [(String, JSONValue.Content)] = [
             ("enabled", .boolean(provider != nil)), ("required", .boolean(isRequired)),

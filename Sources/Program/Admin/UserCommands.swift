@@ -198,13 +198,18 @@ struct UserCommands: ConnectedCommands {
 
     private func describe() async throws {
         let account = try await admin.call(API.GetAccount { $0.user = user })
-        let groups = try await admin.call(API.ListGroups()).items.filter { account.groups.contains($0.id) }
-        let roles = [account.isAdministrator ? "administrator" : "user"] + (account.isAuditor ? ["auditor"] : [])
+        let groups = try await admin.call(API.ListGroups()).items.filter {
+            account.groups.contains($0.id)
+        }
+        let roles =
+            [account.isAdministrator ? "administrator" : "user"]
+            + (account.isAuditor ? ["auditor"] : [])
         let facts: [(String, String?)] = [
             ("Account", account.id), ("Name", account.name), ("Display name", account.displayName),
             ("Email", account.email), ("Status", account.statusText),
             ("Locked until", account.lockedUntil?.text), ("Role", roles.joined(separator: ", ")),
-            ("Two-factor", account.hasTwoFactor ? "on" : "off"), ("SSO subject", account.providerSubject),
+            ("Two-factor", account.hasTwoFactor ? "on" : "off"),
+            ("SSO subject", account.providerSubject),
             ("Groups", groups.isEmpty ? nil : groups.map(\.name).joined(separator: ", ")),
             ("Storage", "\(account.usedText) of \(shortByteCount(UInt64(account.effectiveQuota)))"),
             ("Rate limit", account.requestsPerMinute.map { $0 == 0 ? "none" : "\($0) a minute" }),
@@ -217,21 +222,27 @@ struct UserCommands: ConnectedCommands {
 
     private func add() async throws {
         let create = API.CreateAccount {
-            ($0.name, $0.displayName, $0.email) = (settings[Self.name], settings[Self.displayName], settings[Self.email])
+            ($0.name, $0.displayName, $0.email) = (
+                settings[Self.name], settings[Self.displayName], settings[Self.email]
+            )
             $0.isAdministrator = settings[Self.administrator] ?? false
             ($0.quota, $0.region) = (settings[Self.quota], settings[RegionFlag.key])
         }
-        guard let invitation = try await admin.change(create, "create account \(create.name)") else { return }
+        guard let invitation = try await admin.change(create, "create account \(create.name)")
+        else { return }
         say(invitation, "Created the account \(create.name).")
     }
 
     /// Prints the link and the password for the first login.
     func say(_ invitation: API.Invitation, _ fact: String) {
-        if let error = invitation.mailError { Terminal.say("The link couldn't be mailed: \(error)\n") }
+        if let error = invitation.mailError {
+            Terminal.say("The link couldn't be mailed: \(error)\n")
+        }
         var text = "\(fact)\n\n"
         if let link = invitation.loginLink {
             text += invitation.mailedTo.map { "A mail to \($0) will have" } ?? "Send the user"
-            text += " this link, where they set their password. It works once, until \(invitation.expires?.text ?? ""):\n\n"
+            text +=
+                " this link, where they set their password. It works once, until \(invitation.expires?.text ?? ""):\n\n"
             text += "    \(link)\n\n"
         }
         text += "Without a browser, they can run `cairn login` with this temporary password:\n\n"
@@ -248,7 +259,9 @@ struct UserCommands: ConnectedCommands {
         let advice =
             " Its second factor stays; if that is lost or an intruder's, run `cairn admin user set "
             + "\(account.name) --disable-two-factor`."
-        say(invitation, "Reset the password of \(account.name)." + (account.hasTwoFactor ? advice : ""))
+        say(
+            invitation,
+            "Reset the password of \(account.name)." + (account.hasTwoFactor ? advice : ""))
     }
 
     private func set() async throws {
@@ -257,23 +270,34 @@ struct UserCommands: ConnectedCommands {
             throw UsageError(description: "--rate-limit must be a number, or `default`")
         }
         let update = API.UpdateAccount {
-            ($0.user, $0.displayName, $0.email) = (user, settings[Self.displayName], settings[Self.email])
-            ($0.isAdministrator, $0.isAuditor) = (settings[Self.administrator], settings[Self.auditor])
+            ($0.user, $0.displayName, $0.email) = (
+                user, settings[Self.displayName], settings[Self.email]
+            )
+            ($0.isAdministrator, $0.isAuditor) = (
+                settings[Self.administrator], settings[Self.auditor]
+            )
             $0.quota = settings[Self.quota].map { .some($0) }
             $0.requestsPerMinute = rate.map { Int($0) }
         }
-        switch (update.body.text == API.UpdateAccount().body.text, settings[Self.disableTwoFactor]) {
+        switch (update.body.text == API.UpdateAccount().body.text, settings[Self.disableTwoFactor])
+        {
         case (false, false): try await admin.apply(update, "account \(user) is changed")
         case (true, true):
-            try await admin.apply(API.DisableAccountTwoFactor { $0.user = user }, "\(user) no longer uses two-factor authentication")
-        case (true, false): throw UsageError(description: "say what to change, such as --quota 100GB")
-        case (false, true): throw UsageError(description: "give --disable-two-factor without other changes")
+            try await admin.apply(
+                API.DisableAccountTwoFactor { $0.user = user },
+                "\(user) no longer uses two-factor authentication")
+        case (true, false):
+            throw UsageError(description: "say what to change, such as --quota 100GB")
+        case (false, true):
+            throw UsageError(description: "give --disable-two-factor without other changes")
         }
     }
 
     private func set(_ status: API.Account.Status) async throws {
         var fact = "account \(user) is \(status == .active ? "enabled" : "disabled")"
-        if status == .active, try await admin.call(API.GetAccount { $0.user = user }).isContained == true {
+        if status == .active,
+            try await admin.call(API.GetAccount { $0.user = user }).isContained == true
+        {
             fact += ", which ends its containment. To give it a new password, run "
             fact += "`cairn admin user reset-password \(user)`"
         }
@@ -287,17 +311,31 @@ struct UserCommands: ConnectedCommands {
             try await admin.confirm(delete, "permanently deletes the account \(user) and its files")
             try await admin.apply(delete, "account \(user) is deleted")
         case (let team?, let manager?):
-            let convert = API.ConvertAccountToTeam { ($0.user, $0.team, $0.manager) = (user, team, manager) }
-            try await admin.confirm(convert, "permanently removes the account \(user), and gives its drive to \(manager)")
-            try await admin.apply(convert, "\(user) is removed, and in a few seconds \(manager) can open the drive as team:\(team)")
+            let convert = API.ConvertAccountToTeam {
+                ($0.user, $0.team, $0.manager) = (user, team, manager)
+            }
+            try await admin.confirm(
+                convert,
+                "permanently removes the account \(user), and gives its drive to \(manager)")
+            try await admin.apply(
+                convert,
+                "\(user) is removed, and in a few seconds \(manager) can open the drive as team:\(team)"
+            )
         default:
-            throw UsageError(description: "--to-team and --manager go together; name the new team and its manager")
+            throw UsageError(
+                description:
+                    "--to-team and --manager go together; name the new team and its manager")
         }
     }
 
     private func revoke() async throws {
-        let revoke = API.RevokeAccountCredentials { ($0.user, $0.token) = (user, settings[Self.tokenNumber]) }
-        try await admin.apply(revoke, revoke.token.map { "\(user) no longer has token \($0)" } ?? "\(user) is logged out everywhere")
+        let revoke = API.RevokeAccountCredentials {
+            ($0.user, $0.token) = (user, settings[Self.tokenNumber])
+        }
+        try await admin.apply(
+            revoke,
+            revoke.token.map { "\(user) no longer has token \($0)" }
+                ?? "\(user) is logged out everywhere")
     }
 
     private func listTokens() async throws {

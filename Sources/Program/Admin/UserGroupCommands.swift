@@ -79,8 +79,11 @@ struct UserGroupCommands: ConnectedCommands {
     private func setMember(_ isMember: Bool) async throws {
         let user = admin.settings[Self.user]
         try await isMember
-            ? admin.apply(API.AddGroupMember { ($0.group, $0.user) = (name, user) }, "\(user) is in \(name)")
-            : admin.apply(API.RemoveGroupMember { ($0.group, $0.user) = (name, user) }, "\(user) is not in \(name)")
+            ? admin.apply(
+                API.AddGroupMember { ($0.group, $0.user) = (name, user) }, "\(user) is in \(name)")
+            : admin.apply(
+                API.RemoveGroupMember { ($0.group, $0.user) = (name, user) },
+                "\(user) is not in \(name)")
     }
 
     private func setDomain(_ isAllowed: Bool) async throws {

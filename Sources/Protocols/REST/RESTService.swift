@@ -55,7 +55,8 @@ package final class RESTService: Sendable {
     var directory: UserDirectory { authenticator.directory }
 
     package init(
-        _ files: Files, _ administration: Administration, _ admitter: RequestAdmitter, _ thumbnails: Thumbnails, node: Node
+        _ files: Files, _ administration: Administration, _ admitter: RequestAdmitter,
+        _ thumbnails: Thumbnails, node: Node
     ) {
         self.files = files
         self.administration = administration

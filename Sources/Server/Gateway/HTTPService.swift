@@ -44,13 +44,15 @@ package final class HTTPService: Sendable {
         let running = node.running
         services = try NodeServices(
             running, admission: settings.admissionOfNode,
-            logins: Self.loginOptions(log.logger(for: "login")), operations: Mailer.operations, log: log)
+            logins: Self.loginOptions(log.logger(for: "login")), operations: Mailer.operations,
+            log: log)
         let (admission, authenticator) = (services.admission, services.authenticator)
         let history = ActivityHistory(clock: SystemClock.shared)
         let admitter = RequestAdmitter(
             authenticator, isDrained: { running.readiness.obstacle == Readiness.drained })
         let monitor = RequestMonitor(
-            admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess, spans: node.spans)
+            admitter, history, registry: registry, log: log, logsAccess: settings.logsAccess,
+            spans: node.spans)
         var files = services.files
         let queries = QueryEmbeddings(EmbeddingsHealth(authenticator))
         files.embedder = queries
@@ -195,7 +197,8 @@ package final class HTTPService: Sendable {
     }
 
     private static func services(
-        of node: NodeServer, _ services: NodeServices, _ files: Files, _ thumbnails: Thumbnails, _ workFolder: WorkFolder,
+        of node: NodeServer, _ services: NodeServices, _ files: Files, _ thumbnails: Thumbnails,
+        _ workFolder: WorkFolder,
         _ admitter: RequestAdmitter,
         _ history: ActivityHistory
     ) throws -> (ServiceTable, [any JobHandler]) {
@@ -213,7 +216,9 @@ package final class HTTPService: Sendable {
                         $0.samples = history.samples(ofLast: period == .day ? 24 * 60 : 60)
                     }
                 }, authority: node.authority,
-                relay: { [relay = services.relay] in try await relay.pass($0, to: $1, for: $2, at: $3) }))
+                relay: { [relay = services.relay] in
+                    try await relay.pass($0, to: $1, for: $2, at: $3)
+                }))
         let table = ServiceTable(
             rest: rest, dav: DAVService(files, admitter, thumbnails),
             scim: SCIMService(admitter),

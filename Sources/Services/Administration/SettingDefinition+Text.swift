@@ -16,7 +16,8 @@ extension SettingDefinition {
         guard let setting = Self.named(name) else {
             throw ServiceError(
                 .notFound, "no_setting",
-                "there is no setting \(name.prefix(100))" + didYouMean(name, among: Self.all.map(\.name))
+                "there is no setting \(name.prefix(100))"
+                    + didYouMean(name, among: Self.all.map(\.name))
                     + "; `cairn admin settings list` lists them")
         }
         self = setting

@@ -116,13 +116,16 @@ package struct Files: Sendable {
     private func queryOnce(
         _ question: DriveQueryQuestion, in drive: DriveID, _ caller: Caller
     ) async throws -> DriveQueryAnswerAnswer {
-        let skipped = caller.skippedRegions.flatMap { areInSameRegion(drive, caller.drive) ? nil : $0 }
+        let skipped = caller.skippedRegions.flatMap {
+            areInSameRegion(drive, caller.drive) ? nil : $0
+        }
         var region: UInt32? { regions?.table?.region(ofAccount: drive.owner.rawValue) }
         if skipped?.contains(region) == true { throw DriveError(code: .noDrive) }
         let answer: DriveQueryAnswerAnswer
         do {
             answer = try await groups.query(
-                drive: drive.rawValue, by: caller.actor, question, after: caller.takeReadPoint(for: drive),
+                drive: drive.rawValue, by: caller.actor, question,
+                after: caller.takeReadPoint(for: drive),
                 until: skipped == nil ? deadline : clock.now() + settings.otherRegionAnswerTime)
         } catch  where skipped != nil {
             skipped?.insert(region)

@@ -49,7 +49,8 @@ package struct ServiceError: Error, Equatable, Sendable, CustomStringConvertible
     package static let readOnly = ServiceError(
         .forbidden, "read_only_token", "this token is read-only; use another one to make changes")
     package static let invalidCursor = ServiceError(
-        .invalid, "cursor_invalid", "the cursor doesn't belong to this list; start again without one")
+        .invalid, "cursor_invalid",
+        "the cursor doesn't belong to this list; start again without one")
     package static let deviceToken = ServiceError(
         .forbidden, "device_token", "a device's token can't share; log in, or use another token")
     static let sessionRequired = ServiceError(

@@ -80,7 +80,10 @@ struct Help<Action: Sendable> {
     /// "Options".
     var optionGroups: [(title: String, rows: [Row])] {
         var groups: [(title: String, rows: [Row])] = command.sections.map { section in
-            (section.title, section.listedKeys.map { key -> Row in (synopsis(key), [describe(key)]) })
+            (
+                section.title,
+                section.listedKeys.map { key -> Row in (synopsis(key), [describe(key)]) }
+            )
         }
         var builtIn: [Row] = [
             (path.isHelpFlag("-h") ? "-h, --help" : "--help", ["Show this help."])

@@ -20,7 +20,7 @@ package import CCurl
     /// Supplies a request's body, and takes the response. A `take` returns false to abort the request.
     package protocol Exchange: AnyObject {
         func nextBytes(countMax: Int) -> ArraySlice<UInt8>
-        func take(header line: RawSpan) -> Bool
+        func take(header line: [UInt8]) -> Bool
         func take(body bytes: RawSpan) -> Bool
     }
 
@@ -35,13 +35,16 @@ package import CCurl
         unsafe self.handle = handle
         self.connections = connections
         set(CURLOPT_NOSIGNAL, 1)
-        for option in [CURLOPT_READDATA, CURLOPT_WRITEDATA, CURLOPT_HEADERDATA, CURLOPT_OPENSOCKETDATA] {
+        for option in [
+            CURLOPT_READDATA, CURLOPT_WRITEDATA, CURLOPT_HEADERDATA, CURLOPT_OPENSOCKETDATA,
+        ] {
             unsafe _ = cairn_set_pointer(handle, option, Unmanaged.passUnretained(self).toOpaque())
         }
         unsafe _ = cairn_set_transfer(handle, CURLOPT_READFUNCTION) { buffer, _, count, context in
             let part = unsafe Curl.from(context).exchange?.nextBytes(countMax: count) ?? []
             unsafe part.withUnsafeBytes {
-                unsafe UnsafeMutableRawBufferPointer(start: buffer, count: count).copyMemory(from: $0)
+                unsafe UnsafeMutableRawBufferPointer(start: buffer, count: count).copyMemory(
+                    from: $0)
             }
             return part.count
         }
@@ -51,7 +54,8 @@ package import CCurl
         }
         unsafe _ = cairn_set_transfer(handle, CURLOPT_HEADERFUNCTION) { buffer, _, count, context in
             let bytes = unsafe UnsafeRawBufferPointer(start: buffer, count: count)
-            return unsafe Curl.from(context).exchange?.take(header: bytes.bytes) == false ? 0 : count
+            return unsafe Curl.from(context).exchange?.take(header: Array(bytes)) == false
+                ? 0 : count
         }
     }
 
@@ -67,8 +71,12 @@ package import CCurl
 
     // MARK: Options
 
-    package func set(_ option: CURLoption, _ value: Int) { unsafe _ = cairn_set_long(handle, option, value) }
-    package func set(_ option: CURLoption, _ value: String) { unsafe _ = cairn_set_text(handle, option, value) }
+    package func set(_ option: CURLoption, _ value: Int) {
+        unsafe _ = cairn_set_long(handle, option, value)
+    }
+    package func set(_ option: CURLoption, _ value: String) {
+        unsafe _ = cairn_set_text(handle, option, value)
+    }
 
     package func set(_ option: CURLoption, lines: [String]) {
         var list: UnsafeMutablePointer<curl_slist>?
@@ -87,7 +95,8 @@ package import CCurl
             guard let address = unsafe address else { return -1 }
             var bytes = [UInt8](repeating: 0, count: 16)
             let count = unsafe cairn_address_bytes(address, &bytes)
-            return unsafe Curl.from(context).isAllowed(Array(bytes[..<count])) ? cairn_open_socket(address) : -1
+            return unsafe Curl.from(context).isAllowed(Array(bytes[..<count]))
+                ? cairn_open_socket(address) : -1
         }
     }
 
@@ -95,9 +104,13 @@ package import CCurl
 
     /// Runs the request. Before each wait, `waitTime` says how long that may last, or nil to abort
     /// the request with `CURLE_ABORTED_BY_CALLBACK`.
-    package func perform(_ exchange: (any Exchange)?, waitTime: () -> Duration? = { .seconds(1) }) -> CURLcode {
+    package func perform(_ exchange: (any Exchange)?, waitTime: () -> Duration? = { .seconds(1) })
+        -> CURLcode
+    {
         let multi = unsafe connections.multi
-        guard unsafe curl_multi_add_handle(multi, handle) == CURLM_OK else { return CURLE_FAILED_INIT }
+        guard unsafe curl_multi_add_handle(multi, handle) == CURLM_OK else {
+            return CURLE_FAILED_INIT
+        }
         self.exchange = exchange
         defer {
             unsafe curl_multi_remove_handle(multi, handle)
@@ -105,10 +118,13 @@ package import CCurl
         }
         while true {
             var runningCount: Int32 = 0
-            guard unsafe curl_multi_perform(multi, &runningCount) == CURLM_OK else { return CURLE_FAILED_INIT }
+            guard unsafe curl_multi_perform(multi, &runningCount) == CURLM_OK else {
+                return CURLE_FAILED_INIT
+            }
             if runningCount == 0 { return unsafe cairn_result(multi) }
             guard let time = waitTime() else { return CURLE_ABORTED_BY_CALLBACK }
-            unsafe curl_multi_poll(multi, nil, 0, Int32((time / .milliseconds(1)).rounded(.up)), nil)
+            unsafe curl_multi_poll(
+                multi, nil, 0, Int32((time / .milliseconds(1)).rounded(.up)), nil)
         }
     }
 
@@ -135,5 +151,7 @@ package import CCurl
         return certificates
     }
 
-    package static func describe(_ code: CURLcode) -> String { unsafe String(cString: curl_easy_strerror(code)) }
+    package static func describe(_ code: CURLcode) -> String {
+        unsafe String(cString: curl_easy_strerror(code))
+    }
 }

@@ -1,7 +1,6 @@
 internal import CCurl
 internal import Glibc
 internal import Synchronization
-internal import World
 
 /// One libcurl request in any protocol. It runs on a thread of its own, so that a slow service
 /// delays neither an event loop nor another request.
@@ -79,10 +78,9 @@ final class Transfer: Curl.Exchange, @unchecked Sendable {
         return unsent.prefix(countMax)
     }
 
-    func take(header line: RawSpan) -> Bool {
-        let bytes = [UInt8](copying: line.extracting(first: 512))
-        headerLines.append(String(decoding: bytes.filter { $0 >= 0x20 }, as: UTF8.self))
-        responseByteCountLeft -= line.byteCount
+    func take(header line: [UInt8]) -> Bool {
+        headerLines.append(String(decoding: line.prefix(512).filter { $0 >= 0x20 }, as: UTF8.self))
+        responseByteCountLeft -= line.count
         return responseByteCountLeft >= 0
     }
 
@@ -142,7 +140,8 @@ final class Transfer: Curl.Exchange, @unchecked Sendable {
     }
 
     private func perform(until isStopped: () -> Bool) -> CURLcode {
-        isStopped() ? CURLE_ABORTED_BY_CALLBACK : curl.perform(self) { isStopped() ? nil : .seconds(1) }
+        isStopped()
+            ? CURLE_ABORTED_BY_CALLBACK : curl.perform(self) { isStopped() ? nil : .seconds(1) }
     }
 
     private func error(for code: CURLcode) -> OutboundError {

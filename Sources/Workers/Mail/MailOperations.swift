@@ -18,7 +18,8 @@ extension API.SetMailServer: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.NoContent {
         guard let server = SMTPServer(server) else {
             throw ServiceError.badField(
-                "the server must be smtp://HOST:PORT or smtps://HOST:PORT; a user name and password go into the credentials")
+                "the server must be smtp://HOST:PORT or smtps://HOST:PORT; a user name and password go into the credentials"
+            )
         }
         guard let sender = MailAddress(sender) else {
             throw ServiceError.badField("the sender must be an address, such as cairn@example.org")
@@ -34,14 +35,17 @@ extension API.SetMailServer: AdminOperation {
             guard credentials.dropFirst().contains(":"), credentials.utf8.count <= 400,
                 !credentials.utf8.contains(where: { $0 < 0x20 })
             else {
-                throw ServiceError.badField("the credentials must be one line of at most 400 bytes: USER:PASSWORD")
+                throw ServiceError.badField(
+                    "the credentials must be one line of at most 400 bytes: USER:PASSWORD")
             }
             sealed = Base64URL.encode(
                 try await request.authenticator.sealer().seal(
                     Array(credentials.utf8), context: Mailer.context(of: server.description)))
         }
         // The server comes last, because it turns mail on.
-        return try await request.set([(.mailCredentials, sealed), (.mailSender, "\(sender)"), (.mailServer, "\(server)")])
+        return try await request.set([
+            (.mailCredentials, sealed), (.mailSender, "\(sender)"), (.mailServer, "\(server)"),
+        ])
     }
 }
 

@@ -62,13 +62,13 @@ import Testing
     @Test func `all errors in a configuration are reported at once`() throws {
         try withFile("{\n  \"idle-timout\": \"5s\"\n}") { path in
             let run = try Run(
-                ["server", "--check", "--data=d", "--config", path, "--request-body-max", "64M"],
+                ["server", "--check", "--data=d", "--config", path, "--transfer-memory", "64M"],
                 variables: ["CAIRN_LOG_LEVLE": "debug"])
             #expect(run.code == 64)
             #expect(run.output.isEmpty)
             #expect(
                 run.talk == """
-                    cairn server: --request-body-max 64M: must be a size, 1KiB to 16TiB, \
+                    cairn server: --transfer-memory 64M: must be a size, 48MiB to 1TiB, \
                     such as 512, 64KiB, 16MiB or 2GB
                     cairn server: unknown variable CAIRN_LOG_LEVLE; did you mean CAIRN_LOG_LEVEL?
                     cairn server: \(path):2:3: unknown key "idle-timout"; \
@@ -107,12 +107,6 @@ import Testing
         #expect(
             folder.talk.hasPrefix(
                 "cairn server: environment CAIRN_CONFIG: cannot read /: Is a directory\n"))
-    }
-
-    @Test func `a rate of zero is refused`() throws {
-        let run = try Run(["server", "--check", "--data=d", "--upload-rate-min", "0"])
-        #expect(run.code == 64)
-        #expect(run.talk.hasPrefix("cairn server: --upload-rate-min 0: must be a size, "))
     }
 
     @Test func `a cache that leaves no memory for the rest is refused`() throws {

@@ -69,18 +69,26 @@ struct RegionCommands: ConnectedCommands {
         do { try await cluster.attempt(.removeRegion(removal)) } catch let error as ControlError
             where error.code == .shardNotEmpty
         { needsHeir = true }
-        let consequence = "permanently deletes region \(name), with the deleted files and teams that it retains"
+        let consequence =
+            "permanently deletes region \(name), with the deleted files and teams that it retains"
         if admin.isDryRun { return admin.plan(["This \(consequence)."]) }
         try admin.settings.confirm(consequence)
         if needsHeir { removal.heir = try await startShard() }
         try await cluster.control(.removeRegion(removal))
-        let nodes = try await ClusterStatus.take(cluster).nodes.filter { $0.node.row.region == region }
-        let next = nodes.map { "cairn admin node remove \($0.number)" + ($0.report == nil ? " --dead" : "") }
+        let nodes = try await ClusterStatus.take(cluster).nodes.filter {
+            $0.node.row.region == region
+        }
+        let next = nodes.map {
+            "cairn admin node remove \($0.number)" + ($0.report == nil ? " --dead" : "")
+        }
         admin.say(
             "Deleted region \(name)."
                 + (next.isEmpty ? "" : " Now remove its nodes, and then wipe their disks:\n")
                 + next.map { "\n    " + $0 }.joined(),
-            object([("done", .boolean(true)), ("nodes", array(nodes.map { JSONValue(number($0.number)) }))]))
+            object([
+                ("done", .boolean(true)),
+                ("nodes", array(nodes.map { JSONValue(number($0.number)) })),
+            ]))
     }
 
     /// Creates the shard that takes the region's slots, and waits until it serves.
@@ -94,7 +102,8 @@ struct RegionCommands: ConnectedCommands {
             try await Task.sleep(for: .milliseconds(200))
         }
         throw AdminCommands.Refused(
-            description: "the new shard \(shard) doesn't start; see `cairn admin status`, and try again")
+            description:
+                "the new shard \(shard) doesn't start; see `cairn admin status`, and try again")
     }
 
     func list() async throws {

@@ -23,7 +23,8 @@ struct AlertsCommand: ConnectedCommands {
     let admin: AdminCommands
 
     func run() async throws {
-        let alerts = Array(try await admin.call(API.ListAlerts()).items.prefix(admin.settings[Self.limit]))
+        let alerts = Array(
+            try await admin.call(API.ListAlerts()).items.prefix(admin.settings[Self.limit]))
         var table = Table(["time", "kind", "alert"])
         for alert in alerts { table.add([alert.time.text, alert.kind, alert.text]) }
         admin.say(alerts.isEmpty ? "No security alerts." : table.text, alerts.json)

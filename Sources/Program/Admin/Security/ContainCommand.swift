@@ -29,18 +29,22 @@ struct ContainCommand: ConnectedCommands {
     let admin: AdminCommands
 
     func run() async throws {
-        let account = try await admin.call(API.GetAccount { $0.user = admin.settings[UserCommands.user] })
+        let account = try await admin.call(
+            API.GetAccount { $0.user = admin.settings[UserCommands.user] })
         try await admin.settings[Self.undo] ? release(account) : contain(account)
     }
 
     private func contain(_ account: API.Account) async throws {
         let (name, now) = (account.name, Int64(clamping: try await admin.cluster.time()))
-        let since = WallTime(nanosecondsSince1970: now - min(now, admin.settings[Self.since].nanoseconds))
+        let since = WallTime(
+            nanosecondsSince1970: now - min(now, admin.settings[Self.since].nanoseconds))
         let contain = API.ContainAccount { ($0.user, $0.since) = (account.id, since) }
         if admin.isDryRun { try await admin.check(contain) } else { try await admin.call(contain) }
         let rewinds: [API.SuggestedRewind]
         do {
-            rewinds = try await admin.call(API.ListSuggestedRewinds { ($0.user, $0.since) = (account.id, since) }).items
+            rewinds = try await admin.call(
+                API.ListSuggestedRewinds { ($0.user, $0.since) = (account.id, since) }
+            ).items
         } catch  where !admin.isDryRun {
             throw AdminCommands.Refused(
                 description: "\(name) is contained, but its changes can't be listed "
@@ -53,7 +57,9 @@ struct ContainCommand: ConnectedCommands {
                 + rewinds.map { "    \($0.command)  # \($0.owner), changes: \($0.changeCount)" }
                 .joined(separator: "\n")
         guard !admin.isDryRun else {
-            return admin.plan(["Disable \(name) and its links, and revoke its credentials.", advice])
+            return admin.plan([
+                "Disable \(name) and its links, and revoke its credentials.", advice,
+            ])
         }
         admin.say(
             """
@@ -70,10 +76,14 @@ struct ContainCommand: ConnectedCommands {
         let name = account.name
         guard account.isContained == true else {
             throw AdminCommands.Refused(
-                description: "\(name) isn't contained; `cairn admin user enable` enables a disabled account")
+                description:
+                    "\(name) isn't contained; `cairn admin user enable` enables a disabled account")
         }
-        let update = API.UpdateAccount { ($0.user, $0.status, $0.resetsPassword) = (account.id, .active, true) }
-        guard let invitation = try await admin.change(update, "enable \(name), with a new password") else { return }
+        let update = API.UpdateAccount {
+            ($0.user, $0.status, $0.resetsPassword) = (account.id, .active, true)
+        }
+        guard let invitation = try await admin.change(update, "enable \(name), with a new password")
+        else { return }
         UserCommands(admin: admin).say(invitation, "Enabled \(name) again.")
     }
 }

@@ -9,7 +9,8 @@ struct SCIMTokenCommand: ConnectedCommands {
             Command(
                 "create", summary: "Create the provider's token. The previous one stops working.",
                 examples: ["cairn admin sso scim-token create"],
-                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: perform { try await $0.create() }),
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                action: perform { try await $0.create() }),
             Command(
                 "revoke", summary: "Revoke the token, which ends the provisioning.",
                 examples: ["cairn admin sso scim-token revoke"],

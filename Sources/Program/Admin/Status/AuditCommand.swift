@@ -58,7 +58,9 @@ struct AuditCommand: ConnectedCommands {
         let query = API.ListAuditLog {
             ($0.user, $0.drive) = (settings[Self.user], settings[Self.drive])
             $0.item = settings[Self.file].map { String($0.dropFirst($0.hasPrefix("id:") ? 3 : 0)) }
-            ($0.since, $0.until) = (settings[Self.since]?.past(from: now), settings[Self.until]?.past(from: now))
+            ($0.since, $0.until) = (
+                settings[Self.since]?.past(from: now), settings[Self.until]?.past(from: now)
+            )
             $0.isClusterOnly = settings[Self.clusterOnly]
         }
         let limit = settings[Self.limit]
@@ -93,7 +95,9 @@ struct AuditCommand: ConnectedCommands {
             do {
                 (polled, found) = try await (admin.cluster.time(), admin.list(query))
             } catch {
-                if case ClientError.refused(let failure) = error, [.unauthorized, nil].contains(failure.reason) {
+                if case ClientError.refused(let failure) = error,
+                    [.unauthorized, nil].contains(failure.reason)
+                {
                     throw error
                 }
                 Terminal.say("\(explained(error)); retrying\n")
@@ -106,7 +110,10 @@ extension API.AuditLogEntry {
     fileprivate var position: Cluster.AuditLogEntry.Position? { .init(id) }
 
     fileprivate var cells: [String] {
-        [time.text, userName, address ?? "", action, drive ?? "", subject ?? "", name ?? "", details]
+        [
+            time.text, userName, address ?? "", action, drive ?? "", subject ?? "", name ?? "",
+            details,
+        ]
     }
 }
 

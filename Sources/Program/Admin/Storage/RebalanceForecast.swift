@@ -11,7 +11,7 @@ struct RebalanceForecast {
         _ cluster: ClusterConnection, in region: UInt32?,
         _ change: (inout [Placement.PlacementMember]) -> Void
     ) async throws -> String? {
-        guard
+        guard try await !cluster.regions().wasRemoved(region),
             case .placement(let placement) = try await cluster.control(
                 .placement(PlacementQuery(region: region))),
             let row = placement.next ?? placement.current,

@@ -63,7 +63,8 @@ private func section(_ heading: String, _ commands: [Command<CommandAction>]) ->
 
 private let adminCommand = Command<Subcommand>(
     group: "admin", summary: "Manage the cluster: nodes, users, backups and settings.",
-    discussion: "The commands use your login, if you are an administrator, with the options of `cairn token create`. --data on the first "
+    discussion:
+        "The commands use your login, if you are an administrator, with the options of `cairn token create`. --data on the first "
         + "node's machine, or --address and --admin-token, also work without a quorum. Commands that make changes accept --dry-run, and refuse "
         + "a change that would lose a quorum. Exit codes: 0 success, 1 failed or refused, 64 "
         + "wrong usage.",

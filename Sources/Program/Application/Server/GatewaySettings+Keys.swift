@@ -9,10 +9,7 @@ extension GatewaySettings {
         self.init(listen: settings[ServerConfigKeys.clientListen])
         s3Listen = settings[ServerConfigKeys.s3Listen] ?? []
         http.connectionCountMax = settings[ServerConfigKeys.connectionsMax]
-        http.byteCountHeaderMax = settings[ServerConfigKeys.requestHeaderMax]
-        http.byteCountBodyMax = settings[ServerConfigKeys.requestBodyMax]
         http.idleTimeout = settings[ServerConfigKeys.idleTimeout]
-        http.byteRateMin = settings[ServerConfigKeys.uploadRateMin]
         http.certificate = certificate
         http.hasPublicCertificate =
             http.certificate != nil && settings[ServerConfigKeys.clientCertificate] != nil

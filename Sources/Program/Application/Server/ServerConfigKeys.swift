@@ -30,8 +30,8 @@ enum ServerConfigKeys {
         HelpSection(
             "Client limits",
             [
-                connectionsMax, requestHeaderMax, requestBodyMax, idleTimeout, uploadRateMin,
-                transferMemory, clientMemoryMax, clientRequestsMax, clientWatchersMax,
+                connectionsMax, idleTimeout, transferMemory, clientMemoryMax, clientRequestsMax,
+                clientWatchersMax,
             ]),
         HelpSection("Edge cache", [cacheDisk, cacheSize]),
         HelpSection("Virus scan", [clamd]),
@@ -180,18 +180,9 @@ enum ServerConfigKeys {
     static let connectionsMax = Key(
         "connections-max", .integer(1...1_000_000), default: 16_384,
         help: "Maximum number of open connections. One address gets a quarter of them.")
-    static let requestHeaderMax = Key(
-        "request-header-max", .byteCount(1 << 10...1 << 20), default: 32 << 10,
-        help: "Maximum size of the request line and headers.")
-    static let requestBodyMax = Key(
-        "request-body-max", .byteCount(1 << 10...1 << 44), default: 1 << 44,
-        help: "Maximum size of a request body.")
     static let idleTimeout = Key(
         "idle-timeout", .duration(.seconds(1) ... .seconds(86_400)), default: .seconds(75),
         help: "Close connections that are idle for this long.")
-    static let uploadRateMin = Key(
-        "upload-rate-min", .byteCount(1...1 << 30), default: 1 << 10,
-        help: "Abort requests that send less than this per second.")
     static let transferMemory = Key(
         "transfer-memory", .byteCount(48 << 20...1 << 40), default: Admission.Settings().memory,
         help: "Memory for the uploads and downloads of all clients.")

@@ -10,7 +10,8 @@ extension RESTService {
         Route(logIn), Route(getLoginLink), Route(logOut), Route(getMe), Route(changePassword),
         Route(createTwoFactorSecret), Route(enableTwoFactor), Route(disableTwoFactor),
         Route(listTokens), Route(createToken), Route(revokeToken), Route(findRecipients),
-        Route(confirmLogin), Route(listCredentials), Route(createAccessKey), Route(getPush), Route(subscribeToPush), Route(unsubscribeFromPush),
+        Route(confirmLogin), Route(listCredentials), Route(createAccessKey), Route(getPush),
+        Route(subscribeToPush), Route(unsubscribeFromPush),
     ]
 
     private func logIn(_ input: API.LogIn, _ call: APICall) async throws -> API.Session {

@@ -5,7 +5,8 @@ internal import Identity
 // Handlers for team drives.
 extension RESTService {
     static let teamRoutes = [
-        Route(listTeams), Route(listAllTeams), Route(getTeam), Route(appointManager), Route(listTeamTrash),
+        Route(listTeams), Route(listAllTeams), Route(getTeam), Route(appointManager),
+        Route(listTeamTrash),
         Route(emptyTeamTrash), Route(listTeamAuditTrail),
     ]
 

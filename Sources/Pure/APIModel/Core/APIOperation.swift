@@ -140,15 +140,18 @@ extension APIOperation {
     /// All fields as one JSON object, for transports other than HTTP.
     @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package var allFields: JSONValue {
-        object(Self.fields.compactMap { field in
-            field.write(self).map { (field.description.name, $0.content) }
-        })
+        object(
+            Self.fields.compactMap { field in
+                field.write(self).map { (field.description.name, $0.content) }
+            })
     }
 
     @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package init(allFields json: JSONValue) throws {
         self.init()
-        for field in Self.fields { try field.read(json[field.description.name], into: &self, .reject) }
+        for field in Self.fields {
+            try field.read(json[field.description.name], into: &self, .reject)
+        }
     }
 
     /// Reads the parameters of a request, but not its body. Throws a `FieldError`.

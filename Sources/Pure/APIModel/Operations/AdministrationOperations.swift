@@ -62,7 +62,8 @@ extension API {
                 .optional("email", \.email),
                 .defaulted("is_administrator", \.isAdministrator),
                 .optional("quota", \.quota),
-                .optional("region", \.region, "The region that stores the drive. It can't be changed."),
+                .optional(
+                    "region", \.region, "The region that stores the drive. It can't be changed."),
             ]
     }
 
@@ -104,7 +105,8 @@ extension API {
     package struct DeleteAccount: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "admin/users/{user_id}", "Permanently delete an account and its drive.", access: .administrator)
+            .delete, "admin/users/{user_id}", "Permanently delete an account and its drive.",
+            access: .administrator)
 
         package var user = ""
 
@@ -115,21 +117,26 @@ extension API {
     package struct ConvertAccountToTeam: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .post, "admin/users/{user_id}/to-team", "Delete an account, and keep its drive as a team drive.", access: .administrator)
+            .post, "admin/users/{user_id}/to-team",
+            "Delete an account, and keep its drive as a team drive.", access: .administrator)
 
         package var user = ""
         package var team = ""
         package var manager = ""
 
         package init() {}
-        package static let fields: [Field<Self>] = [.path("user_id", \.user), .required("team", \.team, "The new team's name."),
-.required("manager", \.manager, "A user's name."),]
+        package static let fields: [Field<Self>] = [
+            .path("user_id", \.user), .required("team", \.team, "The new team's name."),
+            .required("manager", \.manager, "A user's name."),
+        ]
     }
 
     package struct DisableAccountTwoFactor: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "admin/users/{user_id}/two-factor", "Turn off an account's two-factor authentication, and end its sessions.", access: .administrator)
+            .delete, "admin/users/{user_id}/two-factor",
+            "Turn off an account's two-factor authentication, and end its sessions.",
+            access: .administrator)
 
         package var user = ""
 
@@ -140,14 +147,17 @@ extension API {
     package struct RevokeAccountCredentials: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "admin/users/{user_id}/credentials", "Revoke an account's sessions, tokens and keys.", access: .administrator)
+            .delete, "admin/users/{user_id}/credentials",
+            "Revoke an account's sessions, tokens and keys.", access: .administrator)
 
         package var user = ""
         package var token: Int?
 
         package init() {}
-        package static let fields: [Field<Self>] = [.path("user_id", \.user),
-.optional("token_id", \.token, in: .query, "Revokes only this one."),]
+        package static let fields: [Field<Self>] = [
+            .path("user_id", \.user),
+            .optional("token_id", \.token, in: .query, "Revokes only this one."),
+        ]
     }
 
     package struct ListGroups: APIOperation {

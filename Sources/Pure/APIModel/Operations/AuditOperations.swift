@@ -49,7 +49,9 @@ extension API {
                 .optional("drive", \.drive, in: .query, "A user's name, or `team:NAME`."),
                 .optional("file_id", \.item, in: .query), .optional("since", \.since, in: .query),
                 .optional("until", \.until, in: .query),
-                .defaulted("cluster_only", \.isClusterOnly, in: .query, "Leaves out the drives, and so works while a shard is down."),
+                .defaulted(
+                    "cluster_only", \.isClusterOnly, in: .query,
+                    "Leaves out the drives, and so works while a shard is down."),
             ] + Field.embedding(\.paging, Paging.fields)
     }
 }

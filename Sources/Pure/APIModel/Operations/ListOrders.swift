@@ -100,3 +100,10 @@ extension API.ListDomains: ListOperation {
 extension API.ListAllLinks: ListOperation {
     package static let order = API.ListOrder.fixed(nil, .asc, text: "by account")
 }
+
+extension API.Search: PartialList {}
+extension API.ListStarred: PartialList {}
+extension API.ListRecent: PartialList {}
+extension API.ListSharedTrash: PartialList {}
+extension API.ListTeams: PartialList {}
+extension API.ListAllTeams: PartialList {}

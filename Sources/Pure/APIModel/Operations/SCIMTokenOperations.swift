@@ -23,14 +23,15 @@ extension API {
     package struct AdoptForSCIM: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .post, "admin/scim-adoptions", "Let SCIM manage an account or a group that it didn't create.", access: .administrator)
+            .post, "admin/scim-adoptions",
+            "Let SCIM manage an account or a group that it didn't create.", access: .administrator)
 
         package var name = ""
 
         package init() {}
         package static let fields: [Field<Self>] = [
-.required("name", \.name, "A user's name, or `group:NAME`.")
-]
+            .required("name", \.name, "A user's name, or `group:NAME`.")
+        ]
     }
 
     package struct SCIMToken: APIObject {

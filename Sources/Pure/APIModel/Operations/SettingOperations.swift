@@ -20,25 +20,28 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] = [
-.path("name", \.name),
-.required("value", \.value, "Such as `15GiB`, `30m`, `3` or `true`."),
-.optional("if_revision", \.revision, "Fails unless the setting has this revision."),
-]
+            .path("name", \.name),
+            .required("value", \.value, "Such as `15GiB`, `30m`, `3` or `true`."),
+            .optional("if_revision", \.revision, "Fails unless the setting has this revision."),
+        ]
     }
 
     package struct ResetSetting: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "admin/settings/{name}", "Reset a setting to its default.", access: .administrator)
+            .delete, "admin/settings/{name}", "Reset a setting to its default.",
+            access: .administrator)
 
         package var name = ""
         package var revision: Int?
 
         package init() {}
         package static let fields: [Field<Self>] = [
-.path("name", \.name),
-.optional("if_revision", \.revision, in: .query, "Fails unless the setting has this revision."),
-]
+            .path("name", \.name),
+            .optional(
+                "if_revision", \.revision, in: .query, "Fails unless the setting has this revision."
+            ),
+        ]
     }
 
     package struct SetMailServer: APIOperation {
@@ -52,16 +55,17 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] = [
-.required("server", \.server, "`smtp://HOST:587` for STARTTLS, or `smtps://HOST:465`."),
-.required("from", \.sender, "The sender's address."),
-.optional("credentials", \.credentials, "`USER:PASSWORD`."),
-]
+            .required("server", \.server, "`smtp://HOST:587` for STARTTLS, or `smtps://HOST:465`."),
+            .required("from", \.sender, "The sender's address."),
+            .optional("credentials", \.credentials, "`USER:PASSWORD`."),
+        ]
     }
 
     package struct RemoveMailServer: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "admin/mail", "Stop sending mail, and discard the credentials.", access: .administrator)
+            .delete, "admin/mail", "Stop sending mail, and discard the credentials.",
+            access: .administrator)
 
         package init() {}
         package static let fields: [Field<Self>] = []
@@ -70,7 +74,8 @@ extension API {
     package struct SendTestMail: APIOperation {
         package typealias Output = MailReply
         package static let definition = OperationDefinition(
-            .post, "admin/mail/test", "Send a mail.", access: .administrator, retryWithoutKey: "A retry sends another mail.")
+            .post, "admin/mail/test", "Send a mail.", access: .administrator,
+            retryWithoutKey: "A retry sends another mail.")
 
         package var recipient = ""
 

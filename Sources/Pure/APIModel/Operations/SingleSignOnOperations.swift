@@ -154,20 +154,24 @@ extension API {
     package struct LinkAccount: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .put, "admin/users/{user_id}/sso", "Link an account to a user at the provider.", access: .administrator)
+            .put, "admin/users/{user_id}/sso", "Link an account to a user at the provider.",
+            access: .administrator)
 
         package var user = ""
         package var subject = ""
 
         package init() {}
-        package static let fields: [Field<Self>] = [.path("user_id", \.user),
-.required("subject", \.subject, "The user's ID at the provider."),]
+        package static let fields: [Field<Self>] = [
+            .path("user_id", \.user),
+            .required("subject", \.subject, "The user's ID at the provider."),
+        ]
     }
 
     package struct UnlinkAccount: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .delete, "admin/users/{user_id}/sso", "Unlink an account from its user at the provider.", access: .administrator)
+            .delete, "admin/users/{user_id}/sso",
+            "Unlink an account from its user at the provider.", access: .administrator)
 
         package var user = ""
 
@@ -178,7 +182,7 @@ extension API {
     package struct CheckIdentityProvider: APIOperation {
         package typealias Output = NoContent
         package static let definition = OperationDefinition(
-            .post, "admin/sso/check", 
+            .post, "admin/sso/check",
             "Check the provider's keys, the client secret, and that nobody can be locked out or "
                 + "overlooked by SCIM.",
             access: .administrator, retryWithoutKey: OperationDefinition.changesNothing)

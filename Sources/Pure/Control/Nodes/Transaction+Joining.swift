@@ -27,7 +27,8 @@ extension Transaction {
         guard register.node.roles.areWithin(token.roles) else { throw refusal(.roleNotAllowed) }
         let identity = try checked(register.node)
         let node = try add(
-            identity, state: .joining, token: register.tokenHash, region: existingRegion(token.region)?.number)
+            identity, state: .joining, token: register.tokenHash,
+            region: existingRegion(token.region)?.number)
         token.useCountLeft -= 1
         token.revision = revision
         try put(token, at: ControlKeys.token(number))

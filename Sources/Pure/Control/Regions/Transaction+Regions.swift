@@ -58,7 +58,9 @@ extension Transaction {
         try endMoves(to: shards)
         if !orphans.isEmpty {
             let (number, oldest) = (removal.heir ?? 0, shards[0])
-            guard number > oldest else { throw refusal(.shardNotEmpty, oldest, value: UInt64(orphans.count)) }
+            guard number > oldest else {
+                throw refusal(.shardNotEmpty, oldest, value: UInt64(orphans.count))
+            }
             try requireServing(number)
             try requireRegion(shard(number).region, toBe: nil)
             for slot in orphans { slots[slot] = number }
@@ -73,7 +75,8 @@ extension Transaction {
             remove(ControlKeys.shard(number))
             cluster.shardCount -= 1
         }
-        try removeRows(withPrefix: ControlKeys.table(.regional) + [UInt8](fixed: UInt64(region.number)))
+        try removeRows(
+            withPrefix: ControlKeys.table(.regional) + [UInt8](fixed: UInt64(region.number)))
         table.regions.removeAll { $0.number == region.number }
         table.removed = (table.removed ?? 0) | 1 << UInt64(region.number)
         try put(table, at: ControlKeys.regions)
@@ -81,7 +84,9 @@ extension Transaction {
     }
 
     /// Refuses a region that has a drive in use or on hold. Its deleted teams can't be restored any more.
-    private func endAccounts(of region: UInt32, _ table: RegionTable, whoseSlotsAre slots: Set<UInt32>)
+    private func endAccounts(
+        of region: UInt32, _ table: RegionTable, whoseSlotsAre slots: Set<UInt32>
+    )
         throws(Failure)
     {
         var teams: [(UInt64, AccountRow)] = []
@@ -94,7 +99,8 @@ extension Transaction {
         // A domain's list of shares is in the slot that its name gives.
         try scan(ControlKeys.table(.domain)) { (key, _) throws(Failure) in
             let name = Self.text(key)
-            guard slots.contains(HashSlots.slot(of: SharedWithMeDrives.drive(ofDomain: name))) else { return true }
+            guard slots.contains(HashSlots.slot(of: SharedWithMeDrives.drive(ofDomain: name)))
+            else { return true }
             throw refusal(.regionInUse, name: "domain:" + name.prefix(200))
         }
         for (number, before) in teams {

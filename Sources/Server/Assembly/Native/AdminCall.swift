@@ -14,13 +14,17 @@ struct AdminCall: Sendable {
         self.request = request
         self.site = site
         caller = Caller(
-            administrator: AccountID(rawValue: account), from: origin, secret: request.idempotencyKey)
+            administrator: AccountID(rawValue: account), from: origin,
+            secret: request.idempotencyKey)
     }
 
     /// Returns an encoded `AdminOutcome`. Throws a `Failure` of a group, which the client may retry.
-    func run(_ operations: [any AdminOperation.Type], in administration: Administration) async throws -> [UInt8] {
+    func run(_ operations: [any AdminOperation.Type], in administration: Administration)
+        async throws -> [UInt8]
+    {
         guard let type = operations.first(where: { $0.name == request.operation }) else {
-            throw Failure.notDone(.version, "this node's release lacks the operation; use its own `cairn`")
+            throw Failure.notDone(
+                .version, "this node's release lacks the operation; use its own `cairn`")
         }
         do {
             return try AdminOutcome(output: try await run(type, in: administration)).encoded()
@@ -32,7 +36,9 @@ struct AdminCall: Sendable {
         }
     }
 
-    private func run<Operation: AdminOperation>(_: Operation.Type, in administration: Administration)
+    private func run<Operation: AdminOperation>(
+        _: Operation.Type, in administration: Administration
+    )
         async throws -> [UInt8]
     {
         let limits = JSONLimits(byteCountMax: 64 << 10, depthMax: 8)
@@ -46,8 +52,10 @@ struct AdminCall: Sendable {
         }
         if Operation.definition.acceptsIdempotencyKey {
             caller.request = administration.authenticator.idempotencyKey(
-                request.idempotencyKey, content: [Array(request.operation.utf8), request.fields], for: caller)
+                request.idempotencyKey, content: [Array(request.operation.utf8), request.fields],
+                for: caller)
         }
-        return Array(try await administration.perform(operation, for: caller, at: site).json.text.utf8)
+        return Array(
+            try await administration.perform(operation, for: caller, at: site).json.text.utf8)
     }
 }

@@ -42,11 +42,13 @@ package struct AdminRelay: Sendable {
         let relayed = RelayedRequest(
             account: caller.account.rawValue, origin: String(caller.address.prefix(64)), site: site,
             request: request)
-        guard let address, case let node = try await node(at: address), node != native.record.node.rawValue
+        guard let address, case let node = try await node(at: address),
+            node != native.record.node.rawValue
         else { return try await native.answer(to: relayed).encoded() }
         do {
             // The client gives up a silent node by itself.
-            return try await native.storage.client.relay(relayed.encoded(), to: node, within: .seconds(3_600))
+            return try await native.storage.client.relay(
+                relayed.encoded(), to: node, within: .seconds(3_600))
         } catch let error as StorageError {
             throw ServiceError(.conflict, "node_unreachable", "\(error)")
         }
@@ -68,9 +70,11 @@ package struct AdminRelay: Sendable {
         case .mark(let mark): mark.after == 0 && mark.confirmation == nil ? .look : .change
         case .searchIndexes(let asked): asked.rebuilds ? .change : .look
         case .administer(let asked):
-            operations.first { $0.name == asked.operation }?.definition.method == .get ? .look : .change
+            operations.first { $0.name == asked.operation }?.definition.method == .get
+                ? .look : .change
         case .open, .command, .transfer, .verifyChunks, .tierRound, .check, .testBackups: .change
-        case .export, .page, .log, .readChunks, .recoveryReports, .recover, .skipEntry, .join, .renew, .standing:
+        case .export, .page, .log, .readChunks, .recoveryReports, .recover, .skipEntry, .join,
+            .renew, .standing:
             .adminToken
         }
     }
@@ -79,7 +83,8 @@ package struct AdminRelay: Sendable {
 extension NativeService {
     func answer(to relayed: RelayedRequest) async -> ClientAnswer {
         await withCheckedContinuation { continuation in
-            AdminSession(self, account: relayed.account, origin: relayed.origin, site: relayed.site) {
+            AdminSession(self, account: relayed.account, origin: relayed.origin, site: relayed.site)
+            {
                 continuation.resume(returning: ClientAnswer(ticket: $0, body: $1))
             }.take([relayed.request])
         }

@@ -50,7 +50,8 @@ extension AdminSession {
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:
                 return .failure(
-                    .notDone(.noAccess, "recovery needs an admin token, or --data on a node's machine"))
+                    .notDone(
+                        .noAccess, "recovery needs an admin token, or --data on a node's machine"))
             case .join, .renew, .standing:
                 return .failure(.notDone(.noAccess, "this request is only for nodes"))
             }

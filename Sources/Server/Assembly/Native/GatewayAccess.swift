@@ -15,7 +15,9 @@ final class GatewayAccess<Request: Sendable>: Sendable {
         guard let service = service.withLock({ $0 }) else {
             return .refused(.notDone(.notNow, "the node is starting", retryAfter: .seconds(1)))
         }
-        do { return .done(ClientDone(answer: try await service(request))) } catch let failure as Failure {
+        do { return .done(ClientDone(answer: try await service(request))) } catch let failure
+            as Failure
+        {
             return .refused(failure)
         } catch {
             // A client mustn't repeat the request, or an outside service's refusal would be retried.

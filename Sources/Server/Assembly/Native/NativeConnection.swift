@@ -157,11 +157,15 @@ final class NativeConnection: ConnectionHandler, @unchecked Sendable {
             if waitingCount <= NativeService.waitingMax {
                 admitted.append(request)
             } else {
-                let reason = "\(waitingCount) requests are pending on this connection; try again later"
-                answer(request.ticket, .refused(.notDone(.overloaded, reason, retryAfter: .milliseconds(100))))
+                let reason =
+                    "\(waitingCount) requests are pending on this connection; try again later"
+                answer(
+                    request.ticket,
+                    .refused(.notDone(.overloaded, reason, retryAfter: .milliseconds(100))))
             }
         }
-        AdminSession(service, account: account, origin: origin) { self.answer($0, $1) }.take(admitted)
+        AdminSession(service, account: account, origin: origin) { self.answer($0, $1) }.take(
+            admitted)
     }
 
     private func handleUnauthenticated(_ request: ClientRequest) {

@@ -70,7 +70,9 @@ final class RequestMonitor: Sendable {
             request.header("traceparent").flatMap { TraceID(traceparent: $0) } ?? traces.next()
         var outcome = Outcome(
             trace: trace, address: origin.address, began: SystemClock.shared.now())
-        guard let spans else { return await respond(to: request, from: origin, with: service, &outcome) }
+        guard let spans else {
+            return await respond(to: request, from: origin, with: service, &outcome)
+        }
         var response = Response(status: 500)
         await spans.trace(trace, traceparent: request.header("traceparent")) {
             response = await respond(to: request, from: origin, with: service, &outcome)
@@ -80,7 +82,8 @@ final class RequestMonitor: Sendable {
     }
 
     private func respond(
-        to request: Request, from origin: RequestOrigin, with service: any ProtocolService, _ outcome: inout Outcome
+        to request: Request, from origin: RequestOrigin, with service: any ProtocolService,
+        _ outcome: inout Outcome
     ) async -> Response {
         var response: Response
         do {

@@ -74,15 +74,18 @@ package final class SpanExporter: SpanSink {
     ) async {
         // A malformed header is ignored, as W3C's Trace Context demands.
         let parent = traceparent.flatMap { try? RequestTrace.parsing($0) }
-        guard parent != nil || requestCount.add(1, ordering: .relaxed).newValue % settings.every == 0
+        guard
+            parent != nil || requestCount.add(1, ordering: .relaxed).newValue % settings.every == 0
         else { return _ = await body() }
         let (own, start) = (UInt64.random(in: 1 ... .max), now)
-        let trace = ActiveTrace(RequestTrace(high: id.high, low: id.low, span: own)) { [self] name, node in
+        let trace = ActiveTrace(RequestTrace(high: id.high, low: id.low, span: own)) {
+            [self] name, node in
             let start = now
             return { [self] hasFailed in
                 enqueue([
                     Span(
-                        traceHigh: id.high, traceLow: id.low, name: name, id: .random(in: 1 ... .max),
+                        traceHigh: id.high, traceLow: id.low, name: name,
+                        id: .random(in: 1 ... .max),
                         parent: own, start: start, end: now, hasFailed: hasFailed,
                         attributes: [.init(key: "cairn.node", value: node)])
                 ])
@@ -91,7 +94,8 @@ package final class SpanExporter: SpanSink {
         let (name, status) = await ActiveTrace.$current.withValue(trace) { await body() }
         enqueue([
             Span(
-                traceHigh: id.high, traceLow: id.low, name: name, id: own, parent: parent?.span ?? 0,
+                traceHigh: id.high, traceLow: id.low, name: name, id: own,
+                parent: parent?.span ?? 0,
                 start: start, end: now, isRequest: true, hasFailed: status >= 500,
                 attributes: [.init(key: "http.response.status_code", value: UInt64(status))])
         ])

@@ -9,7 +9,10 @@ internal import World
 // Creating, changing and deleting accounts.
 extension Administration {
     static let accountOperations: [any AdminOperation.Type] = [
-        API.ListAccounts.self, API.GetAccount.self, API.CreateAccount.self, API.UpdateAccount.self, API.DeleteAccount.self, API.PurgeDeletedData.self, API.EraseAccount.self, API.DisableAccountTwoFactor.self, API.ListAccountCredentials.self, API.RevokeAccountCredentials.self,
+        API.ListAccounts.self, API.GetAccount.self, API.CreateAccount.self, API.UpdateAccount.self,
+        API.DeleteAccount.self, API.PurgeDeletedData.self, API.EraseAccount.self,
+        API.DisableAccountTwoFactor.self, API.ListAccountCredentials.self,
+        API.RevokeAccountCredentials.self,
     ]
 }
 
@@ -24,7 +27,9 @@ extension API.ListAccounts: AdminOperation {
         var found: [AccountAnswer] = []
         for info in page.accounts {
             let query = AccountQuery(account: info.account)
-            if let account = try await request.authenticator.account(query) { found.append(account) }
+            if let account = try await request.authenticator.account(query) {
+                found.append(account)
+            }
         }
         return API.ResultPage(
             try await request.describe(found), cursor: page.cursor.map { "accounts.\($0)" })
@@ -85,7 +90,8 @@ extension API.DeleteAccount: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.NoContent {
         try await request.change {
             .setAccountStatus(
-                SetAccountStatus(account: try await request.number(ofAccount: user), status: .deleted))
+                SetAccountStatus(
+                    account: try await request.number(ofAccount: user), status: .deleted))
         }
     }
 }
@@ -146,7 +152,9 @@ extension AdminRequest {
         (output.id, output.password, output.expires) = ("\(account)", password, invitation.expires)
         output.loginLink = page.map(invitation.link)
         // The password has changed, so the administrator must get the link in any case.
-        do { output.mailedTo = try await authenticator.mailLoginLink(with: password, to: account) } catch {
+        do {
+            output.mailedTo = try await authenticator.mailLoginLink(with: password, to: account)
+        } catch {
             output.mailError = "\(error)"
         }
         return output

@@ -21,8 +21,11 @@ extension API.ListHolds: AdminOperation {
             for found in page.holds {
                 var hold = API.Hold()
                 (hold.caseName, hold.name) = (found.name, found.accountName)
-                (hold.account, hold.created) = ("\(found.account)", WallTime(stored: found.row.created))
-                hold.createdBy = await request.control.name(of: AccountID(rawValue: found.row.createdBy))
+                (hold.account, hold.created) = (
+                    "\(found.account)", WallTime(stored: found.row.created)
+                )
+                hold.createdBy = await request.control.name(
+                    of: AccountID(rawValue: found.row.createdBy))
                 holds.append(hold)
             }
             guard page.hasMore, let last = page.holds.last else { break }
@@ -43,7 +46,8 @@ extension API.AddHold: AdminOperation {
 
 extension API.ReleaseHold: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.NoContent {
-        try await request.apply(ChangeHold(action: .release, name: caseName, account: UInt64(account) ?? 0))
+        try await request.apply(
+            ChangeHold(action: .release, name: caseName, account: UInt64(account) ?? 0))
         return API.NoContent()
     }
 }

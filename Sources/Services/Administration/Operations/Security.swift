@@ -8,7 +8,8 @@ internal import World
 // Security alerts, accounts that may have been taken over, and the audit log.
 extension Administration {
     static let securityOperations: [any AdminOperation.Type] = [
-        API.ListAlerts.self, API.ContainAccount.self, API.ListSuggestedRewinds.self, API.ListAuditLog.self,
+        API.ListAlerts.self, API.ContainAccount.self, API.ListSuggestedRewinds.self,
+        API.ListAuditLog.self,
     ]
 }
 
@@ -26,7 +27,9 @@ extension API.ContainAccount: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.NoContent {
         try await request.change {
             .containAccount(
-                Schema.ContainAccount(account: try await request.number(ofAccount: user), since: await request.takeoverTime(since)))
+                Schema.ContainAccount(
+                    account: try await request.number(ofAccount: user),
+                    since: await request.takeoverTime(since)))
         }
     }
 }
@@ -51,7 +54,8 @@ extension API.ListAuditLog: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.ResultPage<API.AuditLogEntry> {
         let authenticator = request.authenticator
         let log = AuditLog(request.control) {
-            try await authenticator.groups.query(drive: $0, by: $1, $2, until: authenticator.deadline)
+            try await authenticator.groups.query(
+                drive: $0, by: $1, $2, until: authenticator.deadline)
         }
         var filter = AuditLog.Filter()
         (filter.since, filter.until) = (since?.stored ?? 0, until?.stored ?? .max)
@@ -60,8 +64,12 @@ extension API.ListAuditLog: AdminOperation {
         if let drive { filter.drive = try await log.drive(named: drive) }
         if let item {
             let parts = item.split(separator: "-")
-            guard parts.count == 2, let drive = UInt64(parts[0], radix: 16), let number = UInt64(parts[1])
-            else { throw ServiceError.badField("\(item.prefix(100)) isn't an ID such as 9e3779b97f4a7c15-17") }
+            guard parts.count == 2, let drive = UInt64(parts[0], radix: 16),
+                let number = UInt64(parts[1])
+            else {
+                throw ServiceError.badField(
+                    "\(item.prefix(100)) isn't an ID such as 9e3779b97f4a7c15-17")
+            }
             (filter.drive, filter.item) = (drive, number)
         }
         let end = paging.cursor.flatMap { AuditLogEntry.Position($0) }
@@ -86,7 +94,9 @@ extension API.AuditLogEntry {
         (id, time) = ("\(entry.position)", WallTime(stored: entry.position.time))
         (action, user, userName) = (entry.action, "\(entry.account)", entry.user)
         (address, drive) = (entry.address, entry.drive)
-        (subject, name, details) = (entry.file ?? entry.subject?.description, entry.name, entry.details)
+        (subject, name, details) = (
+            entry.file ?? entry.subject?.description, entry.name, entry.details
+        )
     }
 }
 

@@ -7,7 +7,8 @@ package import Schema
 // The cluster's settings.
 extension Administration {
     static let settingOperations: [any AdminOperation.Type] = [
-        API.ListSettings.self, API.SetSetting.self, API.ResetSetting.self, API.UpdateClusterPolicy.self,
+        API.ListSettings.self, API.SetSetting.self, API.ResetSetting.self,
+        API.UpdateClusterPolicy.self,
     ]
 }
 
@@ -17,7 +18,9 @@ extension API.ListSettings: AdminOperation {
             SettingDefinition.named(item.name).map { setting in
                 API.Setting {
                     ($0.name, $0.summary) = (item.name, setting.summary)
-                    ($0.value, $0.defaultValue) = (setting.text(item.value), setting.text(setting.defaultValue))
+                    ($0.value, $0.defaultValue) = (
+                        setting.text(item.value), setting.text(setting.defaultValue)
+                    )
                     $0.revision = Int(clamping: item.row?.revision ?? 0)
                 }
             }
@@ -44,9 +47,13 @@ extension API.ResetSetting: AdminOperation {
 
 extension API.UpdateClusterPolicy: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.NoContent {
-        func flag(_ value: Bool??) -> SettingValue?? { value.map { $0.map { SettingValue(flag: $0) } } }
+        func flag(_ value: Bool??) -> SettingValue?? {
+            value.map { $0.map { SettingValue(flag: $0) } }
+        }
         func time(_ seconds: Int??) -> SettingValue?? {
-            seconds.map { $0.map { SettingValue(number: UInt64(UInt32(clamping: $0)) * 1_000_000_000) } }
+            seconds.map {
+                $0.map { SettingValue(number: UInt64(UInt32(clamping: $0)) * 1_000_000_000) }
+            }
         }
         let all: [(SettingDefinition, SettingValue??)] = [
             (Setting.linksAllowed.definition, flag(policy.allowsLinks)),
@@ -87,10 +94,13 @@ extension AdminRequest {
         return try await change {
             if [Setting.ssoRequired.name, Setting.ssoLocalAdministrator.name].contains(name) {
                 var settings = try await control.settings()
-                settings.settings.insert(SettingInfo(name: name, value: value ?? setting.defaultValue), at: 0)
+                settings.settings.insert(
+                    SettingInfo(name: name, value: value ?? setting.defaultValue), at: 0)
                 _ = try await localAdministrator(under: settings)
             }
-            guard let value else { return .resetSetting(ResetSetting(name: name, revision: revision)) }
+            guard let value else {
+                return .resetSetting(ResetSetting(name: name, revision: revision))
+            }
             return .putSetting(PutSetting(name: name, value: value, revision: revision))
         }
     }

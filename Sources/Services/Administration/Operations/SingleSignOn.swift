@@ -9,13 +9,17 @@ internal import World
 // The identity provider, and what it may do through SCIM.
 extension Administration {
     static let singleSignOnOperations: [any AdminOperation.Type] = [
-        API.GetIdentityProvider.self, API.SetIdentityProvider.self, API.RemoveIdentityProvider.self, API.CheckIdentityProvider.self, API.LinkAccount.self, API.UnlinkAccount.self, API.CreateSCIMToken.self, API.RevokeSCIMToken.self, API.AdoptForSCIM.self,
+        API.GetIdentityProvider.self, API.SetIdentityProvider.self, API.RemoveIdentityProvider.self,
+        API.CheckIdentityProvider.self, API.LinkAccount.self, API.UnlinkAccount.self,
+        API.CreateSCIMToken.self, API.RevokeSCIMToken.self, API.AdoptForSCIM.self,
     ]
 }
 
 extension API.GetIdentityProvider: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.IdentityProvider {
-        guard let row = try await request.authenticator.storedProvider() else { return API.IdentityProvider() }
+        guard let row = try await request.authenticator.storedProvider() else {
+            return API.IdentityProvider()
+        }
         return API.IdentityProvider {
             ($0.issuer, $0.client) = (row.issuer, row.client)
             ($0.label, $0.scopes) = (row.label ?? "", row.scopes ?? "")
@@ -35,7 +39,8 @@ extension API.SetIdentityProvider: AdminOperation {
                 label: given(label), scopes: given(scopes), subjectClaim: given(subjectClaim),
                 groupsClaim: given(groupsClaim), administratorGroup: given(administratorGroup))
             let checked = try await request.authenticator.checked(row, secret: secret)
-            return .changeLogins(ChangeLogins(step: .setProvider(Schema.SetIdentityProvider(provider: checked))))
+            return .changeLogins(
+                ChangeLogins(step: .setProvider(Schema.SetIdentityProvider(provider: checked))))
         }
     }
 }
@@ -66,7 +71,8 @@ extension API.CheckIdentityProvider: AdminOperation {
             throw ServiceError(
                 .conflict, "unmanaged_accounts",
                 "the provider works, but SCIM won't disable these accounts when their owners leave: "
-                    + unmanaged.prefix(20).joined(separator: ", ") + (unmanaged.count > 20 ? " and more" : "")
+                    + unmanaged.prefix(20).joined(separator: ", ")
+                    + (unmanaged.count > 20 ? " and more" : "")
                     + "; disable each, or provision it with the subject from `cairn admin user show` "
                     + "as its externalId")
         }
@@ -77,7 +83,8 @@ extension API.CheckIdentityProvider: AdminOperation {
 extension API.LinkAccount: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.NoContent {
         try await request.change {
-            let assign = AssignIdentity(account: try await request.number(ofAccount: user), subject: subject)
+            let assign = AssignIdentity(
+                account: try await request.number(ofAccount: user), subject: subject)
             return .changeLogins(ChangeLogins(step: .assign(assign)))
         }
     }
@@ -88,9 +95,11 @@ extension API.UnlinkAccount: AdminOperation {
         try await request.change {
             let found = try await request.account(user).account
             guard found.row.identity != nil else {
-                throw ServiceError(.notFound, "not_linked", "\(found.row.name) isn't linked to single sign-on")
+                throw ServiceError(
+                    .notFound, "not_linked", "\(found.row.name) isn't linked to single sign-on")
             }
-            return .changeLogins(ChangeLogins(step: .unlink(UnlinkIdentity(account: found.account))))
+            return .changeLogins(
+                ChangeLogins(step: .unlink(UnlinkIdentity(account: found.account))))
         }
     }
 }
@@ -117,7 +126,9 @@ extension API.AdoptForSCIM: AdminOperation {
         try await request.change {
             let adopt =
                 name.hasPrefix("group:")
-                ? AdoptProvisioned(kind: .group, number: try await request.number(ofGroup: String(name.dropFirst(6))))
+                ? AdoptProvisioned(
+                    kind: .group,
+                    number: try await request.number(ofGroup: String(name.dropFirst(6))))
                 : AdoptProvisioned(kind: .user, number: try await request.number(ofAccount: name))
             return .provision(Provision(step: .adopt(adopt)))
         }

@@ -9,7 +9,8 @@ internal import Schema
 // between, the control group's leader updates the drive.
 extension Administration {
     static let teamOperations: [any AdminOperation.Type] = [
-        API.CreateTeam.self, API.ConvertAccountToTeam.self, API.UpdateTeam.self, API.DeleteTeam.self, API.RestoreTeam.self,
+        API.CreateTeam.self, API.ConvertAccountToTeam.self, API.UpdateTeam.self,
+        API.DeleteTeam.self, API.RestoreTeam.self,
     ]
 }
 
@@ -93,10 +94,12 @@ extension AdminRequest {
         -> (Team, AccountRow)
     {
         let answer = try await answer(to: prepare)
-        guard let found = try await authenticator.account(AccountQuery(account: answer.number ?? 0)),
+        guard
+            let found = try await authenticator.account(AccountQuery(account: answer.number ?? 0)),
             let team = Team(found.account, defaultQuota: found.byteCountMax)
         else { throw Team.notFound }
-        for body in found.account.teamDriveCommands(quota: team.quota, rewindTime: found.rewindTime) {
+        for body in found.account.teamDriveCommands(quota: team.quota, rewindTime: found.rewindTime)
+        {
             let answer = try await authenticator.groups.command(
                 drive: found.drive, body, until: authenticator.deadline)
             if let refused = answer.refused, refused.code != .driveExists { throw refused }

@@ -91,7 +91,9 @@ package struct AuditLog: Sendable {
     private func drives(_ filter: Filter) async throws -> [UInt64] {
         guard filter.includesDrives else { return [] }
         if let drive = filter.drive { return [drive] }
-        return try await control.allAccounts().map { SharedWithMeDrives.drive(ofAccount: $0.account) }
+        return try await control.allAccounts().map {
+            SharedWithMeDrives.drive(ofAccount: $0.account)
+        }
     }
 
     private func rows(

@@ -77,7 +77,9 @@ extension ReplicaHost {
         openExport(of: group) { [self] opened in
             whenTaken(
                 opened.flatMap { opened in
-                    let source = assumeIsolated { $0.exports.removeValue(forKey: opened.export)?.source }
+                    let source = assumeIsolated {
+                        $0.exports.removeValue(forKey: opened.export)?.source
+                    }
                     return source.map { .success($0) } ?? .failure(.stopping)
                 })
         }

@@ -78,9 +78,11 @@ extension StorageClient {
         until deadline: Instant
     ) async {
         var failure: StorageError?
+        let endSpan = ActiveTrace.current?.begin("store chunk", node)
         do throws(StorageError) {
             try await store(chunk, at: node, epoch, until: deadline)
         } catch { failure = error }
+        endSpan?(failure != nil)
         attempt.ended(node, failure)
         if attempt.pending.isEmpty { await owe(chunk.id, attempt, until: deadline) }
     }
