@@ -39,7 +39,7 @@ extension Files {
             }
             var begin = file.beginning
             begin.byteCount = content.byteCount
-            answer = try await ContentAssembler.run(self, begin, in: file.drive, caller) {
+            answer = try await ManifestWriter(self, begin, in: file.drive, caller).cancellingOnFailure {
                 try await $0.append(0..<content.byteCount, of: content)
                 let stored = try await $0.finish()
                 copy.source = stored.source
@@ -75,7 +75,7 @@ extension Files {
             number: number, name: nil, byteCount: UInt64(range.count),
             tag: content.tag(ofPart: range), created: WallTime(stored: await groups.timeAgreed()))
         let begin = beginningOfPart(byteCount: range.count, caller)
-        try await ContentAssembler.run(self, begin, in: caller.drive, caller) {
+        try await ManifestWriter(self, begin, in: caller.drive, caller).cancellingOnFailure {
             try await $0.append(range, of: content)
             try await put(part, of: upload, $0.finish(), caller)
         }

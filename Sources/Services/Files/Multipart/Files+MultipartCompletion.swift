@@ -85,7 +85,7 @@ extension Files {
         let verifier = verifier(of: file, byteCount: byteCount)
         if verifier != nil { _ = try await query(.mayUpload(begin), in: file.drive, caller) }
         do {
-            return try await ContentAssembler.run(self, begin, in: file.drive, caller) { joined in
+            return try await ManifestWriter(self, begin, in: file.drive, caller).cancellingOnFailure { joined in
                 try await forEachPage(of: parts, in: upload, caller) { chunks in
                     try await joined.append(chunks)
                     if let verifier {

@@ -107,7 +107,7 @@ extension Files {
             }
             question.cursor = answer.cursor
         } while question.cursor != nil
-        return (try await change(.beginUpload(begin), in: drive, caller).upload ?? 0, 0)
+        return (try await ManifestWriter(self, begin, in: drive, caller).begun(), 0)
     }
 
     /// Declares the next page of an upload's chunks, or repeats an earlier page.

@@ -14,8 +14,7 @@ internal import World
 ///    before the chunk is stored. It reserves in growing steps, but never more than twice the bytes
 ///    that have arrived. An account's file of one chunk uses `UploadCredit` instead, if it can.
 /// 3. Each chunk has enough replicas before a file refers to it.
-/// 4. The save lists up to eight chunks itself. More chunks are declared page by page, which protects
-///    them from garbage collection. Only the current page is kept in memory.
+/// 4. The chunks of a slow stream are declared early, before garbage collection could take them.
 /// 5. A retry gets its first answer, although the first attempt may have changed the file or filled
 ///    the quota. If the shard refuses a request whose key it knows, the rest of the body is only
 ///    hashed. Its checksum distinguishes a retry from another request.
@@ -27,19 +26,14 @@ final class StreamedUpload {
     private let drive: DriveID
     private let caller: Caller
     private let client: ClientID?
-    private var upload: UInt64?
+    private let manifest: ManifestWriter
     private var (byteCount, chunkCount) = (0, 0)
     /// Whether the shard has confirmed the caller's rights and quota before the first byte.
     private var isPermitted = false
     private var loan: UploadCredit.Loan?
     private var reservedByteCount = 0
     private var reservedAt: Instant
-    /// The chunks that are stored or in flight, but not yet registered with the shard in a manifest
-    /// page.
-    private var undeclared: [(id: Digest, byteCount: Int)] = []
     private var declaredAt: Instant
-    private var pageCount: UInt32 = 0
-    private var tasks: [Task<Void, any Error>] = []
     private let whole: FileHasher
     private var firstChunk: Digest?
     /// Invariant 5: why the shard refused a request that may be a retry.
@@ -56,6 +50,7 @@ final class StreamedUpload {
         self.caller = caller
         self.client = client
         whole = hasher
+        manifest = ManifestWriter(files, beginning, in: drive, caller)
         reservedAt = files.clock.now()
         declaredAt = reservedAt
     }
@@ -84,7 +79,7 @@ final class StreamedUpload {
     ) async throws -> SavedFile {
         // Use the cluster time, since this machine's clock may be wrong.
         let begun = await files.groups.timeAgreed()
-        do {
+        return try await manifest.cancellingOnFailure { _ in
             let data = try await receive(from: source)
             let file = try await describe()
             try file.check(for: caller)
@@ -103,11 +98,6 @@ final class StreamedUpload {
                 answer = try await saveChunks(as: file, checked: begun)
             }
             return try SavedFile(answer.results, in: file.drive, for: caller)
-        } catch let error as Schema.Failure {
-            throw error  // the shard doesn't answer, so the upload has to expire
-        } catch {
-            if let upload { await files.cancel(upload, in: drive, caller) }
-            throw error
         }
     }
 
@@ -118,7 +108,7 @@ final class StreamedUpload {
         _ verifiedChecksum: () -> String?
     ) async throws -> UploadPart {
         let begun = await files.groups.timeAgreed()
-        do {
+        return try await manifest.cancellingOnFailure { _ in
             _ = try await receive(from: source, mayBeInline: false)
             if let declared = request.checksum { try files.check(finishChecksum(), declared) }
             let hashes = try whole.finishLegacyHashes(declared: request.declaredHashes)
@@ -129,11 +119,6 @@ final class StreamedUpload {
             try await files.put(part, of: multipart, finishChunks(checked: begun), caller)
             if let loan { files.credit.repay(loan) }
             return part
-        } catch {
-            if !(error is Schema.Failure), let upload {
-                await files.cancel(upload, in: drive, caller)
-            }
-            throw error
         }
     }
 
@@ -181,13 +166,10 @@ final class StreamedUpload {
         }
         do {
             if loan == nil { try await reserve(isLast: isLast) }
-            undeclared.append((chunk.id, chunk.byteCount))
-            let deadline = files.clock.now() + files.settings.chunkTime
-            tasks.append(files.storage(of: drive).storing(chunk, until: deadline))
-            if tasks.count >= files.settings.chunkCountAtOnce {
-                try await tasks.removeFirst().value
-            }
-            if undeclared.count == limits.chunkCountPerPage || isSlow { try await declarePage() }
+            let pageCount = manifest.pageCount
+            try await manifest.store(chunk)
+            if isSlow { try await manifest.declarePage() }
+            if manifest.pageCount > pageCount { declaredAt = files.clock.now() }
         } catch { try await deferRefusal(error) }
     }
 
@@ -206,31 +188,9 @@ final class StreamedUpload {
     }
 
     private func reserve(_ byteCount: Int) async throws {
-        if let upload {
-            let request = ReserveSpace(upload: upload, byteCount: UInt64(byteCount))
-            _ = try await files.change(.reserveSpace(request), in: drive, caller)
-        } else {
-            var begin = beginning
-            begin.byteCountStored = UInt64(byteCount)
-            upload = try await files.change(.beginUpload(begin), in: drive, caller).upload
-        }
+        try await manifest.reserve(byteCount)
         reservedByteCount += byteCount
         reservedAt = files.clock.now()
-    }
-
-    private func waitUntilStored() async throws {
-        while !tasks.isEmpty { try await tasks.removeFirst().value }
-    }
-
-    private func declarePage() async throws {
-        guard let upload, !undeclared.isEmpty else { return }
-        let add = AddChunks(upload: upload, page: pageCount, chunks: ChunkList.encoded(undeclared))
-        _ = try await files.change(.addChunks(add), in: drive, caller)
-        try await waitUntilStored()
-        try await files.checkStored(undeclared, in: drive, caller)
-        pageCount += 1
-        undeclared = []
-        declaredAt = files.clock.now()
     }
 
     // MARK: Saving
@@ -241,13 +201,8 @@ final class StreamedUpload {
 
     /// Waits until all chunks are stored, and declares them unless the command can list them.
     private func finishChunks(checked: UInt64) async throws -> StoredContent {
-        guard let upload, pageCount > 0 || chunkCount > limits.listedChunkCountMax || isSlow else {
-            try await waitUntilStored()
-            let chunks = ShortContent(chunks: ChunkList.encoded(undeclared))
-            return StoredContent(source: .inlineChunks(chunks), checked: checked, reserved: upload)
-        }
-        try await declarePage()
-        return StoredContent(source: .upload(UploadReference(number: upload)))
+        if isSlow, manifest.upload != nil { try await manifest.declarePage() }
+        return try await manifest.finish(storedAfter: checked)
     }
 
     private func saveChunks(as file: UploadRequest, checked: UInt64) async throws -> DriveAnswer {
@@ -265,11 +220,7 @@ final class StreamedUpload {
             else { throw error }
             answer = first
         }
-        // Cancel the upload if saving didn't end it, which happens if the request was a retry or
-        // the file went to another drive.
-        if let upload, file.drive != drive || answer.results.first?.upload != upload {
-            await files.cancel(upload, in: drive, caller, isSaved: file.drive != drive)
-        }
+        await manifest.release(after: file.drive == drive ? answer : nil, isSaved: file.drive != drive)
         return answer
     }
 
@@ -280,7 +231,7 @@ final class StreamedUpload {
         let stored = try await finishChunks(checked: checked)
         var content = Content(
             checksum: checksum.fixed, hashes: hashes.stored, source: stored.source)
-        guard let upload, case .upload = stored.source else {
+        guard let upload = manifest.upload, case .upload = stored.source else {
             return try await files.save(
                 content, as: file, caller, request: request,
                 reserved: file.drive == drive ? stored.reserved : nil, checked: checked)
@@ -293,23 +244,15 @@ final class StreamedUpload {
         // An upload belongs to one drive, so its pages are declared again in the file's drive.
         var begin = file.beginning
         begin.byteCount = UInt64(byteCount)
-        let copy = try await files.change(.beginUpload(begin), in: file.drive, caller).upload ?? 0
-        do {
-            for page in 0..<pageCount {
-                let found = try await files.query(
-                    UploadQuery(upload: upload, page: page), in: drive, caller)
-                let add = AddChunks(upload: copy, page: page, chunks: found.chunks ?? [])
-                _ = try await files.change(.addChunks(add), in: file.drive, caller)
-                try await files.checkStored(ChunkList.decoded(add.chunks), in: file.drive, caller)
+        return try await ManifestWriter(files, begin, in: file.drive, caller).cancellingOnFailure { copy in
+            for page in 0..<manifest.pageCount {
+                let found = try await files.query(UploadQuery(upload: upload, page: page), in: drive, caller)
+                try await copy.append(ChunkList.decoded(found.chunks ?? []))
+                try await copy.declarePage()
             }
-            let answer = try await save(copy)
-            if answer.results.first?.upload != copy {
-                await files.cancel(copy, in: file.drive, caller)
-            }
+            let answer = try await save(copy.begun())
+            await copy.release(after: answer, isSaved: false)
             return answer
-        } catch {
-            await files.cancel(copy, in: file.drive, caller)
-            throw error
         }
     }
 }
