@@ -30,6 +30,7 @@ package final class Supervisor: Sendable {
     private let executor: (any TaskExecutor)?
     private let wait: @Sendable (Duration) async -> Void
     private let log: @Sendable (Record) -> Void
+    private let attemptsLogged = Mutex<[String: Instant]>([:])
     private let recordsByName = Mutex<[String: Record]>([:])
 
     /// Tasks run on `executor`, or else on the shared thread pool. `sleep` ends early if its task is
@@ -91,6 +92,24 @@ package final class Supervisor: Sendable {
                 backoff = min(backoff * 2, backoffMax)
             }
             await pause()
+        }
+    }
+
+    /// Like `try?`, for work that its caller repeats or can do without. A failure is logged, at most
+    /// once a minute.
+    @discardableResult
+    package func attempt<Value>(_ name: String, _ body: () async throws -> Value) async -> Value? {
+        do { return try await body() } catch {
+            let now = clock.now()
+            let isDue = attemptsLogged.withLock { logged in
+                if let last = logged[name], now - last < Self.stuckTime { return false }
+                logged[name] = now
+                return true
+            }
+            var record = Record(name: name, failureCount: 1)
+            record.error = "\(error)"
+            if isDue, !Task.isCancelled { log(record) }
+            return nil
         }
     }
 

@@ -31,7 +31,7 @@ package struct Login: Sendable {
 
     package static func read(from folder: UserConfigFolder) throws -> Login {
         let path = folder.path("login.json")
-        guard let text = try? SmallFile.text(at: path) else {
+        guard let text = try folder.textIfPresent(of: "login.json") else {
             throw LoginFileError(description: "you are not logged in; run `cairn login URL`")
         }
         let value = try JSONValue(

@@ -207,7 +207,7 @@ package final class HTTPService: Sendable {
             node: RESTService.Node(
                 gateways: { await node.running.gateways() },
                 publicURLs: { await node.running.publicURLs() },
-                clusterStatus: { await node.clusterStatus },
+                clusterStatus: { try await node.clusterStatus },
                 backgroundStatus: { await node.backgroundStatus },
                 history: { period in
                     await history.sampleSpace(of: node.running)

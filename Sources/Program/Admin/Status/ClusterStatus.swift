@@ -90,6 +90,8 @@ struct ClusterStatus: Sendable {
     var jobs: [JobSummary] = []
     var infectedCount: UInt64 = 0
     var forecastWarning: String?
+    /// Why a part of this status is missing.
+    var gap: String?
 
     static func take(_ cluster: ClusterConnection, withMetrics: Bool = false) async throws -> Self {
         var triesLeft = 5
@@ -146,15 +148,14 @@ struct ClusterStatus: Sendable {
         var look = try await takeAfterReplicaCheck(cluster, withMetrics: withMetrics)
         // A cluster in trouble might not answer, and its jobs matter least.
         guard look.isServing else { return look }
-        look.forecastWarning = (try? await Forecast(from: cluster))?.warning
-        look.jobs = (try? await JobSummary.all(in: look, isComplete: false)) ?? []
-        // Counting reads the row of every drive, so it is done only while scanning is on.
-        if case .settings(let settings)? = try? await cluster.control(.settings(SettingsQuery())),
-            settings[.scanMode] != "off"
-        {
-            let counts = try? await cluster.infectedCounts(in: look)
-            look.infectedCount = counts?.values.reduce(0, &+) ?? 0
-        }
+        do {
+            look.forecastWarning = try await Forecast(from: cluster).warning
+            look.jobs = try await JobSummary.all(in: look, isComplete: false)
+            // Counting reads the row of every drive, so it is done only while scanning is on.
+            if try await cluster.settings()[.scanMode] != "off" {
+                look.infectedCount = try await cluster.infectedCounts(in: look).values.reduce(0, &+)
+            }
+        } catch { look.gap = "failed jobs and infected files can't be counted now (\(error)); try again" }
         return look
     }
 
@@ -349,7 +350,7 @@ struct ClusterStatus: Sendable {
         advice += storage.advice + tierAdvice + encryptionAdvice
         advice += forecastAdvice + backupAdvice
         advice += regionAdvice + zoneAdvice
-        advice += jobs.flatMap(\.advice)
+        advice += jobs.flatMap(\.advice) + [gap].compactMap(\.self)
         if infectedCount > 0 {
             advice.append(
                 "\(infectedCount) \(infectedCount == 1 ? "version contains" : "versions contain") "

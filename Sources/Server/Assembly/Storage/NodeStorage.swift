@@ -84,15 +84,16 @@ package final class NodeStorage: Sendable {
         let (shards, clock) = (replicas.client, platform.clock)
         @Sendable func areReferenced(_ chunks: [Digest], isOfFiles: Bool) async -> [Bool]? {
             let ids = chunks.map(\.array)
-            return try? await shards.areReferenced(
-                ids, isOfFiles: isOfFiles, in: regions.own, until: clock.now() + .seconds(30))
+            return await supervisor.attempt("finding references to chunks") {
+                try await shards.areReferenced(ids, isOfFiles: isOfFiles, in: regions.own, until: clock.now() + .seconds(30))
+            } ?? nil
         }
         var asked = StorageMaintenance.Groups(
             confirm: { epoch, partitions in
-                let confirm = try? ConfirmPartitions(
-                    epoch: epoch, node: node, partitions: partitions, region: regions.own)
-                guard let confirm else { return false }
-                return (try? await control.command(.confirmPartitions(confirm))) != nil
+                await supervisor.attempt("confirming partitions") {
+                    let confirm = try ConfirmPartitions(epoch: epoch, node: node, partitions: partitions, region: regions.own)
+                    return try await control.command(.confirmPartitions(confirm))
+                } != nil
             },
             areReferenced: { await areReferenced($0, isOfFiles: false) },
             times: {
@@ -242,7 +243,7 @@ package final class NodeStorage: Sendable {
                 await disk.watchDisks()
             }
         }
-        try? await disk.checkpoint()
+        await supervisor.attempt("writing the index of chunks") { try await disk.checkpoint() }
         watchdog.cancel()
     }
 

@@ -14,7 +14,7 @@ internal import World
 extension NodeServer {
     /// The cluster's health for the administration page, from the reports of all nodes.
     package var clusterStatus: JSONValue {
-        get async {
+        get async throws {
             let map = await replicas.tasks.reconciler?.map ?? ClusterMap()
             let nodes = map.nodes.filter { $0.row.state != .removed }
             let problems = await storage.client.problems(of: Set(nodes.map(\.node)))
@@ -47,12 +47,7 @@ extension NodeServer {
                 ? [backups?.alarm]
                 : regional.map { name, health in health?.alarm.map { "\($0) in region \(name)" } }
             let regionBackups = object(regional.map { ($0.name, $0.health?.json.content ?? .null) })
-            let settings = try? await LocalControlClient(replicas).queryLocal(
-                .settings(SettingsQuery()))
-            var readOnlyReason = ""
-            if case .settings(let values)? = settings {
-                readOnlyReason = values[.readOnlyReason]
-            }
+            let readOnlyReason = try await LocalControlClient(replicas).settings()[.readOnlyReason]
             let heard = await replicas.look {
                 $0.statistics.peers.filter(\.isConnected).map(\.node.rawValue)
             }

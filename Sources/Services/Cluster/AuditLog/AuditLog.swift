@@ -71,8 +71,9 @@ package struct AuditLog: Sendable {
         do {
             return SharedWithMeDrives.drive(ofAccount: try await account(named: name))
         } catch let error as ControlError where error.code == .noAccount {
-            guard let team = try? await account(named: TeamMark.prefix + name) else { throw error }
-            return SharedWithMeDrives.drive(ofAccount: team)
+            do {
+                return SharedWithMeDrives.drive(ofAccount: try await account(named: TeamMark.prefix + name))
+            } catch is ControlError { throw error }
         }
     }
 

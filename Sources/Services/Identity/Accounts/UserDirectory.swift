@@ -74,14 +74,14 @@ package final class UserDirectory: ControlClient {
         }
         var name = "\(number)"
         var userName: String?
-        if principal.kind == .group {
-            let answer = try? await ask(.group(GroupQuery(group: number)))
-            if case .groups(let found) = answer { name = found.groups.first?.row.name ?? name }
-        } else {
-            let answer = try? await ask(.account(AccountQuery(account: number)))
-            if case .account(let found) = answer {
-                (name, userName) = (found.account.row.visibleName, found.account.row.name)
-            }
+        let question: ControlQueryQuestion =
+            principal.kind == .group ? .group(GroupQuery(group: number)) : .account(AccountQuery(account: number))
+        switch try? await ask(question) {
+        case .groups(let found): name = found.groups.first?.row.name ?? name
+        case .account(let found): (name, userName) = (found.account.row.visibleName, found.account.row.name)
+        // The number stands in for the name during an outage, but no longer.
+        case nil: return CachedNames(name: name, userName: nil, at: now)
+        default: break
         }
         let found = CachedNames(name: name, userName: userName, at: now)
         names.withLock { $0[key] = found }
