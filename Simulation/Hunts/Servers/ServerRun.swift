@@ -148,10 +148,7 @@ package final class ServerRun: @unchecked Sendable {
         }
         if features.contains(.jobs) { try await office.checkJobs() }
         await office.wait { try await office.missingReplica() }
-        for server in cluster.members { await server.checkDisks() }
-        if cluster.counts["groups checked"] == nil {
-            cluster.fail(.rest, "no group can be checked")
-        }
+        await office.checkDisks()
         cluster.hasModels = false
         if features.contains(.cleanup), !office.hasBackups || office.chance(0.5) {
             try await office.cleanUp()

@@ -58,7 +58,7 @@ final class GatewayNetwork: MessageNetwork {
         do {
             let worker =
                 try idle.withLock { $0.popLast() }
-                ?? (APIClient(login), EventLoop(name: "relay", mayBlock: true))
+                ?? (client: APIClient(login), thread: EventLoop(name: "relay", mayBlock: true))
             let operation = try API.RelayAdminRequest {
                 $0.node = endpoint == Self.gateway ? nil : endpoint.description
                 $0.request = Base64.encode(try request.encoded())

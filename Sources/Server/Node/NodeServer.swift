@@ -52,8 +52,7 @@ package final class NodeServer: Sendable {
         self.platform = platform
         spans = settings.traces.map { traces in
             SpanExporter(
-                traces, node: record.node.rawValue, clock: SystemClock.shared, registry: registry,
-                on: loop)
+                traces, node: record.node.rawValue, clock: SystemClock.shared, registry: registry)
         }
         let slow = SlowCommandLog(
             log.logger(for: "commands"), threshold: settings.slowAfter, registry)

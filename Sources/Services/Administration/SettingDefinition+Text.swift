@@ -5,8 +5,8 @@ internal import JSON
 package import Schema
 internal import World
 
-internal import struct CommandLine.Kind
-internal import struct CommandLine.Refusal
+package import struct CommandLine.Kind
+package import struct CommandLine.Refusal
 
 /// Values are written as those of flags. The alias avoids a clash with `SettingDefinition.Kind`.
 private typealias FlagKind<Value: Sendable> = Kind<Value>

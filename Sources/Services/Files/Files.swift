@@ -63,7 +63,7 @@ package struct Files: Sendable {
     package var askIndex: @Sendable (UInt64, [UInt8], Instant) async -> [UInt8]?
     /// Without it, searches use only words.
     package var embedder: (any QueryEmbedder)?
-    let authenticator: Authenticator
+    package let authenticator: Authenticator
     let notifier: DriveChangeNotifier
     let fanOut: FeedFanOut
     package var clock: any Clock
@@ -127,8 +127,9 @@ package struct Files: Sendable {
                 drive: drive.rawValue, by: caller.actor, question,
                 after: caller.takeReadPoint(for: drive),
                 until: skipped == nil ? deadline : clock.now() + settings.otherRegionAnswerTime)
-        } catch  where skipped != nil {
-            skipped?.insert(region)
+        } catch {
+            guard let skipped else { throw error }
+            skipped.insert(region)
             throw DriveError(code: .noDrive)
         }
         if case .refused(let refused) = answer { throw refused }

@@ -79,23 +79,6 @@ package final class SimulatedServer: @unchecked Sendable {
         return disk
     }
 
-    /// Looks for plaintext, and does what `cairn admin check` does.
-    func checkDisks() async {
-        if let flaw = machine.plaintextFlaw { cluster.fail(.access, flaw) }
-        for group in cluster.leaders.keys.sorted()
-        where cluster.leaders[group] === self && group != StateMachineFactory.map {
-            // The group may have been removed, or have another leader by now.
-            guard
-                case .done(let done)? = try? await cluster.ask(
-                    .check(ClientCheck(group: group)), of: self)
-            else { continue }
-            cluster.count("groups checked")
-            guard !done.answer.isEmpty else { continue }
-            cluster.fail(
-                .data, "group \(group) on \(name): \(String(decoding: done.answer, as: UTF8.self))")
-        }
-    }
-
     // MARK: Keys
 
     private func use(_ keys: DataKeys) {

@@ -1,3 +1,5 @@
+internal import APIModel
+internal import Administration
 internal import Assembly
 internal import Cluster
 internal import Control
@@ -41,10 +43,17 @@ extension Office {
         }
     }
 
+    @discardableResult
+    func perform<Operation: AdminOperation>(_ operation: Operation) async throws(Refusal) -> Operation.Output {
+        try await send(as: admin, writes: true) { try await $0.administration.perform(operation, for: $1, at: "") }
+    }
+
+    private func attempt(_ operation: some AdminOperation) async throws(Refusal) { try await perform(operation) }
+
     /// Flips a fact, which is uncertain meanwhile. The administrator's requests must succeed.
     private func flip(
         _ fact: Fact, _ texts: (on: String, off: String), _ set: (Fact) -> Void,
-        _ body: @escaping @Sendable (Authenticator, _ isOn: Bool, Caller) async throws -> Void
+        _ operation: (_ isOn: Bool) -> any AdminOperation
     ) async {
         let isOn = fact != .yes
         let text = isOn ? texts.on : texts.off
@@ -52,7 +61,7 @@ extension Office {
         if isOn { grantCount += 1 }
         set(.maybe)
         do {
-            try await send(as: admin, writes: true) { try await body($0.authenticator, isOn, $1) }
+            try await attempt(operation(isOn))
             set(isOn ? .yes : .no)
             cluster.count(String(text.prefix { $0 != " " }))
         } catch {
@@ -68,9 +77,8 @@ extension Office {
         ) {
             person.isInGroup = $0
         } _: {
-            try await $1
-                ? $0.addMember(person.id, to: group, for: $2)
-                : $0.removeMember(person.id, from: group, for: $2)
+            if $0 { return API.AddGroupMember { ($0.group, $0.user) = (group, person.name) } }
+return API.RemoveGroupMember { ($0.group, $0.user) = (group, person.name) }
         }
     }
 
@@ -79,9 +87,7 @@ extension Office {
         note("the administrator \(isOn ? "allows" : "forbids") links")
         grantCount += 1
         allowsLinks = .maybe
-        let isDone: Void? = try? await send(as: admin, writes: true) {
-            _ = try await $0.files.changeClusterPolicy([.allowsLinks(isOn)], for: $1)
-        }
+        let isDone = try? await perform(API.UpdateClusterPolicy { $0.policy.allowsLinks = isOn })
         if isDone != nil { allowsLinks = isOn ? .yes : .no }
     }
 
@@ -116,11 +122,7 @@ extension Office {
         async let race = try? logIn(visitor)
         await cluster.sleep(cluster.random.duration(in: .zero ... .milliseconds(3)))
         if isReset {
-            _ = try await send(as: admin, writes: true) {
-                var change = AccountChange()
-                change.resetsPassword = true
-                return try await $0.authenticator.updateAccount(visitor.id, change, for: $1)
-            }
+            try await perform(API.UpdateAccount { ($0.user, $0.resetsPassword) = (visitor.name, true) })
         } else {
             _ = try await send(with: session, writes: true) {
                 try await $0.authenticator.changePassword(
@@ -148,15 +150,11 @@ extension Office {
 
     func changeQuota(of drive: KnownDrive, to quota: UInt64) async {
         drive.quota = nil
-        let isDone: Void? = try? await send(as: admin, writes: true) {
-            var change = AccountChange()
-            change.quota = quota
-            if drive.isTeam {
-                _ = try await $0.authenticator.updateTeam(drive.name, quota: quota, for: $1)
-            } else {
-                _ = try await $0.authenticator.updateAccount(drive.id.owner, change, for: $1)
-            }
-        }
+        let operation: any AdminOperation =
+            drive.isTeam
+            ? API.UpdateTeam { ($0.name, $0.quota) = (drive.name, Int(quota)) }
+            : API.UpdateAccount { ($0.user, $0.quota) = ("\(drive.id.owner)", Int(quota)) }
+        let isDone: Void? = try? await attempt(operation)
         if isDone != nil { drive.quota = quota }
     }
 
@@ -167,7 +165,8 @@ extension Office {
             await flip(drive.isOpen, ("undeletes the team", "closes the team")) {
                 (drive.isOpen, drive.accountChanged) = ($0, now)
             } _: {
-                _ = try await $0.updateTeam(drive.name, isDeleted: !$1, for: $2)
+                if $0 { return API.RestoreTeam { $0.name = drive.name } }
+return API.DeleteTeam { $0.name = drive.name }
             }
             let isInTime = now - drive.lastOpen < .seconds(2) && !cluster.hasWrongClocks
             guard drive.isOpen == .maybe, !doTeamsExpire || isInTime || drive.isHeld && !wasMaybe
@@ -183,10 +182,8 @@ extension Office {
         await occupy(drive) {
             await flip(person.isActive, ("enables \(person.name)", "disables \(person.name)")) {
                 (person.isActive, drive.accountChanged) = ($0, now)
-            } _: {
-                var change = AccountChange()
-                change.isActive = $1
-                _ = try await $0.updateAccount(person.id, change, for: $2)
+            } _: { isOn in
+                API.UpdateAccount { ($0.user, $0.status) = (person.name, isOn ? .active : .disabled) }
             }
         }
     }
@@ -200,9 +197,8 @@ extension Office {
                 (drive.holds[matter], drive.accountChanged) = ($0, now)
                 if !drive.isHeld { drive.held = [] }
             } _: {
-                try await $1
-                    ? $0.addHold(matter, on: name, for: $2)
-                    : $0.releaseHold(matter, on: drive.id.owner, for: $2)
+                if $0 { return API.AddHold { ($0.caseName, $0.name) = (matter, name) } }
+return API.ReleaseHold { ($0.caseName, $0.account) = (matter, "\(drive.id.owner)") }
             }
             for file in drive.files where drive.isHeld && !wasHeld && file.state == .live {
                 guard let content = file.content else { continue }
@@ -227,9 +223,7 @@ extension Office {
         await occupy(drive) {
             note("the administrator purges \(drive.name)")
             drive.mark = nil
-            let isDone: Void? = try? await send(as: admin, writes: true) {
-                try await $0.authenticator.purgeDeletedData(of: drive.id.owner, for: $1)
-            }
+            let isDone = try? await perform(API.PurgeDeletedData { $0.user = "\(drive.id.owner)" })
             if isDone != nil { cluster.count("purges") }
             // The purge's time is the control group's, which may be a moment ahead of the shard's.
             await cluster.sleep(.milliseconds(300))

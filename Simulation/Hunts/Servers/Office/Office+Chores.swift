@@ -1,4 +1,6 @@
+internal import APIModel
 internal import Accounts
+internal import Administration
 internal import Assembly
 internal import Cluster
 internal import Identity
@@ -47,9 +49,7 @@ extension Office {
         if chance(0.5) {
             try await cluster.command(.revokeSessions(RevokeSessions(account: number)))
         } else {
-            try await send(as: admin, writes: true) {
-                try await $0.authenticator.containAccount(id, since: nil, for: $1)
-            }
+            try await perform(API.ContainAccount { $0.user = "\(id)" })
             ended.append(token)
         }
         // Revoked tokens are tried under the administrator's name.
@@ -133,26 +133,21 @@ extension Office {
 
     private func tidyCluster() async throws {
         let name = "team\(cluster.random.next() % 1_000_000)"
-        let group = try await send(as: admin, writes: true) {
-            try await $0.authenticator.createGroup(name, for: $1)
-        }
-        let domain = "\(name).example.org"
-        try await send(as: admin, writes: true) {
-            try await $0.authenticator.addDomain(domain, for: $1)
-        }
+        let group = try await perform(API.CreateGroup { $0.name = name }).id
+        try await perform(API.AddDomain { $0.name = "\(name).example.org" })
+        try await perform(API.RemoveDomain { $0.name = "\(name).example.org" })
+        try await perform(API.RevokeSCIMToken())
+        try await perform(API.ResetSetting { $0.name = "backup.verify-interval" })
         for command: ControlCommandBody in [
-            .updateGroup(UpdateGroup(group: group.rawValue, notes: "brief")),
-            .removeGroup(RemoveGroup(group: group.rawValue)),
-            .removeDomain(RemoveDomain(name: domain)),
-            .provision(Provision(step: .setToken(SetProvisioningToken()))),
+            .updateGroup(UpdateGroup(group: UInt64(group) ?? 0, notes: "brief")),
             .recordReview(RecordReview(action: .release, owner: 1, name: name, version: 1)),
             .recordClockConfirmation(RecordClockConfirmation(isForced: false)),
             .raiseVersion(RaiseVersion(version: FormatVersions.program.max)),
-            .resetSetting(ResetSetting(name: "backup.verify-interval")),
         ] {
             do { try await cluster.command(command) } catch let refusal as ControlError {
                 note("the operator is refused: \(refusal)")
             }
         }
+        try await perform(API.DeleteGroup { $0.group = name })
     }
 }

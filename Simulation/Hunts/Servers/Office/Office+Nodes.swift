@@ -55,7 +55,7 @@ extension Office {
         try await cluster.command(.changeBackupSchedule(ChangeBackupSchedule(step: .set(set))))
     }
 
-    /// Adds a region with one node, which never leaves.
+    /// Adds a region with one node.
     func addRegion() async throws {
         try await cluster.command(.addRegion(AddRegion(name: "eu")))
         guard let row = try await cluster.regions().regions.first else { return }
@@ -73,6 +73,19 @@ extension Office {
             return nil
         }
         await wait { try await cluster.regions().regions[0].isReady ? nil : "eu isn't ready" }
+    }
+
+    /// Removes the emptied region. Every gateway must then find that its drives are gone.
+    func removeRegion(_ region: UInt32) async throws {
+        let founder = try await homeNodes().first { $0.row.state == .active }?.node ?? 0
+        let add = AddShard(members: [ShardMember(node: founder, role: .voter)])
+        let heir = try await cluster.command(.addShard(add)).number
+        await wait {
+            if try await cluster.regions().wasRemoved(region) { return try await unsettledAccount() }
+            try await cluster.command(.removeRegion(RemoveRegion(region: region, heir: heir)))
+            return "the region is being removed"
+        }
+        await checkDisks()
     }
 
     /// The nodes of the default region.

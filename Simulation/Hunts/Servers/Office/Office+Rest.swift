@@ -1,3 +1,5 @@
+internal import APIModel
+internal import Administration
 internal import Assembly
 internal import Cluster
 internal import Files
@@ -6,6 +8,7 @@ internal import Raft
 internal import Schema
 internal import Storage
 internal import Supervisor
+internal import VirtualWorld
 internal import World
 
 // The check of the third promise.
@@ -143,6 +146,25 @@ extension Office {
         return nil
     }
 
+    /// Looks for plaintext, and does what `cairn admin check` does.
+    func checkDisks() async {
+        for server in cluster.members {
+            if let flaw = server.machine.plaintextFlaw { cluster.fail(.access, flaw) }
+        }
+        var checked: Set<UInt64> = []
+        await wait {
+            for group in try await cluster.shards().map(\.shard) where !checked.contains(group) {
+                guard let leader = cluster.leaders[group],
+                    case .done(let done) = try await cluster.ask(.check(ClientCheck(group: group)), of: leader)
+                else { return "group \(group) can't be checked" }
+                checked.insert(group)
+                guard !done.answer.isEmpty else { continue }
+                cluster.fail(.data, "group \(group) on \(leader.name): " + String(decoding: done.answer, as: UTF8.self))
+            }
+            return nil
+        }
+    }
+
     /// Deletes all users and the team, and waits until their space is free.
     func cleanUp() async throws {
         for drive in drives {
@@ -153,9 +175,7 @@ extension Office {
         }
         if let team = drives.first(where: \.isTeam) {
             // This also makes the reconciler look at the team's time again.
-            _ = try? await send(as: admin, writes: true) {
-                try await $0.authenticator.updateTeam(team.name, isDeleted: true, for: $1)
-            }
+            _ = try? await perform(API.DeleteTeam { $0.name = team.name })
             await cluster.sleep(.seconds(2))
             let time = PutSetting(
                 name: "teams.restore-time", value: SettingValue(number: 1_000_000_000))
@@ -172,6 +192,7 @@ extension Office {
             }
             return try await unsettledAccount()
         }
+        if let region { try await removeRegion(region) }
         if let person = people.last {
             try await cluster.command(.forgetAccount(ForgetAccount(account: person.id.rawValue)))
         }

@@ -1,4 +1,6 @@
+internal import APIModel
 internal import Accounts
+internal import Administration
 internal import Assembly
 internal import Drive
 internal import Files
@@ -36,7 +38,7 @@ final class Office: @unchecked Sendable {
     var region: UInt32?
     /// The subjects of the acknowledged jobs in the administrator's drive.
     var jobs: [UInt64] = []
-    var group: GroupID?
+    var group: String?
     var allowsLinks = Fact.yes
     /// Counts the requests that may have granted a right.
     var grantCount = 0
@@ -215,19 +217,10 @@ final class Office: @unchecked Sendable {
     // MARK: Setting up
 
     func createAccount(_ name: String, in region: UInt32? = nil) async throws -> Person {
-        guard let region else {
-            let invitation = try await send(as: admin, writes: true) {
-                try await $0.authenticator.createAccount(NewAccount(name: name), for: $1)
-            }
-            let person = Person(name, invitation.account)
-            try await logIn(person, invitation: invitation.password)
-            return person
-        }
-        let create = CreateAccount(
-            name: name, displayName: name, isAdministrator: false, region: region)
-        let number = try await cluster.command(.createAccount(create)).number
-        let person = Person(name, AccountID(rawValue: number ?? 0))
-        try await setPassword(of: person)
+        let invitation = try await perform(
+            API.CreateAccount { ($0.name, $0.region) = (name, region.map { _ in "eu" }) })
+        let person = Person(name, AccountID(rawValue: UInt64(invitation.id) ?? 0))
+        try await logIn(person, invitation: invitation.password ?? "")
         return person
     }
 
@@ -242,11 +235,8 @@ final class Office: @unchecked Sendable {
     /// Creates a user whom the office leaves alone, until the cleanup.
     func createOtherAccount(_ name: String, quota: UInt64) async throws -> Person {
         let person = try await createAccount(name)
-        try await cluster.command(
-            .updateAccount(
-                UpdateAccount(
-                    account: person.id.rawValue, displayName: name.uppercased(), byteCountMax: quota
-                )))
+        try await perform(
+            API.UpdateAccount { ($0.user, $0.displayName, $0.quota) = (name, name.uppercased(), Int(quota)) })
         otherDrives.append(KnownDrive(name, person.id.drive, keeper: person))
         return person
     }
@@ -255,19 +245,14 @@ final class Office: @unchecked Sendable {
         for name in ["ann", "bob", "cat"] {
             let person = try await createAccount(name, in: name == "cat" ? region : nil)
             people.append(person)
-            let group = try await send(as: admin, writes: true) {
-                try await $0.authenticator.createGroup("only-\(name)", for: $1)
-            }
-            try await send(as: admin, writes: true) {
-                try await $0.authenticator.addMember(person.id, to: group, for: $1)
-            }
+            let group = try await perform(API.CreateGroup { $0.name = "only-\(name)" })
+            try await perform(API.AddGroupMember { ($0.group, $0.user) = (group.id, name) })
             drives.append(KnownDrive(name, person.id.drive, keeper: person))
         }
         if features.contains(.teams) {
-            let team = try await send(as: admin, writes: true) {
-                try await $0.authenticator.createTeam("sales", manager: "ann", for: $1)
-            }
-            drives.append(KnownDrive(team.name, team.drive, keeper: people[0]))
+            let team = try await perform(API.CreateTeam { ($0.name, $0.manager) = ("sales", "ann") })
+            guard let root = ItemID(team.root) else { throw DriveError(code: .malformed) }
+            drives.append(KnownDrive(team.name, root.drive, keeper: people[0]))
         }
         for drive in drives {
             for name in ["a", "b", "c", "d"] {
@@ -280,15 +265,9 @@ final class Office: @unchecked Sendable {
                 drive.folders.append(KnownFolder(folder.id, in: parent))
             }
         }
-        group = try await send(as: admin, writes: true) {
-            try await $0.authenticator.createGroup("staff", for: $1)
-        }
+        group = try await perform(API.CreateGroup { $0.name = "staff" }).id
         if features.contains(.holds) {
-            var change = AccountChange()
-            change.isAuditor = true
-            _ = try await send(as: admin, writes: true) { [change] in
-                try await $0.authenticator.updateAccount($1.account, change, for: $1)
-            }
+            try await perform(API.UpdateAccount { ($0.user, $0.isAuditor) = (admin.name, true) })
         }
     }
 }

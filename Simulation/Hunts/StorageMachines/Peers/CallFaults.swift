@@ -122,7 +122,7 @@ final class CallFaults: @unchecked Sendable {
         case .digest, .digestPieces: .digest
         case .condemn: .condemn
         case .deleteChunks, .remove: .delete
-        case .owe, .describe, .problems, .index: .other
+        case .owe, .describe, .problems, .index, .relay: .other
         }
     }
 }

@@ -157,7 +157,7 @@ struct NodeCommands: ConnectedCommands {
     /// be cut off.
     private func withAllAddresses() async throws -> NodeCommands {
         let nodes = try await cluster.nodes().filter { $0.row.state != .removed }
-        let known = try cluster.knowing(nodes.compactMap(\.row.addressForClients))
+        let known = cluster.knowing(nodes.compactMap(\.row.addressForClients))
         return NodeCommands(admin: AdminCommands(settings, known))
     }
 

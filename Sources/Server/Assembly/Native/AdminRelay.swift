@@ -2,6 +2,7 @@ internal import APIModel
 internal import Administration
 internal import Cluster
 package import Identity
+internal import Raft
 internal import Replication
 internal import Schema
 internal import Storage

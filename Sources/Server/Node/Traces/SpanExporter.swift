@@ -1,5 +1,5 @@
 internal import NativeClient
-package import Platform
+internal import Outbound
 internal import Raft
 package import Replication
 internal import Schema
@@ -32,7 +32,6 @@ package final class SpanExporter: SpanSink {
     private let settings: Settings
     private let node: UInt64
     private let clock: any Clock
-    private let loop: EventLoop
     private let queue = Mutex<[Span]>([])
     private let task = Mutex<Task<Void, Never>?>(nil)
     private let requestCount = Atomic<UInt64>(0)
@@ -40,13 +39,11 @@ package final class SpanExporter: SpanSink {
     private let dropped: Counter
 
     package init(
-        _ settings: Settings, node: UInt64, clock: any Clock, registry: MetricsRegistry,
-        on loop: EventLoop
+        _ settings: Settings, node: UInt64, clock: any Clock, registry: MetricsRegistry
     ) {
         self.settings = settings
         self.node = node
         self.clock = clock
-        self.loop = loop
         sent = registry.counter("cairn_spans_sent_total", "Spans that the collector has accepted.")
         dropped = registry.counter(
             "cairn_spans_dropped_total", "Spans dropped for a full queue or by the collector.")
@@ -191,9 +188,17 @@ package final class SpanExporter: SpanSink {
         }
         guard !spans.isEmpty else { return false }
         let body = Span.json(spans, node: node)
-        let reason = await TraceExportRequest.post(body, to: settings.collector, on: loop)
-        (reason == nil ? sent : dropped).add(UInt64(spans.count))
-        if let reason { throw Refusal(description: reason) }
+        let post = HTTPPost(
+            "http://\(settings.collector)/v1/traces", headers: ["Content-Type: application/json"],
+            body: Array(body.utf8), timeout: .seconds(5))
+        do {
+            let status = try await post.send().status
+            guard status / 100 == 2 else { throw Refusal(description: "the collector answers \(status)") }
+            sent.add(UInt64(spans.count))
+        } catch {
+            dropped.add(UInt64(spans.count))
+            throw error
+        }
         return true
     }
 }

@@ -31,12 +31,12 @@ extension API.CreateTeam: AdminOperation {
                     name: name, manager: account.rawValue, byteCountMax: quota.map { UInt64($0) },
                     region: try await request.region(named: region)))
         }
-        let manager = AccountID(rawValue: row.team?.firstManager ?? 0)
+        let first = AccountID(rawValue: row.team?.firstManager ?? 0)
         var output = API.Team()
         (output.name, output.quota) = (team.name, Int(clamping: team.quota))
         output.root = "\(String(team.drive.rawValue, radix: 16))-\(WellKnownItem.root)"
-        output.role = manager == request.caller.account ? .owner : nil
-        output.managers = [await request.control.userName(of: manager) ?? "\(manager)"]
+        output.role = first == request.caller.account ? .owner : nil
+        output.managers = [await request.control.userName(of: first) ?? "\(first)"]
         return output
     }
 }

@@ -88,8 +88,7 @@ extension LocalClient {
             isSelfService: isSelfService ? true : nil, body: body)
         return try message(
             await self.command(
-                group: StateMachineFactory.control, bytes(of: command), until: deadline, id: id,
-                trace: ActiveTrace.current?.request))
+                group: StateMachineFactory.control, bytes(of: command), until: deadline, id: id))
     }
 
     /// Queries the control group. `point` saves the read barrier if the same request has just passed

@@ -1,3 +1,4 @@
+internal import Chunks
 internal import Cluster
 internal import Crypto
 internal import Identity

@@ -1,4 +1,5 @@
 internal import Accounts
+internal import Coding
 package import World
 
 /// A temporary password, with which a user logs in and chooses their own.

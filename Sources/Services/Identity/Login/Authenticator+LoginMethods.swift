@@ -1,6 +1,6 @@
 internal import Coding
 internal import Control
-internal import Schema
+package import Schema
 internal import World
 
 /// The ways to log in that the cluster offers.

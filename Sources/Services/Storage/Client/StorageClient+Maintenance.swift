@@ -99,7 +99,7 @@ extension StorageClient {
     package func relay(_ request: [UInt8], to node: UInt64, within time: Duration)
         async throws(StorageError) -> [UInt8]
     {
-        try await ask(node, .relay(RelayMessage()), body: request, until: now + time).data
+        try await ask(node, .relay(RelayMessage()), body: request, until: now + time).data ?? []
     }
 
     /// Whether the disk of each node has failed. Omits nodes that don't answer.

@@ -1,3 +1,5 @@
+import APIModel
+import Administration
 import Crypto
 import Files
 import Identity
@@ -77,8 +79,9 @@ import World
         let (ada, anna, ben) = try (node.logIn("ada"), node.logIn("anna"), node.logIn("ben"))
         let authenticator = try #require(node.authenticator)
 
+        let administration = Administration(authenticator) { _, _ in nil }
         let auditor = try node.run { _ in
-            try await authenticator.addHold("case", on: "anna", for: ada)
+            try await administration.perform(API.AddHold { ($0.caseName, $0.name) = ("case", "anna") }, for: ada)
             return try await authenticator.auditor(of: anna.account, in: "case", ada)
         }
         let held = try saveAndDestroy(chunkCount: chunkCount, for: anna).samples
@@ -99,8 +102,7 @@ import World
         }
 
         try node.run { _ in
-            try await authenticator.releaseHold(
-                "case", on: anna.account, for: ada)
+            _ = try await administration.perform(API.ReleaseHold { ($0.caseName, $0.account) = ("case", "\(anna.account)") }, for: ada)
         }
         collect(keeping: [], purging: held, of: anna)
     }

@@ -1,3 +1,5 @@
+import APIModel
+import Administration
 import Coding
 import Crypto
 import Identity
@@ -79,11 +81,10 @@ extension VirtualGateway {
     }
 
     func trustProvider(secret: String? = "secret") throws {
-        var settings = ProviderSettings()
+        var settings = API.SetIdentityProvider { $0.secret = secret }
         (settings.issuer, settings.client) = (provider.issuer, "cairn")
         (settings.groupsClaim, settings.administratorGroup) = ("groups", "admins")
-        let root = try logIn("root").caller
-        try run { [settings] in try await $0.setProvider(settings, secret: secret, for: root) }
+        try perform(settings, for: logIn("root").caller)
     }
 
     func set(_ name: String, _ value: SettingValue) throws {

@@ -1,4 +1,6 @@
+import APIModel
 import Accounts
+import Administration
 import Coding
 import Identity
 import Schema
@@ -134,11 +136,10 @@ import World
         let root = try gateway.logIn("root").caller
         let first = try #require(try logIn(["groups": "['Staff','admins']"])).account
         #expect(first.isAdministrator && first.groups.count == 2)
-        try gateway.run {
-            try await $0.addMember(first.user.id, to: $0.createGroup("local", for: root), for: root)
-        }
+        try gateway.perform(API.CreateGroup { $0.name = "local" }, for: root)
+        try gateway.perform(API.AddGroupMember { ($0.group, $0.user) = ("local", first.user.name) }, for: root)
         #expect(try logIn(["groups": "'staff!'"])?.account.isAdministrator == false)
-        let groups = try gateway.run { try await $0.listGroups(for: root) }
+        let groups = try gateway.perform(API.ListGroups(), for: root).items
         #expect(
             groups.filter { $0.memberCount > 0 }.map { $0.name.prefix(6) } == ["local", "staff-"])
         #expect(errorCode { try logIn(["_claim_names": "{'groups':'src'}"]) } == "provider_failed")
@@ -221,7 +222,7 @@ import World
         }
         try gateway.set("sso.local-administrator", SettingValue(text: "root"))
         let root = try gateway.logIn("root").caller
-        try gateway.run { try await $0.setProvider(nil, for: root) }
+        try gateway.perform(API.RemoveIdentityProvider(), for: root)
         #expect(errorCode { try gateway.logIn() } == nil)
     }
 

@@ -1,4 +1,5 @@
 import Accounts
+import Administration
 import Cluster
 import ControlModel
 import Identity
@@ -105,6 +106,11 @@ final class VirtualGateway: @unchecked Sendable {
         -> Value
     {
         try run(1) { authenticator, _ in try await body(authenticator) }[0].get()
+    }
+
+    @discardableResult
+    func perform<Operation: AdminOperation>(_ operation: Operation, for caller: Caller) throws -> Operation.Output {
+        try run { try await Administration($0) { _, _ in nil }.perform(operation, for: caller) }
     }
 
     /// The code of the error, or nil if the call succeeds.

@@ -1,3 +1,5 @@
+internal import APIModel
+internal import Administration
 internal import Assembly
 internal import Control
 internal import Files
@@ -23,9 +25,9 @@ final class SharingDirectory: @unchecked Sendable {
 
     init(in office: Office) async throws {
         self.office = office
-        try await administer { try await $0.addDomain("team.org", for: $1) }
+        try await office.perform(API.AddDomain { $0.name = "team.org" })
         for name in ["group0", "group1"] {
-            groups.append(try await administer { try await $0.createGroup(name, for: $1).rawValue })
+            groups.append(UInt64(try await office.perform(API.CreateGroup { $0.name = name }).id) ?? 0)
         }
         for number in 0..<4 {
             let user = try await office.createOtherAccount("user\(number)", quota: Self.quota).id
@@ -85,24 +87,23 @@ final class SharingDirectory: @unchecked Sendable {
     // MARK: Changes
 
     func toggle(_ user: UInt64, in group: UInt64) async throws {
-        let (account, id) = (AccountID(rawValue: user), GroupID(rawValue: group))
         let new = Set(memberships[user] ?? []).symmetricDifference([group])
-        try await administer {
-            try await new.contains(group)
-                ? $0.addMember(account, to: id, for: $1)
-                : $0.removeMember(account, from: id, for: $1)
-        }
+        let ids = ("\(group)", "\(user)")
+        _ = try await new.contains(group)
+            ? office.perform(API.AddGroupMember { ($0.group, $0.user) = ids })
+            : office.perform(API.RemoveGroupMember { ($0.group, $0.user) = ids })
         memberships[user] = new.sorted()
     }
 
     func toggleDomain(of user: UInt64) async throws {
         domainMembers.formSymmetricDifference([user])
-        try await update(user) { $0.email = email(of: user) }
+        try await office.perform(API.UpdateAccount { ($0.user, $0.email) = ("\(user)", email(of: user)) })
     }
 
     /// Enables the disabled user, or else disables this one.
     func toggleStatus(of user: UInt64) async throws {
-        try await update(disabled ?? user) { $0.isActive = disabled != nil }
+        try await office.perform(
+ API.UpdateAccount { ($0.user, $0.status) = ("\(disabled ?? user)", disabled == nil ? .disabled : .active) })
         if let enabled = disabled.take() {
             try await issueTokens(to: enabled)
         } else {
@@ -111,26 +112,8 @@ final class SharingDirectory: @unchecked Sendable {
     }
 
     func allowLinks(_ isOn: Bool) async throws {
-        _ = try await office.send(as: office.admin, writes: true) {
-            try await $0.files.changeClusterPolicy([.allowsLinks(isOn)], for: $1)
-        }
+        try await office.perform(API.UpdateClusterPolicy { $0.policy.allowsLinks = isOn })
         allowsLinks = isOn
-    }
-
-    private func update(_ user: UInt64, _ fill: (inout AccountChange) -> Void) async throws {
-        var change = AccountChange()
-        fill(&change)
-        _ = try await administer { [change] in
-            try await $0.updateAccount(AccountID(rawValue: user), change, for: $1)
-        }
-    }
-
-    private func administer<Value: Sendable>(
-        _ body: @escaping @Sendable (Authenticator, Caller) async throws -> Value
-    ) async throws -> Value {
-        try await office.send(as: office.admin, writes: true) {
-            try await body($0.authenticator, $1)
-        }
     }
 
     private func issueTokens(to account: UInt64) async throws {

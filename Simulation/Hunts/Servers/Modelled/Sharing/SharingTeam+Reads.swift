@@ -1,3 +1,5 @@
+internal import APIModel
+internal import Administration
 internal import Assembly
 internal import Cluster
 internal import Drive
@@ -303,9 +305,11 @@ extension SharingTeam {
                         && directory.email(of: $0.account).contains(text)
             }
             .map { joined([$0.account, $0.view?.model.byteCountUsed ?? 0]) }
-        } _: {
-            try await $0.listAccounts(matching: text, $1, for: $2)
-                .text { joined([$0.account.user.id.rawValue, $0.used]) }
+        } _: { files, page, caller in
+            let list = API.ListAccounts { ($0.text, $0.paging.limit, $0.paging.cursor) = (text, page.limit, page.cursor) }
+            let found = try await Administration(files.authenticator) { _, _ in nil }.perform(list, for: caller)
+            if found.items.contains(where: { $0.used == nil }) { throw Failure.notDone(.noLeader, "no usage") }
+            return TextPage(lines: found.items.map { joined([$0.id, $0.used ?? 0]) }, cursor: found.cursor, total: nil)
         }
     }
 }
