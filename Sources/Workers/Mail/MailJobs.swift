@@ -95,7 +95,7 @@ package struct MailJobs: JobHandler {
     private func notice(of job: Job) async throws -> NoticeRow? {
         guard ![MailSubject.digest, MailSubject.loginLink].contains(job.subject) else { return nil }
         let query = NoticesQuery(after: job.subject - 1, countMax: 1)
-        return try await files.notices(query, job.owner).notices.first {
+        return try await files.feed.notices(query, job.owner).notices.first {
             $0.sequence == job.subject
         }?.row
     }
@@ -128,10 +128,10 @@ package struct MailJobs: JobHandler {
     // MARK: Letters
 
     private func dueDigest(of job: Job, _ settings: SettingsAnswer) async throws -> NoticeDigest {
-        let marks = try await files.notices(NoticesQuery(after: .max, countMax: 1), job.owner)
+        let marks = try await files.feed.notices(NoticesQuery(after: .max, countMax: 1), job.owner)
         let query = NoticesQuery(after: max(marks.seen, marks.mailed ?? 0), countMax: 1_000)
         let digest = NoticeDigest(
-            try await files.notices(query, job.owner),
+            try await files.feed.notices(query, job.owner),
             delay: UInt64(settings[.mailDelay].nanoseconds),
             interval: UInt64(settings[.mailInterval].nanoseconds))
         let now = await mailer.authenticator.clusterTime().stored
@@ -144,7 +144,7 @@ package struct MailJobs: JobHandler {
     {
         var sentences: [String] = []
         for notice in digest.notices.prefix(Self.listedCountMax) {
-            sentences.append(await files.sentence(for: notice))
+            sentences.append(await files.feed.sentence(for: notice))
         }
         guard let first = sentences.first else { return nil }
         let count = digest.notices.count
@@ -169,7 +169,7 @@ package struct MailJobs: JobHandler {
             return Letter(
                 subject: "Security alert in \(configuration.title)",
                 text: """
-                    \(await mailer.authenticator.describe(alert).text).
+                    \(await mailer.authenticator.notifier.describe(alert).text).
 
                     Time: \(WallTime(stored: alert.time).httpText)
 
@@ -182,7 +182,7 @@ package struct MailJobs: JobHandler {
         return Letter(
             subject: "Security alert for your \(configuration.title) account",
             text: """
-                \(await files.sentence(for: notice)).
+                \(await files.feed.sentence(for: notice)).
 
                 Account: \(name)
                 Time: \(WallTime(stored: notice.time).httpText)
@@ -198,7 +198,7 @@ package struct MailJobs: JobHandler {
         async throws -> Letter?
     {
         guard
-            let invitation = try await mailer.authenticator.invitation(
+            let invitation = try await mailer.authenticator.notifier.invitation(
                 in: job.payload, for: job.owner.account),
             await invitation.expires > mailer.authenticator.clusterTime()
         else { return nil }

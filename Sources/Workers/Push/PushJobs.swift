@@ -35,17 +35,17 @@ package struct PushJobs: JobHandler {
     package func run(_ job: Job) async throws -> JobResult {
         let account = job.owner.account
         guard job.drive == account.drive, job.subject > 0 else { return JobResult() }
-        let recipients = try await authenticator.pushRecipients(of: account)
+        let recipients = try await authenticator.push.pushRecipients(of: account)
         guard !recipients.isEmpty else { return JobResult() }
         let settings = try await authenticator.settings()
-        let page = try await files.notices(
+        let page = try await files.feed.notices(
             NoticesQuery(after: job.subject - 1, countMax: 1), job.owner)
         guard isEnabled(by: settings), let notice = page.notices.first,
             notice.sequence == job.subject, notice.sequence > page.seen
         else { return JobResult() }
         let content = object([
             ("title", .string(settings[.clusterTitle])),
-            ("body", .string(await files.sentence(for: notice.row))),
+            ("body", .string(await files.feed.sentence(for: notice.row))),
             ("tag", .string("\(notice.sequence)-\(notice.row.time)")),
             ("time", number(notice.row.time / 1_000_000)),
         ])

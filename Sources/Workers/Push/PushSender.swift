@@ -43,7 +43,7 @@ actor PushSender {
     func send(_ message: Message, to recipients: [PushRecipient], of account: AccountID)
         async throws -> Bool
     {
-        let key = try await authenticator.pushKey()
+        let key = try await authenticator.push.pushKey()
         let requests = try recipients.map { ($0, try request(message, $0, signedWith: key)) }
         slowUntil = slowUntil.filter { $0.value > clock.now() }
         let isSlow = slowUntil[account] != nil
@@ -88,7 +88,7 @@ actor PushSender {
             if (200..<300).contains(status) { return .accepted }
             if status == 404 || status == 410 {
                 // If the removal fails, the next message causes another.
-                try? await authenticator.remove(recipient)
+                try? await authenticator.push.remove(recipient)
                 return .refused
             }
             (reason, isTemporary) = ("status \(status)", status == 429 || status >= 500)

@@ -152,7 +152,7 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
                 chunks: page(0), for: caller)
             var hashes = upload.missing
             for index in (0..<(chunks.count + size - 1) / size).dropFirst() {
-                hashes += try await files.declare(
+                hashes += try await files.uploads.declare(
                     page(index), page: index, of: upload.id, for: caller
                 ).missing
             }
@@ -165,14 +165,14 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
         async throws
     {
         try await send { files, caller in
-            _ = try await files.receive(
+            _ = try await files.uploads.receive(
                 chunk: chunk.hash, of: UploadID(upload)!, from: InMemoryByteSource(bytes),
                 for: caller)
         }
     }
 
     func cancelUpload(_ upload: String) async throws {
-        try await send { try await $0.cancelUpload(UploadID(upload)!, for: $1) }
+        try await send { try await $0.uploads.cancelUpload(UploadID(upload)!, for: $1) }
     }
 
     func reportSynced(cursor: String) async throws {

@@ -43,7 +43,7 @@ extension Office {
             ).token
         }
         _ = try? await send(with: session, writes: true) {
-            try await $0.authenticator.unsubscribeFromPush(for: $1)
+            try await $0.authenticator.push.unsubscribeFromPush(for: $1)
         }
         var ended = [session]
         if chance(0.5) {

@@ -61,7 +61,7 @@ extension Office {
                 request.precondition = Precondition(
                     ifMatch: .tags([item.file?.tag].compactMap(\.self)))
                 let source = InMemoryByteSource(TextEdit.bytes(of: added) + old.bytes)
-                _ = try await files.upload(request, from: source, for: caller)
+                _ = try await files.uploads.upload(request, from: source, for: caller)
                 ledger.acknowledge(from: [], to: added)
             }
         default: break

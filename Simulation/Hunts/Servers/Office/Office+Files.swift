@@ -85,17 +85,17 @@ extension Office {
         note("\(keeper.name) slowly uploads \(name) in the drive \(drive.name)")
         do throws(Refusal) {
             let upload = try await send(as: keeper, writes: true) { [request] in
-                try await $0.files.beginUpload(
+                try await $0.files.uploads.beginUpload(
                     of: request, chunks: DeclaredChunks([hash], byteCounts: [bytes.count]), for: $1)
             }
             await cluster.sleep(cluster.random.duration(in: .zero ... .seconds(3)))
             try await send(as: keeper, writes: true) {
-                try await $0.files.receive(
+                try await $0.files.uploads.receive(
                     chunk: hash, of: upload.id, from: InMemoryByteSource(bytes), for: $1)
             }
             await cluster.sleep(cluster.random.duration(in: .zero ... .seconds(3)))
             let outcome = try await send(as: keeper, writes: true) {
-                try await $0.files.completeUpload(upload.id, for: $1)
+                try await $0.files.uploads.completeUpload(upload.id, for: $1)
             }
             guard case .saved(let saved) = outcome else { return }
             add(name, saved.id, saved.version, content, to: folder, of: drive)

@@ -109,14 +109,14 @@ extension Office {
                             root, to: $0.clock.wallTime(), isPreview: true, for: $1)
                     },
                     "adds a member above": {
-                        _ = try await $0.share(
+                        _ = try await $0.sharing.share(
                             root, with: [KnownFolder.group], as: .viewer, for: $1)
                     },
                     "empties the trash of": {
                         try await $0.emptyTrash(for: $0.manager(ofTeam: team, $1))
                     },
                     "lifts the policy of": {
-                        try await $0.changePolicy(ofTeam: team, [.isMembersOnly(nil)], for: $1)
+                        try await $0.sharing.changePolicy(ofTeam: team, [.isMembersOnly(nil)], for: $1)
                     },
                 ])
         }
@@ -128,7 +128,7 @@ extension Office {
             var hits: [RankedResults.Result] = []
             filter.text = text
             repeat {
-                let found = try await services.files.searchNamesAndContent(
+                let found = try await services.files.search.searchNamesAndContent(
                     filter, page, for: caller)
                 hits += found.results
                 page.cursor = found.cursor
@@ -198,7 +198,7 @@ extension Office {
                     _ = try await $0.update(id, ItemUpdate(description: "mine"), for: $1)
                 },
                 "publishes": {
-                    _ = try await $0.createLink(
+                    _ = try await $0.sharing.createLink(
                         to: id, ShareSettings(access: .role(.viewer)), for: $1)
                 },
             ])

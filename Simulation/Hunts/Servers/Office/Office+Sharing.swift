@@ -9,7 +9,7 @@ extension Office {
         if drive.isTeam, chance(0.3), case let isOn = drive.isMembersOnly != .yes {
             (grantCount, drive.isMembersOnly) = (grantCount + 1, .maybe)
             let isDone: Void? = await change(drive, "sets members-only to \(isOn)") {
-                try await $0.files.changePolicy(ofTeam: drive.name, [.isMembersOnly(isOn)], for: $1)
+                try await $0.files.sharing.changePolicy(ofTeam: drive.name, [.isMembersOnly(isOn)], for: $1)
             }
             if isDone != nil { drive.isMembersOnly = isOn ? .yes : .no }
         }
@@ -67,13 +67,13 @@ extension Office {
         let (hidden, denied) = (
             chance(0.5) ? file.id : folder, chance(0.5) ? person.name : "group:only-\(person.name)"
         )
-        try await perform { try await $0.share(top, with: [denied], as: .editor, for: $1) }
-        try await perform { try await $0.share(hidden, with: [denied], as: .denied, for: $1) }
+        try await perform { try await $0.sharing.share(top, with: [denied], as: .editor, for: $1) }
+        try await perform { try await $0.sharing.share(hidden, with: [denied], as: .denied, for: $1) }
         await trespass(
             "the folder above the hidden \(name)", as: person, writes: true,
             [
                 "shares": {
-                    _ = try await $0.share(
+                    _ = try await $0.sharing.share(
                         top, with: [Replicas.administrator], as: .viewer, for: $1)
                 }
             ])
@@ -123,10 +123,10 @@ extension Office {
         let isDisabled = folder.grants[recipient]?.code != nil && chance(0.5)
         let revoked: Void? = try? await send(as: drive.keeper, writes: true) {
             guard !isDisabled else {
-                _ = try await $0.files.updateShare(share, ShareSettings(isDisabled: true), for: $1)
+                _ = try await $0.files.sharing.updateShare(share, ShareSettings(isDisabled: true), for: $1)
                 return
             }
-            try await $0.files.revokeShare(share, for: $1)
+            try await $0.files.sharing.revokeShare(share, for: $1)
         }
         guard revoked != nil else { return }
         if folder === drive.root { drive.managers.remove(recipient) }
@@ -143,7 +143,7 @@ extension Office {
     private func link(_ folder: KnownFolder, of drive: KnownDrive) async {
         let password = chance(0.3) ? "nobody is told this" : nil
         let link = try? await send(as: drive.keeper, writes: true) {
-            try await $0.files.createLink(
+            try await $0.files.sharing.createLink(
                 to: folder.id, ShareSettings(access: .role(.viewer), password: password), for: $1)
         }
         guard let link else { return }
@@ -151,7 +151,7 @@ extension Office {
         folder.grants[link.code] = .init(
             exists: password == nil ? .yes : .no, share: link.share.id, code: link.code)
         _ = try? await send(as: drive.keeper, writes: true) {
-            try await $0.files.updateShare(
+            try await $0.files.sharing.updateShare(
                 link.share.id, ShareSettings(downloadLimit: 1_000), for: $1)
         }
         cluster.count("links")
@@ -182,7 +182,7 @@ extension Office {
         )
         do {
             let shares = try await send(as: giver, writes: true) {
-                try await $0.files.share(
+                try await $0.files.sharing.share(
                     folder.id, with: [recipient], as: role, until: .some(end), for: $1)
             }
             grant.share = shares.first?.id

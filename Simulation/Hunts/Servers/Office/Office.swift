@@ -324,6 +324,6 @@ extension Files {
     {
         var request = UploadRequest(target)
         request.byteCount = content.byteCount
-        return try await upload(request, from: InMemoryByteSource(content.bytes), for: caller)
+        return try await uploads.upload(request, from: InMemoryByteSource(content.bytes), for: caller)
     }
 }

@@ -35,7 +35,7 @@ final class SyncedFolder: @unchecked Sendable {
         var ids: [String: UInt64] = [:]
         for name in ["A", "B", "C"] {
             ids[name] = try await office.send(as: user, writes: true) {
-                try await $0.files.registerDevice(name, kind: "desktop", system: nil, for: $1)
+                try await $0.files.feed.registerDevice(name, kind: "desktop", system: nil, for: $1)
             }
         }
         // Pages are mostly short, so that users change the folder between them.
@@ -100,7 +100,7 @@ final class SyncedFolder: @unchecked Sendable {
         if owner !== user {
             let role: Role = faults.contains(.lostRights) ? .viewer : .editor
             _ = try? await office.send(as: owner, writes: true) { [folder, user] in
-                try await $0.files.share(folder, with: [user.name], as: role, for: $1)
+                try await $0.files.sharing.share(folder, with: [user.name], as: role, for: $1)
             }
         }
         injected = faults

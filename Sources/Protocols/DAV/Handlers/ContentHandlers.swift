@@ -74,7 +74,7 @@ extension DAVService {
             (file.checksum, file.declaredHashes) = try call.checksums()
             file.precondition = try await writePrecondition(of: call)
             let source = BodySource(request: request)
-            return saved(try await files.upload(file, from: source, for: call.caller), call)
+            return saved(try await files.uploads.upload(file, from: source, for: call.caller), call)
         } catch {
             throw DAVError.translating(errorOfSave: error)
         }

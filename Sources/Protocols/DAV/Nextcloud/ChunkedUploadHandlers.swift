@@ -51,7 +51,7 @@ extension DAVService {
             try files.requireSameRegion(staging: call.caller.drive, for: file)
         }
         do {
-            _ = try await files.beginMultipartUpload(
+            _ = try await files.uploads.beginMultipartUpload(
                 named: path[0], in: .folders, byteCount: try call.totalByteCount(),
                 for: call.caller)
         } catch  where ServiceError(error)?.code == "name_taken" {
@@ -64,12 +64,12 @@ extension DAVService {
         guard let number = Self.pieceNumber(of: path[1]) else {
             throw DAVError(400, "bad_path", "the name of a piece must be a number")
         }
-        let upload = try await files.multipartUpload(named: path[0], for: call.caller)
+        let upload = try await files.uploads.multipartUpload(named: path[0], for: call.caller)
         var piece = PartRequest(number: number)
         piece.name = path[1]
         (piece.checksum, piece.declaredHashes) = try call.checksums()
         piece.byteCount = call.request.byteCountDeclared ?? (call.request.hasBody ? nil : 0)
-        _ = try await files.uploadPart(
+        _ = try await files.uploads.uploadPart(
             piece, of: upload, from: BodySource(request: call.request), for: call.caller)
         return Response(status: 201)
     }
@@ -79,7 +79,7 @@ extension DAVService {
         guard !destination.isEmpty else {
             throw DAVError(400, "bad_header", "`Destination` must name a file")
         }
-        let upload = try await files.multipartUpload(named: path[0], for: call.caller)
+        let upload = try await files.uploads.multipartUpload(named: path[0], for: call.caller)
         do {
             var file = UploadRequest(
                 try await files.uploadTarget(at: destination, for: call.caller))
@@ -93,7 +93,7 @@ extension DAVService {
                 : call.destinationPrecondition
             if try !call.overwrites() { file.precondition.ifNoneMatch = .any }
             return saved(
-                try await files.completeMultipartUpload(
+                try await files.uploads.completeMultipartUpload(
                     upload.id, .all, as: file, for: call.caller),
                 call)
         } catch {
@@ -102,8 +102,8 @@ extension DAVService {
     }
 
     private func abortUpload(_ path: [String], _ call: DAVCall) async throws -> Response {
-        let upload = try await files.multipartUpload(named: path[0], for: call.caller)
-        try await files.abortMultipartUpload(upload, for: call.caller)
+        let upload = try await files.uploads.multipartUpload(named: path[0], for: call.caller)
+        try await files.uploads.abortMultipartUpload(upload, for: call.caller)
         return Response(status: 204)
     }
 
@@ -111,19 +111,19 @@ extension DAVService {
         guard let number = Self.pieceNumber(of: path[1]) else {
             throw DAVError(404, "no_part", "this upload has no such piece")
         }
-        let upload = try await files.multipartUpload(named: path[0], for: call.caller)
-        try await files.deletePart(number, of: upload, for: call.caller)
+        let upload = try await files.uploads.multipartUpload(named: path[0], for: call.caller)
+        try await files.uploads.deletePart(number, of: upload, for: call.caller)
         return Response(status: 204)
     }
 
     // MARK: Listings
 
     private func listPieces(_ path: [String], _ call: DAVCall) async throws -> Response {
-        let upload = try await files.multipartUpload(named: path[0], for: call.caller)
+        let upload = try await files.uploads.multipartUpload(named: path[0], for: call.caller)
         var (last, hasMore): (UInt64?, Bool) = (nil, true)
         return try await describe(.folderProperties, call) { [files] in
             guard hasMore else { return nil }
-            let page = try await files.parts(
+            let page = try await files.uploads.parts(
                 of: upload, after: last, limit: Self.pageCount, for: call.caller)
             (last, hasMore) = (page.parts.last?.number, page.hasMore)
             return page.parts.map { part in
@@ -139,7 +139,7 @@ extension DAVService {
         var (last, hasMore): (MultipartUpload?, Bool) = (nil, true)
         return try await describe(.folderProperties, call) { [files] in
             guard hasMore else { return nil }
-            let page = try await files.multipartUploads(
+            let page = try await files.uploads.multipartUploads(
                 in: .folders, after: last.map { ($0.name, $0.id) }, limit: Self.pageCount,
                 for: call.caller)
             (last, hasMore) = (page.uploads.last, page.hasMore)

@@ -79,24 +79,24 @@ extension RESTService {
     // MARK: Web push
 
     private func getPush(_: API.GetPush, _ call: APICall) async throws -> API.PushStatus {
-        let status = try await authenticator.pushStatus(for: call.caller)
+        let status = try await authenticator.push.pushStatus(for: call.caller)
         return API.PushStatus { ($0.key, $0.endpoint) = status }
     }
 
     private func subscribeToPush(_ input: API.SubscribeToPush, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await authenticator.subscribeToPush(
+        try await authenticator.push.subscribeToPush(
             at: input.endpoint, key: input.key, secret: input.secret, for: call.caller)
         // This creates the drive of a new user, without which no notification is sent.
-        _ = try await files.notificationSettings(for: call.caller)
+        _ = try await files.feed.notificationSettings(for: call.caller)
         return API.NoContent()
     }
 
     private func unsubscribeFromPush(_: API.UnsubscribeFromPush, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await authenticator.unsubscribeFromPush(for: call.caller)
+        try await authenticator.push.unsubscribeFromPush(for: call.caller)
         return API.NoContent()
     }
 

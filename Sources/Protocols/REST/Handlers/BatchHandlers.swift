@@ -26,7 +26,7 @@ extension RESTService {
         let request = call.request
         _ = try call.conditions(API.PreconditionParameters())
         let stated = try input.checksum.digest()
-        let body = try await files.read(
+        let body = try await files.uploads.read(
             bodyOf: request.byteCountDeclared, atMost: Self.batchByteCountMax,
             from: BodySource(request: request), for: call.caller)
         defer { withExtendedLifetime(body) {} }
@@ -42,7 +42,7 @@ extension RESTService {
         let entries = parts.map { entry($0.line, $0.data, call) }
         var caller = call.caller
         caller.request = caller.request?.including(bytes)
-        var saved = try await files.upload(
+        var saved = try await files.uploads.upload(
             batch: entries.compactMap { try? $0.file.get() }, for: caller)[...]
         var answer = API.BatchResults()
         for entry in entries {

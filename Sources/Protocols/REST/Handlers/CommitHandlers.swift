@@ -17,7 +17,7 @@ extension RESTService {
     private func commitChanges(_: API.CommitChanges, _ call: APICall) async throws
         -> API.CommitOutcomes
     {
-        let body = try await files.read(
+        let body = try await files.uploads.read(
             bodyOf: call.request.byteCountDeclared,
             atMost: Self.commitHeaderByteCountMax + Files.commitByteCountMax,
             from: BodySource(request: call.request), for: call.caller)

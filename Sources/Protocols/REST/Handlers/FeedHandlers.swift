@@ -24,7 +24,7 @@ extension RESTService {
                 message: "`wait` needs `folder`; for a whole drive, use sync/changes/wait",
                 details: ["field": "wait"])
         }
-        let page = try await files.changes(ChangesRequest(input.selection), for: call.caller)
+        let page = try await files.feed.changes(ChangesRequest(input.selection), for: call.caller)
         return .json(API.Changes(page))
     }
 
@@ -33,14 +33,14 @@ extension RESTService {
     {
         call.releaseRequestSlot()
         return API.Changes(
-            try await files.waitForChanges(
+            try await files.feed.waitForChanges(
                 ChangesRequest(input.selection), timeout: .seconds(input.timeout), for: call.caller,
                 renewal: renewal(of: call)))
     }
 
     private func openEvents(_ input: API.OpenEvents, _ call: APICall) async throws -> Response {
         let drive = try hexadecimal(input.drive, "drive").map { DriveID(rawValue: $0) }
-        let watcher = try await files.watchChanges(
+        let watcher = try await files.feed.watchChanges(
             in: drive, for: call.caller, renewal: renewal(of: call))
         return try .webSocket(
             for: call.request, origin: call.origin.isOwnPage, handler: EventSocket(watcher)
@@ -75,7 +75,7 @@ extension RESTService {
     private func activity(of item: ItemID?, _ paging: API.Paging, _ call: APICall) async throws
         -> API.ResultPage<API.Change>
     {
-        let page = try await files.activity(of: item, PageRequest(paging), for: call.caller)
+        let page = try await files.feed.activity(of: item, PageRequest(paging), for: call.caller)
         return await API.ResultPage(page) { change in
             var described = API.Change(change)
             described.userName = await directory.name(of: change.user)
@@ -88,7 +88,7 @@ extension RESTService {
     private func registerDevice(_ input: API.RegisterDevice, _ call: APICall) async throws
         -> API.NewDevice
     {
-        let device = try await files.registerDevice(
+        let device = try await files.feed.registerDevice(
             input.name, kind: input.type, system: input.system, for: call.caller)
         return API.NewDevice { $0.id = String(device, radix: 16) }
     }
@@ -96,7 +96,7 @@ extension RESTService {
     private func listDevices(_: API.ListDevices, _ call: APICall) async throws
         -> API.ResultPage<API.Device>
     {
-        let devices = try await files.devices(for: call.caller).map { device in
+        let devices = try await files.feed.devices(for: call.caller).map { device in
             API.Device {
                 $0.id = String(device.id, radix: 16)
                 $0.name = device.name
@@ -120,7 +120,7 @@ extension RESTService {
         // The tokens go first, so that a failure leaves the device in the list for another attempt.
         try await authenticator.revokeAPITokens(
             endingIn: API.Device.tokenNameSuffix(id: String(device, radix: 16)), for: call.caller)
-        try await files.removeDevice(device, for: call.caller)
+        try await files.feed.removeDevice(device, for: call.caller)
         return API.NoContent()
     }
 
@@ -129,7 +129,7 @@ extension RESTService {
     private func listNotifications(_ input: API.ListNotifications, _ call: APICall) async throws
         -> API.ResultPage<API.Notification>
     {
-        let page = try await files.notifications(PageRequest(input.paging), for: call.caller)
+        let page = try await files.feed.notifications(PageRequest(input.paging), for: call.caller)
         return await API.ResultPage(page) { notification in
             var described = API.Notification(notification)
             if let user = notification.user { described.userName = await directory.name(of: user) }
@@ -140,7 +140,7 @@ extension RESTService {
     private func markNotificationsRead(_ input: API.MarkNotificationsRead, _ call: APICall)
         async throws -> API.NoContent
     {
-        try await files.markNotificationsRead(upTo: input.notification, for: call.caller)
+        try await files.feed.markNotificationsRead(upTo: input.notification, for: call.caller)
         return API.NoContent()
     }
 
@@ -148,12 +148,12 @@ extension RESTService {
         async throws -> API.NotificationSettings
     {
         let email = try await authenticator.account(for: call.caller).email
-        let chosen = try await files.notificationSettings(for: call.caller)
+        let chosen = try await files.feed.notificationSettings(for: call.caller)
         var settings = API.NotificationSettings()
         settings.mail = chosen.mail.map { .init($0) }
         settings.push = chosen.push.map { .init($0) }
         settings.email = email
-        settings.sendsMail = try await authenticator.sendsMail()
+        settings.sendsMail = try await authenticator.notifier.sendsMail()
         return settings
     }
 
@@ -163,7 +163,7 @@ extension RESTService {
         func kinds(_ named: [API.Notification.Kind]) -> [UserNotification.Kind] {
             UserNotification.Kind.allCases.filter { named.contains(.init($0)) }
         }
-        try await files.setNotificationKinds(
+        try await files.feed.setNotificationKinds(
             mail: input.mail.map(kinds), push: input.push.map(kinds), for: call.caller)
         return API.NoContent()
     }
@@ -171,7 +171,7 @@ extension RESTService {
     private func requestAccess(_ input: API.RequestAccess, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await files.requestAccess(to: call.item(input.item), for: call.caller)
+        try await files.feed.requestAccess(to: call.item(input.item), for: call.caller)
         return API.NoContent()
     }
 }

@@ -27,7 +27,7 @@ extension RESTService {
         }
         let known = try form.fields().file
         let place = try (known.file ?? known.parent).map(call.item)
-        let saved = try await files.upload(from: form, reservingAt: place, for: call.caller) {
+        let saved = try await files.uploads.upload(from: form, reservingAt: place, for: call.caller) {
             guard try await form.nextFile() == nil else {
                 throw Form.invalid("the form has several files; send one, or use `files/batch`")
             }

@@ -9,7 +9,7 @@ extension RESTService {
     private func getPolicies(_ input: API.GetPolicies, _ call: APICall) async throws
         -> API.DrivePolicies
     {
-        let found = try await files.policies(of: call.item(input.item), for: call.caller)
+        let found = try await files.sharing.policies(of: call.item(input.item), for: call.caller)
         return API.DrivePolicies {
             ($0.cluster, $0.effective) = (API.Policy(found.cluster), API.Policy(found.effective))
             $0.team = found.team.map { API.Policy($0) }
@@ -19,7 +19,7 @@ extension RESTService {
     private func updateTeamPolicy(_ input: API.UpdateTeamPolicy, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await files.changePolicy(ofTeam: input.team, input.policy.changes, for: call.caller)
+        try await files.sharing.changePolicy(ofTeam: input.team, input.policy.changes, for: call.caller)
         return API.NoContent()
     }
 }

@@ -23,10 +23,10 @@ extension RESTService {
         filter.folder = try input.folder.map(call.item)
         let page = PageRequest(limit: input.limit, cursor: input.cursor?.nonEmpty)
         if input.target == .names {
-            let found = try await files.search(filter, page, for: call.caller)
+            let found = try await files.search.find(filter, page, for: call.caller)
             return await describe(RankedResults(found), call)
         }
-        let found = try await files.searchNamesAndContent(filter, page, for: call.caller)
+        let found = try await files.search.searchNamesAndContent(filter, page, for: call.caller)
         return await describe(found, call)
     }
 
@@ -70,21 +70,21 @@ extension RESTService {
     private func suggestTags(_ input: API.SuggestTags, _ call: APICall) async throws
         -> API.SuggestedTags
     {
-        let found = try await files.suggestedTags(for: call.item(input.id), for: call.caller)
+        let found = try await files.search.suggestedTags(for: call.item(input.id), for: call.caller)
         return API.SuggestedTags { ($0.tags, $0.reason) = (found.tags, found.reason) }
     }
 
     private func listStarred(_ input: API.ListStarred, _ call: APICall) async throws
         -> API.ResultPage<API.Item>
     {
-        await describe(try await files.starred(PageRequest(input.paging), for: call.caller), call)
+        await describe(try await files.search.starred(PageRequest(input.paging), for: call.caller), call)
     }
 
     private func listRecent(_ input: API.ListRecent, _ call: APICall) async throws
         -> API.ResultPage<API.RecentFile>
     {
         var recent: [API.RecentFile] = []
-        for (file, saved) in try await files.recentFiles(limit: input.limit, for: call.caller) {
+        for (file, saved) in try await files.search.recentFiles(limit: input.limit, for: call.caller) {
             let described = await describe(file, call)
             recent.append(API.RecentFile { ($0.file, $0.saved) = (described, saved) })
         }

@@ -16,7 +16,7 @@ extension RESTService {
 
     private func listShares(_ input: API.ListShares, _ call: APICall) async throws -> API.AccessList
     {
-        let list = try await files.accessList(of: call.item(input.item), for: call.caller)
+        let list = try await files.sharing.accessList(of: call.item(input.item), for: call.caller)
         let ownerName = await directory.name(of: list.owner)
         return API.AccessList {
             ($0.owner.id, $0.owner.name) = ("\(list.owner)", ownerName)
@@ -36,7 +36,7 @@ extension RESTService {
             return role
         }
 
-        let shares = try await files.share(
+        let shares = try await files.sharing.share(
             item(input.item, input.kind, call), with: input.recipients, as: role,
             until: input.expires,
             for: authenticator.notingLogin(of: call.caller)
@@ -50,7 +50,7 @@ extension RESTService {
             downloadLimit: input.downloadLimit.map { UInt64($0) }, isDisabled: input.isDisabled,
             uploadLimit: input.uploadLimit.map { UInt64($0) },
             uploadFileLimit: input.uploadFileLimit.map { UInt64($0) })
-        let link = try await files.createLink(
+        let link = try await files.sharing.createLink(
             to: item(input.item, input.kind, call), settings, for: call.caller)
         return API.NewLink { $0.share = API.Share(link.share, at: call.origin) }
     }
@@ -68,7 +68,7 @@ extension RESTService {
     }
 
     private func getShare(_ input: API.GetShare, _ call: APICall) async throws -> API.Share {
-        API.Share(try await files.share(call.share(input.id), for: call.caller), at: call.origin)
+        API.Share(try await files.sharing.share(call.share(input.id), for: call.caller), at: call.origin)
     }
 
     private func updateShare(_ input: API.UpdateShare, _ call: APICall) async throws -> API.Share {
@@ -82,7 +82,7 @@ extension RESTService {
         settings.adopts = input.adopts
 
         return API.Share(
-            try await files.updateShare(
+            try await files.sharing.updateShare(
                 call.share(input.id), settings, for: authenticator.notingLogin(of: call.caller)),
             at: call.origin)
     }
@@ -90,7 +90,7 @@ extension RESTService {
     private func revokeShare(_ input: API.RevokeShare, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await files.revokeShare(
+        try await files.sharing.revokeShare(
             call.share(input.id), for: authenticator.notingLogin(of: call.caller))
         return API.NoContent()
     }
@@ -98,7 +98,7 @@ extension RESTService {
     private func listSharedWithMe(_ input: API.ListSharedWithMe, _ call: APICall) async throws
         -> API.ResultPage<API.IncomingShare>
     {
-        let page = try await files.sharedWithMe(
+        let page = try await files.sharing.sharedWithMe(
             PageRequest(input.paging), declined: input.isDeclined, for: call.caller)
         return await API.ResultPage(page) { share in
             var described = API.IncomingShare()
@@ -117,7 +117,7 @@ extension RESTService {
     private func updateIncomingShare(_ input: API.UpdateIncomingShare, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await files.setDeclined(input.isDeclined, call.item(input.item), for: call.caller)
+        try await files.sharing.setDeclined(input.isDeclined, call.item(input.item), for: call.caller)
         return API.NoContent()
     }
 
@@ -125,7 +125,7 @@ extension RESTService {
         -> API.ResultPage<API.UserName>
     {
         var users: [API.UserName] = []
-        for id in try await files.blockedUsers(for: call.caller) {
+        for id in try await files.sharing.blockedUsers(for: call.caller) {
             let (name, displayName) = (
                 await directory.userName(of: id), await directory.name(of: id)
             )
@@ -138,21 +138,21 @@ extension RESTService {
     }
 
     private func blockUser(_ input: API.BlockUser, _ call: APICall) async throws -> API.NoContent {
-        try await files.setBlocked(true, AccountID(parameter: input.user), for: call.caller)
+        try await files.sharing.setBlocked(true, AccountID(parameter: input.user), for: call.caller)
         return API.NoContent()
     }
 
     private func unblockUser(_ input: API.UnblockUser, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await files.setBlocked(false, AccountID(parameter: input.user), for: call.caller)
+        try await files.sharing.setBlocked(false, AccountID(parameter: input.user), for: call.caller)
         return API.NoContent()
     }
 
     private func listSharedByMe(_ input: API.ListSharedByMe, _ call: APICall) async throws
         -> API.ResultPage<API.OutgoingShare>
     {
-        let page = try await files.sharedByMe(PageRequest(input.paging), for: call.caller)
+        let page = try await files.sharing.sharedByMe(PageRequest(input.paging), for: call.caller)
         return await API.ResultPage(page) { API.OutgoingShare($0, at: call.origin) }
     }
 
@@ -160,11 +160,11 @@ extension RESTService {
         -> API.ResultPage<API.OutgoingShare>
     {
         let manager = try await files.manager(ofTeam: input.name, call.caller)
-        let page = try await files.sharedByMe(PageRequest(input.paging), for: manager)
+        let page = try await files.sharing.sharedByMe(PageRequest(input.paging), for: manager)
         var members: [String: [String]] = [:]
         for share in page.elements.flatMap(\.shares)
         where share.recipient == .group && members[share.recipientName] == nil {
-            members[share.recipientName] = try await files.members(of: share)
+            members[share.recipientName] = try await files.sharing.members(of: share)
         }
         var listed = await API.ResultPage(page) { API.OutgoingShare($0, at: call.origin) }
         // Each group's members are listed once a page, which bounds its size.
@@ -179,7 +179,7 @@ extension RESTService {
 
     private func getLink(_ input: API.GetLink, _ call: APICall) async throws -> API.LinkDescription
     {
-        let link = try await files.describeLink(
+        let link = try await files.sharing.describeLink(
             input.code, key: Credentials.linkKey(of: call.request), for: call.caller)
         return API.LinkDescription {
             ($0.needsPassword, $0.expires) = (link.needsPassword, link.expires)
@@ -214,14 +214,14 @@ extension RESTService {
     private func listAllLinks(_ input: API.ListAllLinks, _ call: APICall) async throws
         -> API.ResultPage<API.Share>
     {
-        let page = try await files.allLinks(PageRequest(input.paging), for: call.caller)
+        let page = try await files.sharing.allLinks(PageRequest(input.paging), for: call.caller)
         return await API.ResultPage(page) { API.Share($0, at: call.origin) }
     }
 
     private func revokeAnyLink(_ input: API.RevokeAnyLink, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await files.revokeAnyLink(call.share(input.id), for: call.caller)
+        try await files.sharing.revokeAnyLink(call.share(input.id), for: call.caller)
         return API.NoContent()
     }
 }

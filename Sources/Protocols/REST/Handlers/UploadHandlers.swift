@@ -41,7 +41,7 @@ extension RESTService {
         file.checksum = try content.checksum.digest()
         (file.precondition, file.copiesOnConflict) = try call.conditions(content.conditions)
         return await describe(
-            try await files.upload(file, from: BodySource(request: request), for: call.caller), call
+            try await files.uploads.upload(file, from: BodySource(request: request), for: call.caller), call
         )
     }
 
@@ -67,7 +67,7 @@ extension RESTService {
         var file = try UploadRequest(input.upload.file, input.conditions, call)
         file.byteCount = input.upload.size
         return try await describe(
-            files.beginUpload(
+            files.uploads.beginUpload(
                 of: file, chunks: DeclaredChunks(input.upload.chunks),
                 hasMore: input.upload.hasMore, for: call.caller), call)
     }
@@ -76,7 +76,7 @@ extension RESTService {
         -> API.ResumableUpload
     {
         try await describe(
-            files.declare(
+            files.uploads.declare(
                 DeclaredChunks(input.chunks), page: input.page, of: Self.upload(input.upload),
                 for: call.caller), call)
     }
@@ -95,7 +95,7 @@ extension RESTService {
     private func uploadChunk(_ input: API.UploadChunk, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await files.receive(
+        try await files.uploads.receive(
             chunk: input.hash, of: Self.upload(input.upload),
             from: BodySource(request: call.request), encoding: call.request.contentEncoding,
             for: call.caller)
@@ -105,7 +105,7 @@ extension RESTService {
     private func uploadChunks(_ input: API.UploadChunks, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await files.receive(
+        try await files.uploads.receive(
             chunks: input.first..<input.first + input.count, onPage: input.page,
             of: Self.upload(input.upload), from: BodySource(request: call.request),
             encoding: call.request.contentEncoding, for: call.caller)
@@ -121,7 +121,7 @@ extension RESTService {
         (completion.precondition, completion.copiesOnConflict) = try call.conditions(
             input.conditions, input.conditionFields)
         let id = try Self.upload(input.upload)
-        switch try await files.completeUpload(id, completion, for: call.caller) {
+        switch try await files.uploads.completeUpload(id, completion, for: call.caller) {
         case .saved(let saved):
             let file = await describe(saved, call)
             return .json(file, status: 201, call.responseHeaders)
@@ -138,10 +138,10 @@ extension RESTService {
         }
         var known = API.HashCheckResult()
         if let checksum = input.checksum {
-            known.exists = try await files.hasContent(withChecksum: checksum, for: call.caller)
+            known.exists = try await files.uploads.hasContent(withChecksum: checksum, for: call.caller)
         }
         if let chunks = input.chunks {
-            known.missing = try await files.missingChunks(among: chunks, for: call.caller)
+            known.missing = try await files.uploads.missingChunks(among: chunks, for: call.caller)
         }
         return known
     }
@@ -151,7 +151,7 @@ extension RESTService {
     private func listUploads(_ input: API.ListUploads, _ call: APICall) async throws
         -> API.ResultPage<API.Upload>
     {
-        let page = try await files.uploads(
+        let page = try await files.uploads.uploads(
             in: call.item(input.item).drive, page: PageRequest(input.paging), for: call.caller)
         return await API.ResultPage(page) { upload in
             var described = API.Upload()
@@ -172,7 +172,7 @@ extension RESTService {
     private func cancelUpload(_ input: API.CancelUpload, _ call: APICall) async throws
         -> API.NoContent
     {
-        try await files.cancelUpload(Self.upload(input.upload), for: call.caller)
+        try await files.uploads.cancelUpload(Self.upload(input.upload), for: call.caller)
         return API.NoContent()
     }
 

@@ -14,7 +14,7 @@ extension S3Service {
     private static let partListByteCountMax = 3 << 20
 
     func createMultipartUpload(_ call: S3Call) async throws -> Response {
-        let id = try await files.beginMultipartUpload(
+        let id = try await files.uploads.beginMultipartUpload(
             named: call.objectKey.path, in: .objects, of: uploadRequest(for: call),
             for: call.caller)
         return .xml("InitiateMultipartUploadResult") {
@@ -28,7 +28,7 @@ extension S3Service {
         var request = PartRequest(number: try Self.partNumber(call.parameter("partNumber")))
         request.computesMD5 = true
         let body = try call.body(for: &request)
-        let part = try await files.uploadPart(
+        let part = try await files.uploads.uploadPart(
             request, of: upload(of: call), from: body, for: call.caller
         ) {
             body.checksumHeaders.first.map(PartChecksums.stored)
@@ -40,7 +40,7 @@ extension S3Service {
         let number = try Self.partNumber(call.parameter("partNumber"))
         let range = try call.header("x-amz-copy-source-range").map(Self.range)
         let upload = try await upload(of: call)
-        let part = try await files.copyPart(
+        let part = try await files.uploads.copyPart(
             number: number, of: upload, from: copySource(of: call), range: range, for: call.caller)
         return .xml("CopyPartResult") {
             $0.element("LastModified", part.created.s3Text)
@@ -68,7 +68,7 @@ extension S3Service {
             // The first attempt may have changed the object. Any other completion fails on this.
             file.precondition.ifMatch = .tags([])
         }
-        let saved = try await files.completeMultipartUpload(
+        let saved = try await files.uploads.completeMultipartUpload(
             id, parts, as: file, for: call.caller, verifying: checksums.verify)
         return .xml("CompleteMultipartUploadResult") {
             $0.element("Location", String(call.head.path))
@@ -79,7 +79,7 @@ extension S3Service {
     }
 
     func abortMultipartUpload(_ call: S3Call) async throws -> Response {
-        try await files.abortMultipartUpload(upload(of: call), for: call.caller)
+        try await files.uploads.abortMultipartUpload(upload(of: call), for: call.caller)
         return Response(status: 204)
     }
 
@@ -94,7 +94,7 @@ extension S3Service {
 
     /// The upload must be for the request's key.
     func upload(of call: S3Call) async throws -> MultipartUpload {
-        let upload = try await files.multipartUpload(
+        let upload = try await files.uploads.multipartUpload(
             uploadID(of: call), in: .objects, for: call.caller)
         guard upload.name.utf8.elementsEqual(call.objectKey.path.utf8) else { throw Self.noUpload }
         return upload

@@ -12,7 +12,7 @@ extension S3Service {
         let limit = min(try call.number("max-parts") ?? .max, Self.listCountMax)
         let marker = try call.number("part-number-marker") ?? 0
         let upload = try await upload(of: call)
-        let page = try await files.parts(
+        let page = try await files.uploads.parts(
             of: upload, after: UInt64(marker), limit: max(limit, 1), for: call.caller)
         let parts = page.parts.prefix(limit)
         return .xml("ListPartsResult") { xml in
@@ -38,7 +38,7 @@ extension S3Service {
     func listMultipartUploads(_ call: S3Call) async throws -> Response {
         let listing = try UploadListing(call, limitMax: Self.listCountMax)
         _ = try await headBucket(call)
-        let page = try await files.multipartUploads(
+        let page = try await files.uploads.multipartUploads(
             in: .objects, prefix: call.bucket + "/" + listing.prefix, after: listing.start,
             limit: max(listing.limit, 1), for: call.caller)
         return listing.response(

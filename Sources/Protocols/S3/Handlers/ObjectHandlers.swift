@@ -53,7 +53,7 @@ extension S3Service {
             try await putFolder(call, upload.precondition)
             return Response(headers: [HeaderField("ETag", ObjectTag.empty.description)])
         }
-        let saved = try await files.upload(upload, from: body, for: call.caller)
+        let saved = try await files.uploads.upload(upload, from: body, for: call.caller)
         let tag = saved.item?.file.map { [HeaderField("ETag", $0.objectTag)] } ?? []
         return Response(headers: tag + body.checksumHeaders)
     }
@@ -113,7 +113,7 @@ extension S3Service {
             upload.mediaType = content.mediaType
         }
         guard
-            let file = try await files.save(copyOf: content, as: upload, for: call.caller).item?
+            let file = try await files.uploads.save(copyOf: content, as: upload, for: call.caller).item?
                 .file
         else { throw S3Error(.internalError, "the copy was saved, but can't be described") }
         return copyResult(tag: file.objectTag, saved: file.saved)

@@ -30,7 +30,7 @@ struct AccessMonitor: Sendable {
             guard hasNotices || isPassDue, await node.leadsControlGroup else { return }
             let failure = await deliverNotices()
             if isPassDue {
-                try await authenticator.updateDelegators()
+                try await authenticator.delegators.updateDelegators()
                 secondPass = changed == applied ? nil : now + Self.secondPassDelay
                 applied = changed
             }
@@ -46,7 +46,7 @@ struct AccessMonitor: Sendable {
         while let page = await node.alerts(after: .max, noticesAfter: last)?.notices, !page.isEmpty
         {
             for notice in page where notice.subject != failed {
-                do { try await authenticator.deliver(notice) } catch {
+                do { try await authenticator.notifier.deliver(notice) } catch {
                     (failed, failure) = (notice.subject, error)
                 }
             }

@@ -13,7 +13,7 @@ struct AlertJobs: JobHandler {
 
     func run(_ job: Job) async throws -> JobResult {
         let alert = try Alert(decoding: job.payload)
-        do { try await authenticator.raise(alert) } catch {
+        do { try await authenticator.notifier.raise(alert) } catch {
             throw JobPaused("the control group hasn't stored an alert: \(error)")
         }
         return JobResult()

@@ -47,9 +47,9 @@ struct AlertMonitor: Sendable {
     }
 
     private func deliver(_ alerts: [AlertRow]) async throws {
-        try await authenticator.deliver(alerts)
+        try await authenticator.notifier.deliver(alerts)
         for row in alerts {
-            let alert = await authenticator.describe(row.alert)
+            let alert = await authenticator.notifier.describe(row.alert)
             logger.info("security alert", ["kind": .text(alert.kind), "text": .text(alert.text)])
         }
     }

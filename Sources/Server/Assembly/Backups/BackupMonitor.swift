@@ -67,6 +67,6 @@ struct BackupMonitor: Sendable {
         let note = ChangeBackupSchedule(
             region: region, step: .alert(NoteBackupAlert(time: now)))
         try await LocalControlClient(node.replicas).command(.changeBackupSchedule(note))
-        try await authenticator.reportOverdueBackups()
+        try await authenticator.notifier.reportOverdueBackups()
     }
 }

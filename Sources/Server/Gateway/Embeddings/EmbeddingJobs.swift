@@ -26,7 +26,7 @@ struct EmbeddingJobs: JobHandler {
         }
         let id = ItemID(drive: job.drive, number: job.subject)
         // The stamp is read first. If the text then changes, the shard ignores these vectors.
-        let stored = try await files.vectors(of: id, for: job.owner)
+        let stored = try await files.search.vectors(of: id, for: job.owner)
         guard let stamp = stored.stamp else { return JobResult() }
         var row = VectorsRow(origin: VectorsOrigin(stamp: stamp, model: server.modelID), values: [])
         if let known = stored.vectors, known.origin == row.origin {

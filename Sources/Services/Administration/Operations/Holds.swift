@@ -61,6 +61,6 @@ extension AdminRequest {
         else { return }
         let set = SetRetention(
             drive: found.drive, time: found.rewindTime, hold: found.account.row.driveHold)
-        try await authenticator.send(.setRetention(set), toDriveOf: found)
+        try await authenticator.notifier.send(.setRetention(set), toDriveOf: found)
     }
 }

@@ -17,7 +17,7 @@ extension API.ListAlerts: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.ResultPage<API.Alert> {
         var alerts: [API.Alert] = []
         for row in try await request.control.ask(AlertsQuery(after: 0)).alerts.reversed() {
-            alerts.append(API.Alert(await request.authenticator.describe(row.alert)))
+            alerts.append(API.Alert(await request.authenticator.notifier.describe(row.alert)))
         }
         return API.ResultPage(alerts, total: alerts.count)
     }

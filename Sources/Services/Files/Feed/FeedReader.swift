@@ -51,7 +51,7 @@ struct FeedReader: Sendable {
         guard request.drive == nil else { return followed }
         let idle = shared.drives.filter { !followed.contains($0) }
         return followed + idle.prefix(FeedCursor.sharedDriveCountMax)
-            + Files.shareLists(of: caller).dropFirst()
+            + Sharing.shareLists(of: caller).dropFirst()
     }
 
     func page() async throws -> ChangePage {

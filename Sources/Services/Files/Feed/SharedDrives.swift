@@ -25,7 +25,7 @@ extension Files {
         var found = SharedDrives()
         var position = start.map(end)
         for _ in 0..<Self.sharePageCountMax where !found.isComplete {
-            let page = try await incomingShares(after: position, countMax: 500, for: caller)
+            let page = try await sharing.incomingShares(after: position, countMax: 500, for: caller)
             for share in page.shares
             where found[share.item.drive].count < Self.shareCountPerDriveMax {
                 if found.drives.last != share.item.drive { found.drives.append(share.item.drive) }

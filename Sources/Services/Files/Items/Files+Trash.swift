@@ -92,7 +92,7 @@ extension Files {
     ) async throws -> ResultPage<Item> {
         let scope = CursorScope("shared-trash", [], for: caller)
         let start = SharedTrashPosition(try await position(of: page.cursor, in: scope))
-        let (shares, next, _) = try await incomingShares(after: start?.share, for: caller)
+        let (shares, next, _) = try await sharing.incomingShares(after: start?.share, for: caller)
         var drives: [DriveID] = []
         for share in shares where drives.last != share.item.drive {
             drives.append(share.item.drive)

@@ -17,7 +17,7 @@ extension Files {
         let root = ItemID.root(of: signer.drive)
         let object = try await objectMetadata(
             shown ?? ObjectKey(bucket: bucket, key: ""), for: signer)
-        let policy = try await policies(of: root, for: signer).effective
+        let policy = try await sharing.policies(of: root, for: signer).effective
         if policy.isMembersOnly == true { throw ServiceError(presignedAgainst: .membersOnly) }
         try policy.checkPresigned(for: lifetime)
         guard shown != nil else { return }

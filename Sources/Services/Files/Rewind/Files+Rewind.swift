@@ -87,7 +87,7 @@ extension Files {
     private func resolve(
         _ author: String, _ caller: Caller
     ) async throws -> (user: UInt64?, device: UInt64?) {
-        try Self.require(author, "the name of the user or device", byteCountMax: 64)
+        try Feed.require(author, "the name of the user or device", byteCountMax: 64)
         if author.hasPrefix("user:"), let id = UInt64(author.dropFirst(5)) { return (id, nil) }
         if author.hasPrefix("device:"), let id = UInt64(author.dropFirst(7), radix: 16) {
             return (nil, id)
@@ -96,7 +96,7 @@ extension Files {
         if case .account(let found) = try await directory.ask(.account(question)) {
             return (found.account.account, nil)
         }
-        let devices = try await deviceRows(of: caller.account).filter { $0.row.name == author }
+        let devices = try await feed.deviceRows(of: caller.account).filter { $0.row.name == author }
         guard let device = devices.first else {
             throw ServiceError(
                 .notFound, "no_account",

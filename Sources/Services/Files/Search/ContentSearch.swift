@@ -58,10 +58,10 @@ struct ContentSearch {
     init(
         _ text: String, nameText: String, _ filter: SearchFilter, _ files: Files, for caller: Caller
     ) async throws {
-        var filters = try Files.question(for: filter)
+        var filters = try Search.question(for: filter)
         filters.text = nameText
-        filters.user = try await files.account(filter.modifiedBy, caller)?.rawValue
-        owner = try await files.account(filter.owner, caller)
+        filters.user = try await files.search.account(filter.modifiedBy, caller)?.rawValue
+        owner = try await files.search.account(filter.owner, caller)
         (self.text, self.filters, self.files, self.caller) = (text, filters, files, caller)
         folder = filter.folder
     }
@@ -297,7 +297,7 @@ struct ContentSearch {
     /// Adds the paths, which checks the hits again. It covers fewer hits if the paths are very long.
     func itemsWithPaths(of shown: ArraySlice<Hit>) async throws -> (items: [Item], count: Int) {
         var (items, count) = ([Item](), 0)
-        while count < shown.count, Files.pathByteCount(of: items) < Files.pagePathsByteCountMax {
+        while count < shown.count, Search.pathByteCount(of: items) < Search.pagePathsByteCountMax {
             let batch = shown.dropFirst(count).prefix(Self.hitCountAtOnce)
             let checked = try await check(batch.map { ($0.item.id, $0.stamp) }, wantsPaths: true)
             items += batch.compactMap { checked[$0.item.id]?.item }

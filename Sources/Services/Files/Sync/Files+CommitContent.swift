@@ -153,8 +153,8 @@ extension Files {
             throw DriveError(code: .chunksMissing, value: mark.missingCount.map { UInt64($0) })
         }
         for page in 0..<manifest.pageCount {
-            if page > 0 { chunks = try await self.chunks(onPage: page, of: id, caller) }
-            do { try await checkStored(chunks, in: id.drive, caller) } catch {
+            if page > 0 { chunks = try await self.uploads.chunks(onPage: page, of: id, caller) }
+            do { try await uploads.checkStored(chunks, in: id.drive, caller) } catch {
                 if let error = error as? StorageError, !error.isLoss {
                     throw DriveError(code: .storageUnavailable)
                 }
@@ -163,7 +163,7 @@ extension Files {
                 }
                 if error is CancellationError { throw error }
                 // A chunk is lost, or was declared with a wrong length. The client has to start over.
-                await cancel(id.number, in: id.drive, caller)
+                await uploads.cancel(id.number, in: id.drive, caller)
                 throw gone
             }
         }

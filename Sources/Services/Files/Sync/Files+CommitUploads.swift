@@ -28,7 +28,7 @@ extension Files {
         func attempt() async throws -> ResumableUpload {
             let id = UploadID(drive: folder.drive, number: try await resume(begin, folder, caller))
             guard byteCount > 0 else { return ResumableUpload(id: id, missing: []) }
-            return try await declare(chunks, page: 0, of: id, for: caller)
+            return try await uploads.declare(chunks, page: 0, of: id, for: caller)
         }
         // The commit of an equal file may complete the upload right after it was found.
         do { return try await attempt() } catch let error as DriveError
@@ -45,7 +45,7 @@ extension Files {
         let left = try await commitUploads(in: folder, caller).filter {
             !kept.contains(UploadID(drive: folder.drive, number: $0.number))
         }
-        _ = try await concurrently(left) { await cancel($0.number, in: folder.drive, caller) }
+        _ = try await concurrently(left) { await uploads.cancel($0.number, in: folder.drive, caller) }
         return left.count
     }
 
@@ -71,7 +71,7 @@ extension Files {
         }
         if let replaced = begin.replaced, caller.device != nil {
             for older in running where older.mark.replaced == replaced {
-                await cancel(older.number, in: drive, caller)
+                await uploads.cancel(older.number, in: drive, caller)
             }
         }
         do { return try await change(.beginUpload(begin), in: drive, caller).upload ?? 0 } catch let

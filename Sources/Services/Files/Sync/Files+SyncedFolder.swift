@@ -73,7 +73,7 @@ extension Files {
         if answer.isEmpty, wait > .zero {
             // The device's record is a courtesy, and the next request tries again.
             if let device = caller.device {
-                try? await recordSync(of: device, at: nil, for: caller)
+                try? await feed.recordSync(of: device, at: nil, for: caller)
             }
             let listener = try await DriveListener(self, for: caller, interest: .changes)
             defer { withExtendedLifetime(listener) {} }
@@ -120,7 +120,7 @@ extension Files {
     ) async throws {
         let cursor = try await folderCursor(cursor, of: folder, for: caller)
         let isOwnFeed = folder.drive == caller.drive && cursor.sequence == cursor.head.sequence
-        try await recordSync(of: device, at: isOwnFeed ? cursor.head : nil, for: caller)
+        try await feed.recordSync(of: device, at: isOwnFeed ? cursor.head : nil, for: caller)
     }
 
     private func syncedRoot(_ info: SyncedItemInfo?, in drive: DriveID, _ caller: Caller)

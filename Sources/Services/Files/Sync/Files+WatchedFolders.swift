@@ -63,7 +63,7 @@ extension Files {
             var woken: Set<DriveID>?
             if let listener {
                 if isDue { listener.setTimeout(min(timeLeft, Self.callerCheckInterval)) }
-                listener.listen(to: drives + Self.shareLists(of: caller))
+                listener.listen(to: drives + Sharing.shareLists(of: caller))
                 let changed = try await listener.next(
                     twiceIn: DriveListener.interval + Self.pausePerFolder * readCount)
                 isDue = changed == nil
@@ -77,7 +77,7 @@ extension Files {
                 }
             }
             var answer: WatchedFolders
-            if let last, woken?.isDisjoint(with: Self.shareLists(of: caller)) == true {
+            if let last, woken?.isDisjoint(with: Sharing.shareLists(of: caller)) == true {
                 answer = last
             } else {
                 answer = try WatchedFolders(await possiblyEmptyShareFolder(for: caller))
@@ -91,7 +91,7 @@ extension Files {
                 return answer
             }
             if last == nil, let device = caller.device {
-                try? await recordSync(of: device, at: nil, for: caller)
+                try? await feed.recordSync(of: device, at: nil, for: caller)
             }
             (last, readCount) = (answer, due.joined().count)
             guard !due.isEmpty else { continue }

@@ -26,7 +26,7 @@ extension Files {
     package func teamDrives(for caller: Caller) async throws -> [TeamDrive] {
         var (names, position) = ([] as Set<String>, nil as [UInt8]?)
         repeat {
-            let page = try await incomingShares(after: position, for: caller)
+            let page = try await sharing.incomingShares(after: position, for: caller)
             names.formUnion(page.shares.filter(\.isTeam).map(\.name))
             position = page.next
         } while position != nil

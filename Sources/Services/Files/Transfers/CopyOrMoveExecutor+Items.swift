@@ -125,7 +125,7 @@ extension CopyOrMoveExecutor {
         } catch let error as DriveError {
             // A refused batch is tried again item by item, and still needs its upload.
             if drafts.count == 1, let upload = drafts[0].upload {
-                await files.cancel(upload, in: targetDrive, caller)
+                await files.uploads.cancel(upload, in: targetDrive, caller)
             }
             throw error
         }
@@ -173,7 +173,7 @@ extension CopyOrMoveExecutor {
             files.areInSameRegion(sourceDrive, targetDrive)
         {
             draft.checked = await files.groups.timeAgreed()
-            let unstored = try await files.unstored(chunks, in: targetDrive)
+            let unstored = try await files.uploads.unstored(chunks, in: targetDrive)
             // The quota for a folder was checked before its copy was created.
             if !unstored.isEmpty, state.copy == nil {
                 try await checkSpace(for: TransferCounts(itemCount: 0, byteCount: first.byteCount))
@@ -245,11 +245,11 @@ extension CopyOrMoveExecutor {
                 }
                 let list = ChunkList.decoded(chunks)
                 guard try await send(list, for: upload) else { return nil }
-                let unstored = try await files.unstored(list, in: targetDrive)
+                let unstored = try await files.uploads.unstored(list, in: targetDrive)
                 guard try await storeAgain(unstored) else { return nil }
             }
         } catch let error as SourceItemDeleted {
-            await files.cancel(upload, in: targetDrive, caller)
+            await files.uploads.cancel(upload, in: targetDrive, caller)
             throw error
         }
         return upload
@@ -260,7 +260,7 @@ extension CopyOrMoveExecutor {
     {
         for chunk in chunks {
             if isSpent, hasStoredChunk { return false }
-            try await files.storeAgain(chunk, in: targetDrive, caller)
+            try await files.uploads.storeAgain(chunk, in: targetDrive, caller)
             hasStoredChunk = true
             work += 1
         }
@@ -282,7 +282,7 @@ extension CopyOrMoveExecutor {
             _ = try await files.change(.reserveSpace(space), in: targetDrive, caller)
             let id = try await files.copy(
                 0..<chunk.byteCount, of: chunk, from: sourceDrive, to: targetDrive, caller)
-            try files.check(id, chunk.id)
+            try files.uploads.check(id, chunk.id)
             sent.insert(id)
             work += 1
         }

@@ -44,7 +44,7 @@ final class ManifestWriter {
     /// to expire.
     func cancellingOnFailure<Result>(_ body: (ManifestWriter) async throws -> Result) async throws -> Result {
         do { return try await body(self) } catch {
-            if !(error is Schema.Failure), let upload { await files.cancel(upload, in: drive, caller) }
+            if !(error is Schema.Failure), let upload { await files.uploads.cancel(upload, in: drive, caller) }
             throw error
         }
     }
@@ -53,7 +53,7 @@ final class ManifestWriter {
     /// earlier attempt, or if the file went to another drive.
     func release(after answer: DriveAnswer?, isSaved: Bool = true) async {
         guard let upload, answer?.results.contains(where: { $0.upload == upload }) != true else { return }
-        await files.cancel(upload, in: drive, caller, isSaved: isSaved)
+        await files.uploads.cancel(upload, in: drive, caller, isSaved: isSaved)
     }
 
     // MARK: Adding chunks
@@ -125,7 +125,7 @@ final class ManifestWriter {
         let add = AddChunks(upload: try await begun(), page: pageCount, chunks: ChunkList.encoded(undeclared))
         _ = try await files.change(.addChunks(add), in: drive, caller)
         try await waitUntilStored()
-        try await files.checkStored(undeclared, in: drive, caller)
+        try await files.uploads.checkStored(undeclared, in: drive, caller)
         pageCount += 1
         undeclared = []
     }
@@ -142,7 +142,7 @@ final class ManifestWriter {
         var checked = storedAfter
         if checked == nil {
             checked = await files.groups.timeAgreed()
-            try await files.checkStored(undeclared, in: drive, caller)
+            try await files.uploads.checkStored(undeclared, in: drive, caller)
         }
         let chunks = ShortContent(chunks: ChunkList.encoded(undeclared))
         return StoredContent(source: .inlineChunks(chunks), checked: checked, reserved: upload)

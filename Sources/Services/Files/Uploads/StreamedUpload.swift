@@ -86,11 +86,11 @@ final class StreamedUpload {
             let answer: DriveAnswer
             if let data {
                 let checksum = unsafe SHA256.digest(of: data.span.bytes)
-                var content = try files.smallContent(data, checksum, of: file)
+                var content = try files.uploads.smallContent(data, checksum, of: file)
                 whole.computesSHA256 = false
                 unsafe whole.add(data.span.bytes)
                 content.hashes = try whole.finishLegacyHashes(declared: file.declaredHashes).stored
-                answer = try await files.save(
+                answer = try await files.uploads.save(
                     content, as: file, caller,
                     request: file.completing(caller.request, with: checksum))
             } else {
@@ -110,13 +110,13 @@ final class StreamedUpload {
         let begun = await files.groups.timeAgreed()
         return try await manifest.cancellingOnFailure { _ in
             _ = try await receive(from: source, mayBeInline: false)
-            if let declared = request.checksum { try files.check(finishChecksum(), declared) }
+            if let declared = request.checksum { try files.uploads.check(finishChecksum(), declared) }
             let hashes = try whole.finishLegacyHashes(declared: request.declaredHashes)
             let part = UploadPart(
                 number: request.number, name: request.name, byteCount: UInt64(byteCount),
                 tag: hashes.md5, created: WallTime(stored: begun),
                 verifiedChecksum: verifiedChecksum())
-            try await files.put(part, of: multipart, finishChunks(checked: begun), caller)
+            try await files.uploads.put(part, of: multipart, finishChunks(checked: begun), caller)
             if let loan { files.credit.repay(loan) }
             return part
         }
@@ -137,7 +137,7 @@ final class StreamedUpload {
             let wanted = max(min(rest, settings.chunkByteCount) + 1, limits.firstBufferByteCount)
             // A file that is a little larger than the first buffer gets its whole buffer at once.
             let expected = wanted <= 2 * limits.firstBufferByteCount ? wanted : 8 * byteCount
-            let chunk = try await files.fillBuffer(
+            let chunk = try await files.uploads.fillBuffer(
                 upTo: min(wanted, settings.chunkByteCount), expecting: expected,
                 mayStopEarly: true, from: source, for: client)
             let isLast = chunk.byteCountFree > 0
@@ -211,7 +211,7 @@ final class StreamedUpload {
         var answer: DriveAnswer
         do {
             if let refusal { throw refusal }
-            try files.check(checksum, file.checksum)
+            try files.uploads.check(checksum, file.checksum)
             let hashes = try whole.finishLegacyHashes(declared: file.declaredHashes)
             answer = try await saveChunks(checksum, hashes, as: file, request, checked)
             if let loan { files.credit.repay(loan) }
@@ -232,13 +232,13 @@ final class StreamedUpload {
         var content = Content(
             checksum: checksum.fixed, hashes: hashes.stored, source: stored.source)
         guard let upload = manifest.upload, case .upload = stored.source else {
-            return try await files.save(
+            return try await files.uploads.save(
                 content, as: file, caller, request: request,
                 reserved: file.drive == drive ? stored.reserved : nil, checked: checked)
         }
         func save(_ upload: UInt64) async throws -> DriveAnswer {
             content.source = .upload(UploadReference(number: upload))
-            return try await files.save(content, as: file, caller, request: request)
+            return try await files.uploads.save(content, as: file, caller, request: request)
         }
         if file.drive == drive { return try await save(upload) }
         // An upload belongs to one drive, so its pages are declared again in the file's drive.

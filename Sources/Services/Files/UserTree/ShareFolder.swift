@@ -120,7 +120,7 @@ extension Files {
 
     /// `root` is the answer about the root of the caller's drive, with a free name for the folder.
     func shareFolder(beside root: BrowseAnswer, _ caller: Caller) async throws -> ShareFolder? {
-        guard root.hasShares == true || Self.shareLists(of: caller).count > 1 else { return nil }
+        guard root.hasShares == true || Sharing.shareLists(of: caller).count > 1 else { return nil }
         let shares = try await namedShares(for: caller)
         if let shares, shares.isEmpty { return nil }
         return try ShareFolder(beside: root, shares)
@@ -132,7 +132,7 @@ extension Files {
         var marked: [UInt64: Set<UInt64>] = [:]
         // The pages are short if the caller is in many groups, and empty if shares have expired.
         for _ in 0..<400 {
-            let page = try await incomingShares(after: position, for: caller)
+            let page = try await sharing.incomingShares(after: position, for: caller)
             shares += page.shares
             for mark in page.marks { marked[mark.drive, default: []].insert(mark.item) }
             guard shares.count <= settings.tree.shareCountMax else { return nil }

@@ -60,7 +60,7 @@ extension Files {
             // Guests with a public link don't learn the names of devices.
             if row.device != nil, row.user != 0, caller.account != .guest, devices[row.user] == nil
             {
-                devices[row.user] = try await deviceRows(of: AccountID(rawValue: row.user))
+                devices[row.user] = try await feed.deviceRows(of: AccountID(rawValue: row.user))
             }
             let digest = try await digest(row.digest, of: file, stored.number, &budget, caller)
             let name = devices[row.user]?.first { $0.device == row.device }?.row.name

@@ -44,7 +44,7 @@ extension CommitClient {
                 return team.fail(account, "an upload lacks a chunk that it hasn't declared")
             }
             try await call {
-                try await $0.files.receive(
+                try await $0.files.uploads.receive(
                     chunk: hash, of: id, from: InMemoryByteSource(piece), for: $1)
             }
         }
@@ -96,7 +96,7 @@ extension CommitClient {
                 chunks: pages[0], for: caller)
             var missing = upload.missing
             for index in pages.indices.dropFirst() {
-                missing += try await gateway.files.declare(
+                missing += try await gateway.files.uploads.declare(
                     pages[index], page: index, of: upload.id, for: caller
                 ).missing
             }

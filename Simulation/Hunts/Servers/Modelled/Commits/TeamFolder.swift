@@ -73,7 +73,7 @@ final class TeamFolder: @unchecked Sendable {
             try await $0.files.createFolder("team", in: .root(of: $1.drive), for: $1).id
         }
         _ = try await office.send(as: people[0], writes: true) { [root] in
-            try await $0.files.share(root, with: ["member"], as: .editor, for: $1)
+            try await $0.files.sharing.share(root, with: ["member"], as: .editor, for: $1)
         }
         for person in people {
             let content = Content(seed: random.next(), byteCount: 400)

@@ -43,7 +43,7 @@ extension SharingTeam {
     private func isComplete(_ filter: SearchFilter, as visitor: Visitor) async throws -> Bool {
         let before = fingerprint
         let result = try await send(as: visitor) {
-            try await $0.searchNamesAndContent(filter, PageRequest(), for: $1)
+            try await $0.search.searchNamesAndContent(filter, PageRequest(), for: $1)
         }
         guard fingerprint == before, case .success(let found) = result else { return true }
         let (word, title) = (filter.text ?? "", "the search for \(filter) for \(visitor)")

@@ -65,8 +65,8 @@ extension SharingTeam {
             let isWaiting = if case .now = request.start { chance(0.5) } else { false }
             let result = try await send(as: follower.visitor) {
                 files, caller in
-                guard isWaiting else { return try await files.changes(request, for: caller) }
-                return try await files.waitForChanges(request, timeout: .seconds(99), for: caller) {
+                guard isWaiting else { return try await files.feed.changes(request, for: caller) }
+                return try await files.feed.waitForChanges(request, timeout: .seconds(99), for: caller) {
                     caller
                 }
             }
@@ -119,7 +119,7 @@ extension SharingTeam {
                 credentials(of: visitor, from: newAddress()), needing: Self.anyone)
             var files = running.services.files
             files.epoch &+= 1
-            return try await files.changes(own, for: caller).changes.map(\.line)
+            return try await files.feed.changes(own, for: caller).changes.map(\.line)
         }
         try compare(
             "a cursor from before a restore", lines(restored.get), [Self.refused("rewound")])
@@ -130,7 +130,7 @@ extension SharingTeam {
         try await check("another feed's cursor", as: visitor) {
             [Self.refused("cursor_invalid")]
         } _: { [request] in
-            try await $0.changes(request, for: $1).changes.map(\.line)
+            try await $0.feed.changes(request, for: $1).changes.map(\.line)
         }
     }
 
@@ -139,7 +139,7 @@ extension SharingTeam {
         await settle()
         let visitor = anyUser()
         guard let rows = (try? ownView(visitor))?.model.devices else { return }
-        let devices = try await send(as: visitor) { try await $0.devices(for: $1) }.get()
+        let devices = try await send(as: visitor) { try await $0.feed.devices(for: $1) }.get()
         guard try ownView(visitor).model.devices == rows else { return }
         try compare(
             "the devices of \(visitor)",
@@ -247,10 +247,10 @@ extension SharingTeam {
                     try await authenticator.renew(credentials, needing: Self.anyone)
                 }
                 guard listener.isWatcher else {
-                    return try await files.waitForChanges(
+                    return try await files.feed.waitForChanges(
                         request, timeout: listener.timeout, for: caller, renewal: renewal)
                 }
-                var watcher = try await files.watchChanges(
+                var watcher = try await files.feed.watchChanges(
                     in: request.drive, for: caller, renewal: renewal)
                 // A watcher reports only changes after its start. So a client that has connected
                 // again reads its feed, as the web page does.
@@ -273,7 +273,7 @@ extension SharingTeam {
         // Recording a device's sync is a command, which would wake the watcher.
         follower.device = nil
         while true {
-            let page = try await files.changes(follower.request(limit: 500), for: caller)
+            let page = try await files.feed.changes(follower.request(limit: 500), for: caller)
             guard page.changes.isEmpty, page.hasMore else { return !page.changes.isEmpty }
             follower.start = .cursor(page.cursor)
         }

@@ -26,7 +26,7 @@ extension SharingTeam {
         try await check("the landing page of a link", as: anyUser()) {
             try landingPage(of: link)
         } _: {
-            let page = try await $0.describeLink(link.code, key: link.key?.text, for: $1)
+            let page = try await $0.sharing.describeLink(link.code, key: link.key?.text, for: $1)
             let target = page.target.map { joined([$0.id, $0.name, $0.isFolder, $0.sharedByName]) }
             return [joined([page.needsPassword, page.access.text, page.expires?.stored, target])]
         }

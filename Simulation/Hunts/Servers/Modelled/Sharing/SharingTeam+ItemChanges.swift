@@ -48,7 +48,7 @@ extension SharingTeam {
         let isHidden = visitor.link.flatMap(row)?.isUploadOnly == true
         intention.answer = { isHidden ? [] : [try $0.line(of: $1[0].item ?? 0)] }
         try await change(intention) { [file] in
-            let saved = try await $0.upload(file, from: InMemoryByteSource(data), for: $1)
+            let saved = try await $0.uploads.upload(file, from: InMemoryByteSource(data), for: $1)
             return saved.item.map { [$0.line] } ?? []
         }
     }
@@ -201,7 +201,7 @@ extension SharingTeam {
         if let device = maybe(0.3, known) {
             let remove = DriveOperationAction.removeDevice(RemoveDevice(device: device))
             try await change(Intention("removing a device", in: drive, by: visitor, [remove])) {
-                try await $0.removeDevice(device, for: $1)
+                try await $0.feed.removeDevice(device, for: $1)
                 return []
             }
             return
@@ -217,7 +217,7 @@ extension SharingTeam {
         }
         intention.answer = { view, _ in ["\(added(to: view.model))"] }
         try await change(intention) {
-            ["\(try await $0.registerDevice("desk", kind: "laptop", system: system, for: $1))"]
+            ["\(try await $0.feed.registerDevice("desk", kind: "laptop", system: system, for: $1))"]
         }
     }
 
@@ -230,13 +230,13 @@ extension SharingTeam {
         {
             var filter = SearchFilter()
             filter[keyPath: path] = text
-            return { [filter] in try await $0.search(filter, page, for: $1) }
+            return { [filter] in try await $0.search.find(filter, page, for: $1) }
         }
         func update(_ update: ItemUpdate) -> Request<Any> {
             { try await $0.update(id, update, for: $1) as Any }
         }
         func changes(_ cursor: String) -> Request<Any> {
-            { try await $0.changes(ChangesRequest(from: .cursor(cursor)), for: $1) }
+            { try await $0.feed.changes(ChangesRequest(from: .cursor(cursor)), for: $1) }
         }
         let cases: [(code: String, request: Request<Any>)] = [
             ("details_too_large", update(ItemUpdate(description: long))),
@@ -244,13 +244,13 @@ extension SharingTeam {
             ("cross_drive", update(ItemUpdate(parent: elsewhere))),
             ("comment_too_long", { try await $0.addComment(long, on: id, for: $1) }),
             ("no_item", { try await $0.item(id, path: [long], for: $1) }),
-            ("bad_field", { try await $0.share(id, with: [], as: .viewer, for: $1) }),
+            ("bad_field", { try await $0.sharing.share(id, with: [], as: .viewer, for: $1) }),
             ("too_long", search(\.text, long)), ("search_empty", search(\.text, nil)),
             ("bad_query", search(\.owner, "group:group0")),
             ("no_link", { try await $0.accessLog(of: grant, page, for: $1) }),
-            ("cursor_invalid", { try await $0.markNotificationsRead(upTo: "x", for: $1) }),
+            ("cursor_invalid", { try await $0.feed.markNotificationsRead(upTo: "x", for: $1) }),
             ("cursor_invalid", changes("x")), ("rewound", changes("1.x")),
-            ("cursor_invalid", { try await $0.starred(PageRequest(cursor: "AAAA"), for: $1) }),
+            ("cursor_invalid", { try await $0.search.starred(PageRequest(cursor: "AAAA"), for: $1) }),
             (
                 "cursor_invalid",
                 { try await $0.list(id, .init(cursor: "x"), pageNumber: 2, for: $1) }

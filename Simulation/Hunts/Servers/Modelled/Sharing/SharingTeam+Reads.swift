@@ -112,7 +112,7 @@ extension SharingTeam {
             return [joined([view.model.owner, view.model.effectiveRole(at: number), isCut])]
                 + grants.prefix(countMax) + links.prefix(countMax)
         } _: {
-            let list = try await $0.accessList(of: id, for: $1)
+            let list = try await $0.sharing.accessList(of: id, for: $1)
             return [joined([list.owner.rawValue, list.role, list.isTruncated])]
                 + list.shares.map(\.line)
         }
@@ -125,7 +125,7 @@ extension SharingTeam {
                 grant.map { view.line(of: $0, on: number, for: number) } ?? Self.refused("no_share")
             ]
         } _: {
-            [try await $0.share(share, for: $1).line]
+            [try await $0.sharing.share(share, for: $1).line]
         }
     }
 
@@ -141,7 +141,7 @@ extension SharingTeam {
             return view.model.activityLog(of: id?.number)
                 .map { view.line(of: $0, withPath: false) }
         } _: {
-            try await $0.activity(of: id, $1, for: $2).text(\.line)
+            try await $0.feed.activity(of: id, $1, for: $2).text(\.line)
         }
     }
 
@@ -163,7 +163,7 @@ extension SharingTeam {
                 return shares.isEmpty ? nil : try view.line(of: number) + shares.joined()
             }
         } _: {
-            try await $0.sharedByMe($1, for: $2).text {
+            try await $0.sharing.sharedByMe($1, for: $2).text {
                 $0.item.line + $0.shares.map(\.line).joined()
             }
         }
@@ -228,7 +228,7 @@ extension SharingTeam {
                 ])
             }
         } _: {
-            try await $0.notifications($1, for: $2).text {
+            try await $0.feed.notifications($1, for: $2).text {
                 ids[$0.time.stored] = $0.id
                 return joined([
                     $0.kind, $0.time.stored, $0.isRead, $0.user?.rawValue, $0.item?.id,
@@ -241,7 +241,7 @@ extension SharingTeam {
         else { return }
         let see = DriveOperationAction.seeNotices(SeeNotices(last: notice.sequence))
         let isRead = try await change(Intention("reading \(id)", in: drive, by: visitor, [see])) {
-            try await $0.markNotificationsRead(upTo: id, for: $1)
+            try await $0.feed.markNotificationsRead(upTo: id, for: $1)
             return []
         }
         guard isRead else { return }
@@ -263,7 +263,7 @@ extension SharingTeam {
             chance(0.8)
             ? anyItem() : ItemID(SharingDirectory.drive(of: directory.administrator), 99)
         let result = try await send(as: visitor, key: key) {
-            try await $0.requestAccess(to: id, for: $1)
+            try await $0.feed.requestAccess(to: id, for: $1)
         }
         try compare("a request for \(id)", lines { try result.map { [] }.get() }, [])
         let (owner, before) = (id.drive.owner.rawValue, fingerprint)
@@ -295,7 +295,7 @@ extension SharingTeam {
                         .flatMap { view.links(on: $0, withExpired: false) }.map(view.line(ofLink:))
                 }
             } _: {
-                try await $0.allLinks($1, for: $2).text(\.line)
+                try await $0.sharing.allLinks($1, for: $2).text(\.line)
             }
         }
         try await checkPages("the accounts with `\(text)`", as: visitor) {

@@ -29,7 +29,7 @@ extension SharingTeam {
                 }
             }
         } _: {
-            try await $0.sharedWithMe($1, for: $2).text {
+            try await $0.sharing.sharedWithMe($1, for: $2).text {
                 joined([
                     $0.item, $0.name, $0.isFolder, $0.role, $0.sharedBy.rawValue, $0.shared.stored,
                     $0.expires?.stored,
@@ -75,7 +75,7 @@ extension SharingTeam {
                 }.map(view.lineWithPath)
             }
         } _: {
-            try await $0.starred($1, for: $2).text(\.lineWithPath)
+            try await $0.search.starred($1, for: $2).text(\.lineWithPath)
         }
     }
 
@@ -98,7 +98,7 @@ extension SharingTeam {
             }
             return saved.sorted { $0.time > $1.time }.prefix(limit).map { "\($0.time) \($0.line)" }
         } _: {
-            try await $0.recentFiles(limit: limit, for: $1)
+            try await $0.search.recentFiles(limit: limit, for: $1)
                 .map { "\($0.saved.stored) \($0.file.lineWithPath)" }
         }
     }
@@ -138,7 +138,7 @@ extension SharingTeam {
                     .map(view.lineWithPath)
             }
         } _: { [filter] in
-            let found = try await $0.search(filter, $1, for: $2)
+            let found = try await $0.search.find(filter, $1, for: $2)
             return TextPage(
                 lines: found.items.map(\.lineWithPath), cursor: found.cursor,
                 total: found.cursor == nil ? found.countSoFar : nil)

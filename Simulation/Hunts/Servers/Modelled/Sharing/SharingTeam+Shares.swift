@@ -85,7 +85,7 @@ extension SharingTeam {
         intention.possibleRefusal = imminent.map { _ in "expiry_in_past" }
         intention.answer = { view, _ in recipients.map { view.line(of: $0.principal, on: id) } }
         try await change(intention) { [expires] in
-            try await $0.share(id, with: names, as: role?.role, until: Self.time(expires), for: $1)
+            try await $0.sharing.share(id, with: names, as: role?.role, until: Self.time(expires), for: $1)
                 .map(\.line)
         }
         if mayExpire, let imminent { try await waitForExpiry(imminent) }
@@ -107,7 +107,7 @@ extension SharingTeam {
                 "sharing \(id) with \(name)", in: id.drive, by: Visitor(account: owner.rawValue),
                 [.grantAccess(grant)])
             try await change(intention) {
-                _ = try await $0.share(id, with: [name], as: .editor, for: $1)
+                _ = try await $0.sharing.share(id, with: [name], as: .editor, for: $1)
                 return []
             }
         }
@@ -138,7 +138,7 @@ extension SharingTeam {
             intention.refusals = ["bad_field"]
         }
         intention.answer = { view, _ in [view.line(of: principal, on: id)] }
-        try await change(intention) { [try await $0.updateShare(share, settings, for: $1).line] }
+        try await change(intention) { [try await $0.sharing.updateShare(share, settings, for: $1).line] }
     }
 
     /// Revokes all grants that apply to one user in one drive, so that the drive leaves its feed.
@@ -158,7 +158,7 @@ extension SharingTeam {
             "revoking \(share)", in: id.drive, by: visitor(of: id, mayUseLink: false),
             [.revokeAccess(RevokeAccess(item: id.operand, principal: principal))])
         try await change(intention) {
-            try await $0.revokeShare(share, for: $1)
+            try await $0.sharing.revokeShare(share, for: $1)
             return []
         }
     }
@@ -216,7 +216,7 @@ extension SharingTeam {
         }
         intention.answer = { view, _ in [view.line(ofLink: token), code] }
         let isCreated = try await change(intention) {
-            let link = try await $0.createLink(to: id, settings, for: $1)
+            let link = try await $0.sharing.createLink(to: id, settings, for: $1)
             if code.isEmpty { code = link.code }
             return [link.share.line, link.code]
         }
@@ -260,7 +260,7 @@ extension SharingTeam {
             return [DriveOperation(action: .updateLink(update))]
         }
         intention.answer = { view, _ in [view.line(ofLink: link.token)] }
-        try await change(intention) { [try await $0.updateShare(share, settings, for: $1).line] }
+        try await change(intention) { [try await $0.sharing.updateShare(share, settings, for: $1).line] }
         if let password, row(of: link)?.password != old.password { link.password = password }
     }
 
@@ -281,9 +281,9 @@ extension SharingTeam {
         }
         try await change(intention) { files, caller in
             if isAsAdministrator {
-                try await files.revokeAnyLink(share, for: caller)
+                try await files.sharing.revokeAnyLink(share, for: caller)
             } else {
-                try await files.revokeShare(share, for: caller)
+                try await files.sharing.revokeShare(share, for: caller)
             }
             return []
         }

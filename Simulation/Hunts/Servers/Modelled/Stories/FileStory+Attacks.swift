@@ -38,8 +38,8 @@ extension FileStory {
         try check(thief.withheld.isSubset(of: upload.missing), "a stolen chunk needn't be sent")
         // The first upload's list of chunks must not vouch for a second upload.
         let ids = try await require("ask for stolen hashes", as: 1) { files, caller in
-            try await files.hasContent(withChecksum: secret.checksum, for: caller)
-                ? [] : files.missingChunks(among: secret.hashes, for: caller)
+            try await files.uploads.hasContent(withChecksum: secret.checksum, for: caller)
+                ? [] : files.uploads.missingChunks(among: secret.hashes, for: caller)
         }
         try check(ids == secret.hashes, "an account learns of the other one's content")
         try await refuseCompletion(of: upload.id, as: 1, with: "chunks_missing", "a theft")
@@ -68,11 +68,11 @@ extension FileStory {
         try await refuse("a wrong chunk", as: account, with: "checksum_mismatch") { files, caller in
             let body = InMemoryByteSource(bytes)
             if let before {
-                try await files.receive(
+                try await files.uploads.receive(
                     chunks: index - before..<index + 1, onPage: page, of: id, from: body,
                     for: caller)
             } else {
-                try await files.receive(
+                try await files.uploads.receive(
                     chunk: sample.hashes[place], of: id, from: body, for: caller)
             }
         }
@@ -144,15 +144,15 @@ extension FileStory {
             (partial.pageCountMax + 1, DeclaredChunks(others), "upload_page"),
         ])
         try await refuse("a wrong page", as: account, with: code) {
-            try await $0.declare(chunks, page: page, of: id, for: $1)
+            try await $0.uploads.declare(chunks, page: page, of: id, for: $1)
         }
         let isByHash = chance(0.5)
         try await refuse("an undeclared chunk", as: account, with: "no_chunk") { files, caller in
             let body = InMemoryByteSource([0])
             if isByHash {
-                return try await files.receive(chunk: others[0], of: id, from: body, for: caller)
+                return try await files.uploads.receive(chunk: others[0], of: id, from: body, for: caller)
             }
-            try await files.receive(
+            try await files.uploads.receive(
                 chunks: 0..<lengths.count + 1, onPage: 0, of: id, from: body, for: caller)
         }
         guard partial.pageCountMax == pageCount else {
@@ -213,11 +213,11 @@ extension FileStory {
         try await refuse("misuse \(way) of an upload", as: account, with: "no_upload") {
             let (chunks, body) = (DeclaredChunks([hash]), InMemoryByteSource(part))
             switch way {
-            case 0: _ = try await $0.completeUpload(id, for: $1)
-            case 1: _ = try await $0.declare(chunks, page: 0, of: id, for: $1)
-            case 2: try await $0.receive(chunk: hash, of: id, from: body, for: $1)
-            case 3: try await $0.receive(chunks: 0..<1, onPage: 0, of: id, from: body, for: $1)
-            default: try await $0.cancelUpload(id, for: $1)
+            case 0: _ = try await $0.uploads.completeUpload(id, for: $1)
+            case 1: _ = try await $0.uploads.declare(chunks, page: 0, of: id, for: $1)
+            case 2: try await $0.uploads.receive(chunk: hash, of: id, from: body, for: $1)
+            case 3: try await $0.uploads.receive(chunks: 0..<1, onPage: 0, of: id, from: body, for: $1)
+            default: try await $0.uploads.cancelUpload(id, for: $1)
             }
         }
     }
@@ -231,12 +231,12 @@ extension FileStory {
         let (file, offset) = (stated, number(in: 0...bytes.count))
         try await refuse("a broken body", as: account, with: StoryBody.broken.code) {
             let body = StoryBody(bytes, at: offset, nil, isBroken: true)
-            return try await $0.upload(file, from: body, for: $1)
+            return try await $0.uploads.upload(file, from: body, for: $1)
         }
         let limit = max(0, bytes.count + number(in: -1...1))
         let body = try await send("a buffered body", as: account) {
             let source = InMemoryByteSource(bytes)
-            return try await $0.read(bodyOf: file.byteCount, atMost: limit, from: source, for: $1)
+            return try await $0.uploads.read(bodyOf: file.byteCount, atMost: limit, from: source, for: $1)
                 .bytes
         }
         try check((try? body.get()) == (bytes.count <= limit ? bytes : nil), "a body is cut short")
@@ -263,8 +263,8 @@ extension FileStory {
                 let (batch, body) = ([BatchUploadFile(file, bytes[...])], InMemoryByteSource(bytes))
                 return SaveReceipt(
                     isBatch
-                        ? try await files.upload(batch: batch, for: caller)[0].get()
-                        : try await files.upload(file, from: body, for: caller))
+                        ? try await files.uploads.upload(batch: batch, for: caller)[0].get()
+                        : try await files.uploads.upload(file, from: body, for: caller))
             }
         }
         try record(value(of: await save(sample.bytes)), sample, as: file, at: path)
@@ -281,7 +281,7 @@ extension FileStory {
         func save(_ contents: [[UInt8]]) async throws -> [Bool] {
             let batch = zip(files, contents).map { BatchUploadFile($0, $1[...]) }
             let result = try await send("", key: key, as: 0) {
-                try await $0.upload(batch: batch, for: $1).map { result in
+                try await $0.uploads.upload(batch: batch, for: $1).map { result in
                     guard case .failure(let error) = result else { return true }
                     guard ServiceError(error)?.kind == .keyReused else { throw error }
                     return false
@@ -332,7 +332,7 @@ extension FileStory {
         let folder = try id(of: "0")
         if linkCode.isEmpty {
             linkCode = try await require("create a link", as: 0) {
-                try await $0.createLink(to: folder, ShareSettings(access: .uploadOnly), for: $1)
+                try await $0.sharing.createLink(to: folder, ShareSettings(access: .uploadOnly), for: $1)
                     .code
             }
         }
@@ -351,8 +351,8 @@ extension FileStory {
             symlink.mediaType = "inode/symlink"
             let elsewhere = ItemID.root(of: self.user.accounts[1].drive)
             switch way {
-            case 0: _ = try await $0.uploads(in: folder.drive, page: PageRequest(), for: $1)
-            case 1: _ = try await $0.upload(symlink, from: InMemoryByteSource([]), for: $1)
+            case 0: _ = try await $0.uploads.uploads(in: folder.drive, page: PageRequest(), for: $1)
+            case 1: _ = try await $0.uploads.upload(symlink, from: InMemoryByteSource([]), for: $1)
             default: _ = try await $0.copy(receipt.id, to: elsewhere, for: $1)
             }
         }

@@ -16,18 +16,18 @@ extension FileStory {
         let (isListed, name) = (chance(0.5), uniqueName("\(name): upload"))
         let namespace: MultipartUpload.Namespace = isListed ? .objects : .folders
         let id = try await require("begin \(name)", as: account) {
-            try await $0.beginMultipartUpload(named: name, in: namespace, for: $1)
+            try await $0.uploads.beginMultipartUpload(named: name, in: namespace, for: $1)
         }
         let upload = try await require("find \(name)", as: account) { files, caller in
-            if isListed { return try await files.multipartUpload(id, in: namespace, for: caller) }
-            return try await files.multipartUpload(named: name, for: caller)
+            if isListed { return try await files.uploads.multipartUpload(id, in: namespace, for: caller) }
+            return try await files.uploads.multipartUpload(named: name, for: caller)
         }
         var parts = try await sendParts(of: upload, as: account)
         if chance(0.2) { await user.pause(upTo: min(user.timeLeft, .seconds(9))) }
         try await checkParts(parts, of: upload, as: account)
         if chance(0.1) {
             try await require("abort \(name)", as: account) {
-                try await $0.abortMultipartUpload(upload, for: $1)
+                try await $0.uploads.abortMultipartUpload(upload, for: $1)
             }
             return try verify()
         }
@@ -49,7 +49,7 @@ extension FileStory {
             if hasRetried { throw Undecided("a part may arrive late") }
             if dropped == 7 {
                 try await require("delete a part", as: account) {
-                    try await $0.deletePart(dropped, of: upload, for: $1)
+                    try await $0.uploads.deletePart(dropped, of: upload, for: $1)
                 }
             }
         }
@@ -85,12 +85,12 @@ extension FileStory {
         if chance(0.1) {
             let result = try await send("broken part \(number)", as: account) {
                 let body = StoryBody(bytes, at: bytes.count / 2, nil, isBroken: true)
-                return try await $0.uploadPart(request, of: upload, from: body, for: $1)
+                return try await $0.uploads.uploadPart(request, of: upload, from: body, for: $1)
             }
             try expect(result, toBe: ["broken_body"], "a part that breaks off")
         }
         let part = try await require("part \(number)", as: account) {
-            try await $0.uploadPart(request, of: upload, from: InMemoryByteSource(bytes), for: $1)
+            try await $0.uploads.uploadPart(request, of: upload, from: InMemoryByteSource(bytes), for: $1)
         }
         try check(part.tag == md5 && part.byteCount == bytes.count, "a part is stored as \(part)")
         return SentPart(stored: part, bytes: bytes)
@@ -104,7 +104,7 @@ extension FileStory {
         let (id, bytes) = (try id(of: source), expected[source]?.bytes ?? [])
         let range = drawRange(of: bytes.count, in: id)
         let part = try await require("copy \(range) of \(source)", as: account) { files, caller in
-            try await files.copyPart(
+            try await files.uploads.copyPart(
                 number: number, of: upload, from: files.content(of: id, for: caller),
                 range: UInt64(range.lowerBound)..<UInt64(range.upperBound), for: caller)
         }
@@ -117,7 +117,7 @@ extension FileStory {
         _ parts: [SentPart], of upload: MultipartUpload, as account: Int
     ) async throws {
         let listed = try await require("list parts", as: account) {
-            try await $0.parts(of: upload, for: $1).parts
+            try await $0.uploads.parts(of: upload, for: $1).parts
         }
         try check(
             listed.map(\.number) == parts.map(\.stored.number)
@@ -125,7 +125,7 @@ extension FileStory {
         let uploads = try await require("list multipart uploads", as: account) { files, caller in
             var ids: [UploadID] = []
             for namespace in [MultipartUpload.Namespace.objects, .folders] {
-                ids += try await files.multipartUploads(
+                ids += try await files.uploads.multipartUploads(
                     in: namespace, prefix: upload.name, limit: 1, for: caller
                 ).uploads.map(\.id)
             }
@@ -152,7 +152,7 @@ extension FileStory {
         }
         let (file, text) = (stated, "complete \(upload.name)")
         let result = try await change(text, as: account) { [self] files, caller in
-            let saved = try await files.completeMultipartUpload(
+            let saved = try await files.uploads.completeMultipartUpload(
                 upload.id, selection, as: file, for: caller)
             try checkReplicas(of: saved.id, version: saved.version)
             let hashes = saved.item?.file?.hashes
@@ -188,7 +188,7 @@ extension FileStory {
         let result = try await change("copy \(source) to \(path)", as: account, repeating: .atOnce)
         { [self] files, caller in
             let content = try await files.content(of: id, for: caller)
-            let saved = try await files.save(copyOf: content, as: file, for: caller)
+            let saved = try await files.uploads.save(copyOf: content, as: file, for: caller)
             try checkReplicas(of: saved.id, version: saved.version)
             return SaveReceipt(saved)
         }

@@ -41,13 +41,13 @@ struct ChunkSender: Sendable {
             DeclaredChunks(Array(hashes[places]), byteCounts: Array(lengths[places]))
         }
         let first = declaresAll ? hashes.indices : hashes.indices.prefix(perPage)
-        let upload = try await files.beginUpload(
+        let upload = try await files.uploads.beginUpload(
             of: file, chunks: declared(first), hasMore: first != hashes.indices, for: caller)
         var missing = upload.missing
         for page in (0..<(hashes.count + perPage - 1) / perPage).prefix(pageCountMax) {
             let places = hashes.indices.dropFirst(page * perPage).prefix(perPage)
             if page > 0, !declaresAll {
-                missing += try await files.declare(
+                missing += try await files.uploads.declare(
                     declared(places), page: page, of: upload.id, for: caller
                 ).missing
             }
@@ -57,13 +57,13 @@ struct ChunkSender: Sendable {
             if sendsPages, withheld.isEmpty, let start = wanted.first {
                 let body = InMemoryByteSource(
                     sample.parts[start..<places.upperBound].flatMap { $0 })
-                try await files.receive(
+                try await files.uploads.receive(
                     chunks: start - places.lowerBound..<places.count, onPage: page, of: upload.id,
                     from: body, for: caller)
                 continue
             }
             for place in wanted {
-                try await files.receive(
+                try await files.uploads.receive(
                     chunk: hashes[place], of: upload.id,
                     from: InMemoryByteSource(sample.parts[place]), for: caller)
             }
@@ -135,9 +135,9 @@ extension FileStory {
             let body = StoryBody(sample.bytes, at: offset, interruption)
             let saved =
                 if method == .form {
-                    try await files.upload(from: body, reservingAt: nil, for: caller) { file }
+                    try await files.uploads.upload(from: body, reservingAt: nil, for: caller) { file }
                 } else {
-                    try await files.upload(file, from: body, for: caller)
+                    try await files.uploads.upload(file, from: body, for: caller)
                 }
             try checkReplicas(of: saved.id, version: saved.version)
             return SaveReceipt(saved)
@@ -191,7 +191,7 @@ extension FileStory {
         try await change("complete \(id)", as: account) { [self] files, caller in
             var completion = completion
             while true {
-                switch try await files.completeUpload(id, completion, for: caller) {
+                switch try await files.uploads.completeUpload(id, completion, for: caller) {
                 case .unfinished(let cursor): completion.cursor = cursor
                 case .saved(let saved):
                     try checkReplicas(of: saved.id, version: saved.version)
@@ -203,7 +203,7 @@ extension FileStory {
 
     /// Cancels an upload that may have ended already.
     func cancel(_ id: UploadID, as account: Int) async throws {
-        _ = try await send("cancel \(id)", as: account) { try await $0.cancelUpload(id, for: $1) }
+        _ = try await send("cancel \(id)", as: account) { try await $0.uploads.cancelUpload(id, for: $1) }
     }
 
     func uploads(in side: Int, as account: Int) async throws -> [UploadID] {
@@ -211,7 +211,7 @@ extension FileStory {
         return try await require("list uploads", as: account) { files, caller in
             var (ids, page) = ([] as [UploadID], PageRequest(limit: 1))
             repeat {
-                let found = try await files.uploads(in: drive, page: page, for: caller)
+                let found = try await files.uploads.uploads(in: drive, page: page, for: caller)
                 ids += found.elements.map(\.id)
                 page.cursor = found.cursor
             } while page.cursor != nil
@@ -299,7 +299,7 @@ extension FileStory {
         }
         let batch = entries.map { BatchUploadFile($0.file, $0.sample.bytes[...]) }
         let answer = try await change("batch", as: account, repeating: .atOnce) { files, caller in
-            try await files.upload(batch: batch, for: caller).map(Self.outcome)
+            try await files.uploads.upload(batch: batch, for: caller).map(Self.outcome)
         }
         let outcomes = try value(of: answer)
         try check(outcomes.count == entries.count, "a batch is answered with \(outcomes)")

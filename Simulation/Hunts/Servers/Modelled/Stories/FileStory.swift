@@ -142,7 +142,7 @@ final class FileStory: @unchecked Sendable {
             if !model.uploads.isEmpty {
                 for id in try await uploads(in: side, as: side) {
                     _ = try await send("cancel", as: side) {
-                        try await $0.cancelUpload(id, for: $1)
+                        try await $0.uploads.cancelUpload(id, for: $1)
                     }
                 }
             }
@@ -199,7 +199,7 @@ final class FileStory: @unchecked Sendable {
     func share(_ path: String, as role: Role) async throws {
         let (id, other) = (try id(of: path), user.accounts[1 - path.side].name)
         try await require("share \(path)", as: path.side) {
-            _ = try await $0.share(id, with: [other], as: role, for: $1)
+            _ = try await $0.sharing.share(id, with: [other], as: role, for: $1)
         }
     }
 

@@ -100,7 +100,7 @@ final class StoryTransfer: @unchecked Sendable {
         let names = (count..<9).map { "file \($0)" }
         let batch = names.map { BatchUploadFile(.init(.name($0, in: folder)), Array($0.utf8)[...]) }
         try await story.require("fill \(source)", as: source.side) {
-            for result in try await $0.upload(batch: batch, for: $1) { _ = try result.get() }
+            for result in try await $0.uploads.upload(batch: batch, for: $1) { _ = try result.get() }
         }
         for name in names {
             story.expected["\(source)/\(name)"] = ExpectedItem(versions: [1: Array(name.utf8)])
@@ -172,7 +172,7 @@ final class StoryTransfer: @unchecked Sendable {
         let result = try await story.send("change \(way) of \(path)", as: source.side) {
             let file = UploadRequest(way == 0 ? .file(id) : .name(added.name, in: parent))
             switch way {
-            case 0, 2: _ = try await $0.upload(file, from: InMemoryByteSource(bytes), for: $1)
+            case 0, 2: _ = try await $0.uploads.upload(file, from: InMemoryByteSource(bytes), for: $1)
             case 1: try await $0.update(id, ItemUpdate(description: "changed"), for: $1)
             default: try await $0.trash(id, for: $1)
             }
@@ -217,7 +217,7 @@ final class StoryTransfer: @unchecked Sendable {
         stated.precondition = Precondition(ifNoneMatch: .any)
         let bytes = item.bytes.map { $0 ^ 1 }
         let result = try await story.send("plant an impostor", as: account) { [stated] in
-            try await $0.upload(stated, from: InMemoryByteSource(bytes), for: $1)
+            try await $0.uploads.upload(stated, from: InMemoryByteSource(bytes), for: $1)
         }
         guard case .success(let saved) = result else { throw FileStory.Undecided("no impostor") }
         impostor = (saved.id, bytes)

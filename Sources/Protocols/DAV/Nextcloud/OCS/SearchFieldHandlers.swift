@@ -16,7 +16,7 @@ extension DAVService {
         var filter = SearchFilter()
         filter.text = try await readFields(call).required("term")
         let page = PageRequest(limit: Self.searchFieldResultCountMax)
-        let items = try await files.search(filter, page, for: call.caller).items
+        let items = try await files.search.find(filter, page, for: call.caller).items
         let found = try await files.entries(of: items.map(\.id), for: call.caller)
         let entries = found.map { path, entry -> JSONValue.Content in
             .members([

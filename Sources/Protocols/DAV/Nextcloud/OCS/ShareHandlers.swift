@@ -25,7 +25,7 @@ extension DAVService {
             shares = try await incomingShares(call) { target == nil || target?.id == $0.item }
         } else if let path, let target, fields.flag("subfiles") != true {
             guard target.id.drive == call.caller.drive, target.isShared else { return .array([]) }
-            for share in try await files.accessList(of: target.id, for: call.caller).shares
+            for share in try await files.sharing.accessList(of: target.id, for: call.caller).shares
             where share.id.item == target.id && share.access != .role(.denied) && !share.isEnded {
                 shares.append(await ocsShare(share, of: target, at: path, call))
             }
@@ -59,7 +59,7 @@ extension DAVService {
     private func outgoingShares(_ call: DAVCall, where isWanted: (Item, Share) -> Bool)
         async throws -> [(id: ShareID, converted: OCSShare)]
     {
-        let pages = Pages { [files] in try await files.sharedByMe($0, for: call.caller) }
+        let pages = Pages { [files] in try await files.sharing.sharedByMe($0, for: call.caller) }
         return try await collect(pages, call) { shared in
             shared.shares.filter {
                 $0.access != .role(.denied) && !$0.isEnded && isWanted(shared.item, $0)
@@ -73,7 +73,7 @@ extension DAVService {
     private func incomingShares(_ call: DAVCall, where isWanted: (IncomingShare) -> Bool)
         async throws -> [OCSShare]
     {
-        let pages = Pages { [files] in try await files.sharedWithMe($0, for: call.caller) }
+        let pages = Pages { [files] in try await files.sharing.sharedWithMe($0, for: call.caller) }
         return try await collect(pages, call) {
             isWanted($0) ? [($0.item, $0)] : []
         } convert: { share, path, entry in
@@ -122,7 +122,7 @@ extension DAVService {
         let item = entry.item
         let settings = try ShareSettings(fields, isFolder: item.isFolder)
         if kind == .link {
-            let share = try await files.createLink(to: item.id, settings, for: call.caller).share
+            let share = try await files.sharing.createLink(to: item.id, settings, for: call.caller).share
             return await ocsShare(share, of: item, at: path, call).json
         }
         guard case .role(let role) = settings.access ?? .role(.viewer),
@@ -130,7 +130,7 @@ extension DAVService {
         else { throw ServiceError.onlyForLinks }
         let name = try fields.required("shareWith")
         let recipient = kind == .group && !name.hasPrefix("domain:") ? "group:\(name)" : name
-        let shares = try await files.share(
+        let shares = try await files.sharing.share(
             item.id, with: [recipient], as: role, until: .some(settings.expires ?? nil),
             for: call.caller)
         return await ocsShare(shares[0], of: item, at: path, call).json
@@ -155,12 +155,12 @@ extension DAVService {
         if let day = fields["expireDate"]?.prefix(10), day == old.expires?.text.prefix(10) {
             settings.expires = nil
         }
-        let share = try await files.updateShare(id, settings, for: call.caller)
+        let share = try await files.sharing.updateShare(id, settings, for: call.caller)
         return await ocsShare(share, of: old.item, at: old.path, call).json
     }
 
     func deleteShare(_ call: DAVCall) async throws -> JSONValue.Content {
-        try await files.revokeShare(try await namedShare(call).id, for: call.caller)
+        try await files.sharing.revokeShare(try await namedShare(call).id, for: call.caller)
         return .array([])
     }
 

@@ -86,10 +86,10 @@ extension DAVService {
         async throws -> (items: [Item], cursor: String?)
     {
         guard let filter else {
-            let starred = try await files.starred(page, for: caller)
+            let starred = try await files.search.starred(page, for: caller)
             return (starred.elements, starred.cursor)
         }
-        let found = try await files.search(filter, page, for: caller)
+        let found = try await files.search.find(filter, page, for: caller)
         return (found.items, found.cursor)
     }
 }

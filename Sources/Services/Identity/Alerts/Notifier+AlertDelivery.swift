@@ -7,7 +7,7 @@ package import Schema
 // 1. An alert counts as delivered once all its recipients have it. Repeating a delivery adds no
 //    second notification.
 // 2. A drive that can't be reached doesn't keep the other recipients from being notified.
-extension Authenticator {
+extension Notifier {
     package func deliver(_ alerts: [AlertRow]) async throws {
         guard let last = alerts.last?.sequence else { return }
         let administrators = try await activeAdministrators()
@@ -28,7 +28,7 @@ extension Authenticator {
         }
         if let failure = failures.values.first { throw failure }
         let mark = ChangeAlerts(step: .markDelivered(MarkAlertsDelivered(last: last)))
-        _ = try await command(.changeAlerts(mark), from: .cluster)
+        _ = try await authenticator.command(.changeAlerts(mark), from: .cluster)
     }
 
 }

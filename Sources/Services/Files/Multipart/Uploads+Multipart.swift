@@ -10,7 +10,7 @@ internal import World
 // 1. A gateway keeps nothing between requests, so any gateway can take any step.
 // 2. A part is streamed like a file, and has its own reservation until it is stored whole. So a
 //    part that breaks off leaves the upload as it was.
-extension Files {
+extension Uploads {
     /// Begins a multipart upload. If the future `file` is known, its target is checked now, and its
     /// metadata is kept for the completion. `byteCount` has to fit into the quota.
     package func beginMultipartUpload(
@@ -21,8 +21,8 @@ extension Files {
         guard let stored = namespace.stored(name) else { throw ServiceError.badUploadName }
         if let file {
             try file.check(for: caller)
-            try requireSameRegion(staging: caller.drive, for: file)
-            _ = try await query(.mayUpload(file.beginning), in: file.drive, caller)
+            try files.requireSameRegion(staging: caller.drive, for: file)
+            _ = try await files.query(.mayUpload(file.beginning), in: file.drive, caller)
         }
         // The draft's name only labels the upload in the list of unfinished uploads.
         let draft = FileDraft(
@@ -32,7 +32,7 @@ extension Files {
             name: stored, isUnique: namespace == .folders,
             byteCount: byteCount.map { UInt64(clamping: $0) }, draft: draft,
             headers: file?.headers.map(\.stored) ?? [])
-        let result = try await change(
+        let result = try await files.change(
             .multipart(MultipartChange(step: .begin(begin))), in: caller.drive, caller,
             request: caller.request)
         guard let number = result.upload else { throw ServiceError.unexpectedAnswer }
@@ -50,7 +50,7 @@ extension Files {
         _ id: UploadID, in namespace: MultipartUpload.Namespace, for caller: Caller
     ) async throws -> MultipartUpload {
         guard id.drive == caller.drive else { throw DriveError(code: .noUpload, value: id.number) }
-        let found = try await query(
+        let found = try await files.query(
             PartsQuery(upload: id.number, first: 0, countMax: 0), in: caller.drive, caller)
         return try MultipartUpload(found.upload, in: namespace, of: caller.drive)
     }
@@ -62,7 +62,7 @@ extension Files {
         guard let stored = MultipartUpload.Namespace.folders.stored(name) else {
             throw ServiceError.badUploadName
         }
-        let found = try await query(
+        let found = try await files.query(
             PartsQuery(name: stored, first: 0, countMax: 0), in: caller.drive, caller)
         return try MultipartUpload(found.upload, in: .folders, of: caller.drive)
     }
@@ -80,7 +80,7 @@ extension Files {
             guard let name = namespace.stored(after.name) else { throw ServiceError.badUploadName }
             (question.afterName, question.afterUpload) = (Array(name.utf8), after.id?.number)
         }
-        let answer = try await query(.multiparts(question), in: caller.drive, caller)
+        let answer = try await files.query(.multiparts(question), in: caller.drive, caller)
         guard case .multiparts(let page) = answer else { throw ServiceError.unexpectedAnswer }
         let uploads = try page.uploads.map {
             try MultipartUpload($0, in: namespace, of: caller.drive)
@@ -104,7 +104,7 @@ extension Files {
         let hasher = FileHasher(
             declared: part.declaredHashes, md5: part.computesMD5, sha256: part.checksum != nil)
         let stream = try StreamedUpload(
-            self, beginningOfPart(byteCount: part.byteCount, caller), in: caller.drive, caller,
+            files, beginningOfPart(byteCount: part.byteCount, caller), in: caller.drive, caller,
             chargingMemoryTo: caller.client, hasher: hasher)
         try await stream.checkMayBegin()
         return try await stream.savePart(part, of: upload, from: source, verifiedChecksum)
@@ -119,7 +119,7 @@ extension Files {
             let question = PartsQuery(
                 upload: upload.id.number, first: last.map { $0 + 1 } ?? 0,
                 countMax: UInt32(clamping: max(1, max(0, limit) - parts.count)))
-            let page = try await query(question, in: caller.drive, caller)
+            let page = try await files.query(question, in: caller.drive, caller)
             guard limit > 0 else { return ([], !page.parts.isEmpty) }
             parts += page.parts.map(UploadPart.init)
             guard page.hasMore, parts.count < limit else { return (parts, page.hasMore) }
@@ -132,7 +132,7 @@ extension Files {
         _ number: UInt64, of upload: MultipartUpload, for caller: Caller
     ) async throws {
         let remove = RemovePart(upload: upload.id.number, number: number)
-        _ = try await change(
+        _ = try await files.change(
             .multipart(MultipartChange(step: .remove(remove))), in: caller.drive, caller,
             request: caller.request)
     }
@@ -156,7 +156,7 @@ extension Files {
         if let reserved = content.reserved {
             actions.insert(.cancelUpload(CancelUpload(upload: reserved, isSaved: true)), at: 0)
         }
-        _ = try await change(
+        _ = try await files.change(
             actions.map { DriveOperation(action: $0) }, in: caller.drive, caller,
             checked: content.checked)
     }

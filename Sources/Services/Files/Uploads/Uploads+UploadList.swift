@@ -22,7 +22,7 @@ package struct UnfinishedUpload: Sendable {
 }
 
 // Listing and cancelling uploads, and asking for content that needs no upload.
-extension Files {
+extension Uploads {
     /// Lists the uploads into a drive. The owner sees all, and other users see their own.
     package func uploads(
         in drive: DriveID, page: PageRequest, for caller: Caller
@@ -32,8 +32,8 @@ extension Files {
         let scope = CursorScope("uploads", [drive], for: caller)
         let question = UploadsQuery(
             countMax: UInt32(clamping: page.limit),
-            cursor: try await position(of: page.cursor, in: scope))
-        let answer = try await query(question, in: drive, caller)
+            cursor: try await files.position(of: page.cursor, in: scope))
+        let answer = try await files.query(question, in: drive, caller)
         let uploads = answer.uploads.compactMap { info -> UnfinishedUpload? in
             guard let mark = info.upload.upload else { return nil }
             return UnfinishedUpload(
@@ -46,12 +46,12 @@ extension Files {
                 started: mark.created.map { WallTime(stored: $0) },
                 expires: WallTime(stored: mark.expires))
         }
-        return ResultPage(elements: uploads, cursor: try await cursor(at: answer.cursor, in: scope))
+        return ResultPage(elements: uploads, cursor: try await files.cursor(at: answer.cursor, in: scope))
     }
 
     /// Ends an upload and frees its space. The drive's owner may cancel any upload.
     package func cancelUpload(_ id: UploadID, for caller: Caller) async throws {
-        _ = try await change(
+        _ = try await files.change(
             .cancelUpload(CancelUpload(upload: id.number)), in: id.drive, caller,
             request: caller.request)
     }
@@ -60,7 +60,7 @@ extension Files {
     package func hasContent(withChecksum checksum: Digest, for caller: Caller) async throws -> Bool
     {
         let question = KnownChunksQuery(chunks: checksum.array, includesFiles: true)
-        let known = try await query(question, in: caller.drive, caller)
+        let known = try await files.query(question, in: caller.drive, caller)
         return known.areKnown == [1]
     }
 

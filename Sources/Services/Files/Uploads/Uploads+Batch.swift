@@ -21,7 +21,7 @@ package struct BatchUploadFile: Sendable {
 // 3. The commands follow from the batch alone, never from the answers. Each has an id that follows
 //    from the batch's id. So a repeated batch sends the same commands, and none is applied twice.
 // 4. A batch ends at a command whose id belongs to another request.
-extension Files {
+extension Uploads {
     /// Saves a batch of files, and returns a result for each, in the same order. The caller has
     /// already accounted for the files' memory.
     package func upload(
@@ -56,8 +56,8 @@ extension Files {
     ) -> [Result<DriveOperation, any Error>] {
         var writes: [Result<DriveOperation, any Error>] = []
         var byteCount = 0
-        for entry in files.prefix(settings.uploads.batchFileCountMax) {
-            guard entry.data.count <= settings.smallByteCountMax,
+        for entry in files.prefix(files.settings.uploads.batchFileCountMax) {
+            guard entry.data.count <= files.settings.smallByteCountMax,
                 entry.file.drive == files.first?.file.drive
             else { break }
             let write = Result<DriveOperation, any Error> {
@@ -69,7 +69,7 @@ extension Files {
                 byteCount += bytes.count
                 return write
             }
-            guard byteCount <= settings.uploads.batchByteCountMax else { break }
+            guard byteCount <= files.settings.uploads.batchByteCountMax else { break }
             writes.append(write)
         }
         return writes
@@ -83,7 +83,7 @@ extension Files {
         do {
             try file.check(for: caller)
             let stream = try StreamedUpload(
-                self, file.beginning, in: file.drive, caller, chargingMemoryTo: nil)
+                files, file.beginning, in: file.drive, caller, chargingMemoryTo: nil)
             let source = InMemoryByteSource(Array(entry.data))
             return .success(try await stream.save(from: source) { file })
         } catch { return .failure(error) }
@@ -96,7 +96,7 @@ extension Files {
         var answered: Result<[DriveResult], any Error> = .success([])
         if !operations.isEmpty {
             do {
-                let answer = try await change(
+                let answer = try await files.change(
                     operations, in: drive, caller, request: caller.request, isIndependent: true)
                 guard answer.results.count == operations.count else {
                     throw ServiceError.unexpectedAnswer

@@ -11,7 +11,7 @@ package import Schema
 //    a delivery adds no second notification.
 // 2. Mail goes only to the account's address, which only administrators set. So no user can make
 //    the cluster write to strangers.
-extension Authenticator {
+extension Notifier {
     /// Delivers a stored notification, and then clears it.
     package func deliver(_ pending: PendingNotice) async throws {
         var notice = NoticeRow(kind: .security, time: 0, name: pending.name)
@@ -25,16 +25,16 @@ extension Authenticator {
         } else {
             try await add(notice, toDriveOf: pending.subject, for: pending)
         }
-        if pending.event == .contained { try await updateOwnDrive(of: pending.subject) }
-        _ = try await command(
+        if pending.event == .contained { try await authenticator.delegators.updateOwnDrive(of: pending.subject) }
+        _ = try await authenticator.command(
             .changeAlerts(ChangeAlerts(step: .clearNotice(pending))), from: .cluster)
     }
 
     private func teams(withGroup group: UInt64) async throws -> [SharedItem] {
         let member = Schema.Actor(user: .max, groups: [ActorGroup(group: group)])
-        let answer = try await groups.query(
+        let answer = try await authenticator.groups.query(
             drive: SharedWithMeDrives.drive(ofGroup: group), by: member,
-            .shared(SharedQuery(countMax: .max)), after: nil, until: deadline)
+            .shared(SharedQuery(countMax: .max)), after: nil, until: authenticator.deadline)
         if case .refused(let refused) = answer { throw refused }
         guard case .shared(let found) = answer else { return [] }
         return found.items.filter { $0.shared.isTeam == true }
@@ -43,7 +43,7 @@ extension Authenticator {
     /// Adds a notification once for each `cause`, unless the account is gone.
     func add(_ notice: NoticeRow, toDriveOf recipient: UInt64, for cause: some Message) async throws
     {
-        guard let owner = try await account(AccountQuery(account: recipient)),
+        guard let owner = try await authenticator.account(AccountQuery(account: recipient)),
             owner.account.row.status != .deleted
         else { return }
         let input = encoded(cause)
@@ -57,7 +57,7 @@ extension Authenticator {
     /// Tells all active administrators that backups need attention.
     package func reportOverdueBackups() async throws {
         for administrator in try await activeAdministrators() {
-            guard let owner = try await account(AccountQuery(account: administrator)) else {
+            guard let owner = try await authenticator.account(AccountQuery(account: administrator)) else {
                 continue
             }
             var notice = NoticeRow(kind: .security, time: 0)
@@ -67,7 +67,7 @@ extension Authenticator {
     }
 
     func activeAdministrators() async throws -> [UInt64] {
-        try await directory.allAccounts()
+        try await authenticator.directory.allAccounts()
             .filter { $0.row.isAdministrator && $0.row.status == .active }.map(\.account)
     }
 
@@ -85,10 +85,10 @@ extension Authenticator {
     /// Returns the address, or nil if the cluster sends no mail or the account has no address.
     package func mailLoginLink(with password: String, to id: AccountID) async throws -> String? {
         guard try await sendsMail(),
-            let owner = try await account(AccountQuery(account: id.rawValue)),
+            let owner = try await authenticator.account(AccountQuery(account: id.rawValue)),
             owner.account.row.status == .active, let address = owner.account.row.email
         else { return nil }
-        let sealed = try await sealer().seal(Array(password.utf8), context: Self.linkContext(id))
+        let sealed = try await authenticator.sealer().seal(Array(password.utf8), context: Self.linkContext(id))
         let put = PutJob(subject: MailSubject.loginLink, payload: sealed, delay: 0)
         try await send(
             .job(JobCommand(drive: owner.drive, kind: .mail, step: .put(put))), toDriveOf: owner)
@@ -97,12 +97,12 @@ extension Authenticator {
 
     /// The invitation in the payload of a job that `mailLoginLink` has queued.
     package func invitation(in payload: [UInt8], for id: AccountID) async throws -> Invitation? {
-        try await sealer().open(payload, context: Self.linkContext(id)).map {
+        try await authenticator.sealer().open(payload, context: Self.linkContext(id)).map {
             Invitation(account: id, password: String(decoding: $0, as: UTF8.self))
         }
     }
 
-    package func sendsMail() async throws -> Bool { try await settings().sendsMail }
+    package func sendsMail() async throws -> Bool { try await authenticator.settings().sendsMail }
 
     private static func linkContext(_ id: AccountID) -> [UInt8] {
         Array("login link".utf8) + [UInt8](fixed: id.rawValue)
@@ -110,13 +110,13 @@ extension Authenticator {
 
     /// An account that has never used its drive has none yet.
     package func send(_ body: DriveCommandBody, toDriveOf owner: AccountAnswer) async throws {
-        var answer = try await groups.command(drive: owner.drive, body, until: deadline)
+        var answer = try await authenticator.groups.command(drive: owner.drive, body, until: authenticator.deadline)
         if answer.refused?.code == .noDrive {
             let create = CreateDrive(
                 drive: owner.drive, owner: owner.account.account, rewindTime: owner.rewindTime,
                 byteCountMax: owner.byteCountMax)
-            _ = try await groups.command(drive: owner.drive, .createDrive(create), until: deadline)
-            answer = try await groups.command(drive: owner.drive, body, until: deadline)
+            _ = try await authenticator.groups.command(drive: owner.drive, .createDrive(create), until: authenticator.deadline)
+            answer = try await authenticator.groups.command(drive: owner.drive, body, until: authenticator.deadline)
         }
         if let refused = answer.refused { throw refused }
     }

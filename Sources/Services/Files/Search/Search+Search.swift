@@ -6,7 +6,7 @@ package import World
 // Search, starred items and recent files. They cover the caller's own drive and the drives that
 // share items with the caller. Each drive checks access as it answers, so a revocation hides its
 // items at once.
-extension Files {
+extension Search {
     /// One request makes at most this many queries for items.
     private static let searchQueryCountMax = 24
     /// A page ends early once its item paths total this many bytes.
@@ -18,7 +18,7 @@ extension Files {
         items.reduce(0) { $0 + ($1.path?.utf8.count ?? 0) }
     }
 
-    package func search(_ filter: SearchFilter, _ page: PageRequest, for caller: Caller)
+    package func find(_ filter: SearchFilter, _ page: PageRequest, for caller: Caller)
         async throws
         -> SearchResults
     {
@@ -53,10 +53,10 @@ extension Files {
     }
 
     static func question(for filter: SearchFilter) throws -> SearchQuery {
-        try require(filter.text, "the search text", byteCountMax: 1_024)
-        try require(filter.tag, "the tag", byteCountMax: 64)
-        try require(filter.type, "the type", byteCountMax: 126)
-        try require(filter.mediaType, "the media type", byteCountMax: 127)
+        try Feed.require(filter.text, "the search text", byteCountMax: 1_024)
+        try Feed.require(filter.tag, "the tag", byteCountMax: 64)
+        try Feed.require(filter.type, "the type", byteCountMax: 126)
+        try Feed.require(filter.mediaType, "the media type", byteCountMax: 127)
         var question = SearchQuery(
             text: filter.text, tag: filter.tag, modifiedMin: filter.modifiedAfter?.stored,
             modifiedMax: filter.modifiedBefore?.stored, byteCountMin: filter.byteCountMin,
@@ -80,7 +80,7 @@ extension Files {
         guard let user else { return nil }
         if user == "me" { return caller.account }
         if let number = UInt64(user) { return AccountID(rawValue: number) }
-        let (principal, _) = try await directory.principal(user)
+        let (principal, _) = try await files.directory.principal(user)
         guard principal.kind == .user, let number = principal.number else {
             throw ServiceError(.invalid, "bad_query", "\(user) is not a user; give a user's name")
         }
@@ -100,7 +100,7 @@ extension Files {
         var caller = caller
         if only != nil { caller.skippedRegions = nil }
         var place = SearchPosition(drive: only ?? caller.drive)
-        if let bytes = try await position(of: page.cursor, in: scope) {
+        if let bytes = try await files.position(of: page.cursor, in: scope) {
             place = try SearchPosition(bytes)
         }
         var items: [Item] = []
@@ -117,7 +117,7 @@ extension Files {
             }
             if following.drives.isEmpty, !following.isComplete {
                 let start = place.drive == caller.drive ? nil : place.drive
-                let shared = try await sharedDrives(after: start, for: caller)
+                let shared = try await files.sharedDrives(after: start, for: caller)
                 let wanted = shared.drives.filter {
                     // If the list of sharing drives is incomplete, keep its last drive even if the
                     // owner filter excludes it, because the next part of the list begins there.
@@ -132,7 +132,7 @@ extension Files {
             place.drive = next
         }
         return SearchResults(
-            items: items, cursor: try await cursor(at: place.bytes, in: scope),
+            items: items, cursor: try await files.cursor(at: place.bytes, in: scope),
             countSoFar: place.count)
     }
 
@@ -140,7 +140,7 @@ extension Files {
         _ question: DriveQueryQuestion, in drive: DriveID, mayBeGone: Bool, _ caller: Caller
     ) async throws -> SearchAnswer {
         do {
-            guard case .found(let found) = try await query(question, in: drive, caller) else {
+            guard case .found(let found) = try await files.query(question, in: drive, caller) else {
                 throw ServiceError.unexpectedAnswer
             }
             return found
@@ -156,7 +156,7 @@ extension Files {
     package func recentFiles(limit: Int, for caller: Caller) async throws -> [(
         file: Item, saved: WallTime
     )] {
-        let shared = try await sharedDrives(for: caller)
+        let shared = try await files.sharedDrives(for: caller)
         let drives = [caller.drive] + shared.drives.prefix(FeedCursor.sharedDriveCountMax)
         var recent: [(file: Item, saved: WallTime)] = []
         for drive in drives {
@@ -166,7 +166,7 @@ extension Files {
             var seen: Set<UInt64> = []
             for _ in 0..<(drive == caller.drive ? 10 : 2) where seen.count < limit {
                 let answer: DriveQueryAnswerAnswer
-                do { answer = try await query(.activity(question), in: drive, caller) } catch let
+                do { answer = try await files.query(.activity(question), in: drive, caller) } catch let
                     error
                     as DriveError where error.code == .noDrive
                 { break }

@@ -68,10 +68,10 @@ package enum PolicyChange: Sendable {
 }
 
 // Policies. The shards enforce them.
-extension Files {
+extension Sharing {
     /// Returns the policies of an item's drive, to any user who can see the item.
     package func policies(of id: ItemID, for caller: Caller) async throws -> DrivePolicies {
-        let answer = try await query(.policy(PolicyQuery(item: id.number)), in: id.drive, caller)
+        let answer = try await files.query(.policy(PolicyQuery(item: id.number)), in: id.drive, caller)
         guard case .policy(let found) = answer else { throw ServiceError.unexpectedAnswer }
         var effective = found.cluster.tightened(by: found.team)
         if found.team == nil { effective[.membersOnly] = nil }
@@ -87,9 +87,9 @@ extension Files {
         guard !changes.isEmpty else {
             throw ServiceError(.invalid, "bad_field", "name at least one setting to change")
         }
-        let drive = try await authenticator.team(named: name).drive
+        let drive = try await files.authenticator.team(named: name).drive
         do {
-            _ = try await change(in: drive, caller, request: caller.request) {
+            _ = try await files.change(in: drive, caller, request: caller.request) {
                 _ = try await policies(
                     of: ItemID(drive: drive, number: WellKnownItem.root), for: caller)
                 return try changes.map {
@@ -107,12 +107,12 @@ extension Files {
         in drive: DriveID, _ caller: Caller, preparing prepare: () async throws -> [DriveOperation]
     ) async throws -> DriveAnswer {
         do {
-            return try await change(in: drive, caller, request: caller.request, preparing: prepare)
+            return try await files.change(in: drive, caller, request: caller.request, preparing: prepare)
         } catch let error as DriveError where error.code == .policy {
             let operations = try await concurrently(prepare()) { operation in
                 guard case .grantAccess(var grant) = operation.action,
                     grant.principal.kind == .user,
-                    case .account(let grantee) = try await directory.ask(
+                    case .account(let grantee) = try await files.directory.ask(
                         .account(AccountQuery(account: grant.principal.number)))
                 else { return operation }
                 grant.granteeGroups = grantee.groups.map { ActorGroup(group: $0.group) }
@@ -121,7 +121,7 @@ extension Files {
                 operation.action = .grantAccess(grant)
                 return operation
             }
-            return try await change(operations, in: drive, caller, request: caller.request)
+            return try await files.change(operations, in: drive, caller, request: caller.request)
         }
     }
 }

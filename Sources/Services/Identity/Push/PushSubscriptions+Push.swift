@@ -14,11 +14,11 @@ package struct PushRecipient: Sendable {
 }
 
 // Sessions subscribe their browsers to web push. `Control` has the rules for storing that.
-extension Authenticator {
+extension PushSubscriptions {
     /// The key that identifies the cluster to push services (RFC 8292). It is derived from the key
     /// that all gateways share, and is never stored.
     package func pushKey() async throws -> PrivateKey {
-        var scalar = try await sealer().code(of: [Array("web push".utf8)]).array
+        var scalar = try await authenticator.sealer().code(of: [Array("web push".utf8)]).array
         // This keeps the scalar below the order of the curve.
         scalar[0] &= 0x7f
         return try PrivateKey(p256Scalar: scalar)
@@ -68,13 +68,13 @@ extension Authenticator {
     /// Lists the subscriptions of an active account's sessions.
     package func pushRecipients(of account: AccountID) async throws -> [PushRecipient] {
         let number = account.rawValue
-        guard try await self.account(AccountQuery(account: number))?.account.row.status == .active,
-            case .accountTokens(let found) = try await query(
+        guard try await self.authenticator.account(AccountQuery(account: number))?.account.row.status == .active,
+            case .accountTokens(let found) = try await authenticator.query(
                 .accountTokens(AccountTokensQuery(account: number)))
         else { return [] }
         return found.tokens.compactMap { session in
             guard let push = session.row.push, let endpoint = PushEndpoint(push.endpoint),
-                session.row.expires ?? .max > now
+                session.row.expires ?? .max > authenticator.now
             else { return nil }
             return PushRecipient(
                 account: account, endpoint: endpoint, key: push.key, secret: push.secret,
@@ -87,11 +87,11 @@ extension Authenticator {
         let set = SetPushSubscription(
             account: recipient.account.rawValue, session: recipient.session,
             expectedEndpoint: recipient.endpoint.url)
-        _ = try await command(.setPushSubscription(set), from: .cluster)
+        _ = try await authenticator.command(.setPushSubscription(set), from: .cluster)
     }
 
     private func isPushEnabled() async throws -> Bool {
-        try await settings()[.pushEnabled]
+        try await authenticator.settings()[.pushEnabled]
     }
 
     private func setPushSubscription(
@@ -99,14 +99,14 @@ extension Authenticator {
     ) async throws {
         let session = try caller.session()
         do {
-            _ = try await command(from: .user(caller), request: caller.request) {
+            _ = try await authenticator.command(from: .user(caller), request: caller.request) {
                 .setPushSubscription(
                     SetPushSubscription(
                         account: caller.account.rawValue, session: session.number,
                         subscription: try await subscription()))
             }
         } catch let error as ControlError where error.code == .noAccountToken {
-            throw Self.unauthorized
+            throw Authenticator.unauthorized
         }
     }
 }

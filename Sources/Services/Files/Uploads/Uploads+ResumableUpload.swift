@@ -60,7 +60,7 @@ package struct ResumableUpload: Sendable {
 // 5. A large file declares its chunks in pages. No request holds more chunks than its body lists, and
 //    none takes longer because the file is large.
 // 6. Only uploads with a label are resumable. Clients can't add to other uploads, or complete them.
-extension Files {
+extension Uploads {
     /// Begins an upload, or resumes the matching one. With `hasMore`, the given chunks are only the
     /// first page of the file's chunk list.
     package func beginUpload(
@@ -70,7 +70,7 @@ extension Files {
         try file.check(for: caller)
         var file = file
         file.byteCount = file.byteCount ?? 0
-        let perPage = settings.uploads.chunkCountPerPage
+        let perPage = files.settings.uploads.chunkCountPerPage
         let chunks = try declared.list(
             rest: file.byteCount ?? 0, hasMore: hasMore, perPage: perPage)
         if chunks.count <= 1 {
@@ -99,15 +99,15 @@ extension Files {
     ) async throws -> (UInt64, pageCount: Int) {
         var question = UploadsQuery(countMax: 1, label: begin.label)
         repeat {
-            let answer = try await query(question, in: drive, caller)
+            let answer = try await files.query(question, in: drive, caller)
             if let found = answer.uploads.first {
                 let renewal = ReserveSpace(upload: found.number, byteCount: 0)
-                _ = try await change(.reserveSpace(renewal), in: drive, caller)
+                _ = try await files.change(.reserveSpace(renewal), in: drive, caller)
                 return (found.number, Int(found.upload.pageCount))
             }
             question.cursor = answer.cursor
         } while question.cursor != nil
-        return (try await ManifestWriter(self, begin, in: drive, caller).begun(), 0)
+        return (try await ManifestWriter(files, begin, in: drive, caller).begun(), 0)
     }
 
     /// Declares the next page of an upload's chunks, or repeats an earlier page.
@@ -116,7 +116,7 @@ extension Files {
     ) async throws -> ResumableUpload {
         let question = UploadQuery(upload: id.number, page: UInt32(clamping: page))
         let (found, mark) = try await resumable(question, in: id.drive, caller)
-        let (manifest, limits) = (found.upload, settings.uploads)
+        let (manifest, limits) = (found.upload, files.settings.uploads)
         let perPage = limits.chunkCountPerPage
         guard page <= manifest.pageCount else {
             throw DriveError(
@@ -139,7 +139,7 @@ extension Files {
             }
             // A sync device declares all pages first. Their fees count against the quota.
             if let count = mark.missingCount, count >= limits.freePageCount * perPage,
-                !Self.isForCommit(mark)
+                !Files.isForCommit(mark)
             {
                 throw DriveError(code: .chunksMissing, value: UInt64(count))
             }
@@ -160,7 +160,7 @@ extension Files {
                 upload: id.number, page: UInt32(page), chunks: encoded,
                 missing: flags.contains(1) ? flags : nil)
             do {
-                _ = try await change(.addChunks(add), in: id.drive, caller)
+                _ = try await files.change(.addChunks(add), in: id.drive, caller)
                 return zip(chunks, flags).filter { $1 == 1 }.map(\.0.id)
             } catch let error as DriveError
                 where error.code == .uploadPage && error.limit ?? 0 > page
@@ -168,7 +168,7 @@ extension Files {
                 // Another attempt of this request has declared the page in the meantime.
             }
         }
-        let found = try await query(
+        let found = try await files.query(
             UploadQuery(upload: id.number, page: UInt32(page)), in: id.drive, caller)
         guard found.chunks == encoded else {
             throw ServiceError(
@@ -197,16 +197,16 @@ extension Files {
         isReliedOn: Bool = false
     ) async throws -> Set<Digest> {
         guard
-            case .knownChunks(let known) = try await query(
+            case .knownChunks(let known) = try await files.query(
                 .knownChunks(question), in: drive, caller),
             known.areKnown.count == chunks.count
         else { throw ServiceError.unexpectedAnswer }
         let saved = zip(chunks, known.areKnown).filter { $1 == 1 }.map(\.0)
         var byteCounts =
-            (try? await storage(of: drive).storedByteCounts(of: saved, until: deadline)) ?? []
+            (try? await files.storage(of: drive).storedByteCounts(of: saved, until: files.deadline)) ?? []
         if isReliedOn {
-            byteCounts = await storage(of: drive).verify(
-                byteCounts, of: saved, within: settings.chunkTime / 3)
+            byteCounts = await files.storage(of: drive).verify(
+                byteCounts, of: saved, within: files.settings.chunkTime / 3)
         }
         return Set(zip(chunks, known.areKnown).filter { $1 == 0 }.map(\.0))
             .union(zip(saved, byteCounts).filter { $1 == nil }.map(\.0))
@@ -217,7 +217,7 @@ extension Files {
         _ question: UploadQuery, in drive: DriveID, _ caller: Caller
     ) async throws -> (UploadAnswer, UploadMark) {
         if caller.isReadOnly { throw ServiceError.readOnly }
-        let found = try await query(question, in: drive, caller)
+        let found = try await files.query(question, in: drive, caller)
         guard let mark = found.upload.upload, mark.label != nil else {
             throw DriveError(code: .noUpload, value: question.upload)
         }

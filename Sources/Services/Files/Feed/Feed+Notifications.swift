@@ -22,14 +22,14 @@ package struct UserNotification: Sendable {
 }
 
 // A user's notifications, such as of shares, comments and access requests.
-extension Files {
+extension Feed {
     /// Lists the caller's notifications, newest first.
     package func notifications(_ page: PageRequest, for caller: Caller) async throws -> ResultPage<
         UserNotification
     > {
         let scope = CursorScope("notifications", [], for: caller)
         var last = try await notices(NoticesQuery(after: .max, countMax: 1), caller).last
-        if let start = try await number(of: page.cursor, in: scope) { last = min(last, start) }
+        if let start = try await files.number(of: page.cursor, in: scope) { last = min(last, start) }
         let after = last - min(last, UInt64(page.limit))
         let found = try await notices(
             NoticesQuery(after: after, countMax: UInt32(clamping: page.limit)), caller)
@@ -43,12 +43,12 @@ extension Files {
             }
             let drive = row.drive.map { DriveID(rawValue: $0) } ?? caller.drive
             var alert: SecurityAlert?
-            if let stored = row.alert { alert = await authenticator.describe(stored) }
+            if let stored = row.alert { alert = await files.authenticator.describe(stored) }
             elements.append(
                 UserNotification(
                     // Like a feed cursor, a notification's id identifies the cluster's history, so
                     // that an id from before a restore or rollback is detected.
-                    id: try await withHistory("\(notice.sequence)-\(row.time)"),
+                    id: try await files.withHistory("\(notice.sequence)-\(row.time)"),
                     kind: UserNotification.Kind(row.kind),
                     time: WallTime(stored: row.time), isRead: notice.sequence <= found.seen,
                     user: row.user.map { AccountID(rawValue: $0) },
@@ -58,7 +58,7 @@ extension Files {
         }
         let hasMore = after > 0 && found.notices.first?.sequence == after + 1
         return ResultPage(
-            elements: elements, cursor: try await cursor(atNumber: hasMore ? after : nil, in: scope)
+            elements: elements, cursor: try await files.cursor(atNumber: hasMore ? after : nil, in: scope)
         )
     }
 
@@ -67,31 +67,31 @@ extension Files {
     package func markNotificationsRead(upTo id: String, for caller: Caller) async throws {
         var seen = SeeNotices(last: 0)
         if id != "0" {
-            let numbers = try await withoutHistory(id).split(separator: "-").map { UInt64($0) }
+            let numbers = try await files.withoutHistory(id).split(separator: "-").map { UInt64($0) }
             guard numbers.count == 2, let last = numbers[0], let time = numbers[1] else {
                 throw DriveError(code: .cursorInvalid)
             }
             seen = SeeNotices(last: last, time: time)
         }
-        _ = try await change(.seeNotices(seen), in: caller.drive, caller, request: caller.request)
+        _ = try await files.change(.seeNotices(seen), in: caller.drive, caller, request: caller.request)
     }
 
     /// Asks the item's owner for access. It succeeds whether or not the item exists.
     package func requestAccess(to item: ItemID, for caller: Caller) async throws {
         do {
-            _ = try await change(
+            _ = try await files.change(
                 .requestAccess(RequestAccess(item: item.number)), in: item.drive, caller,
                 request: caller.request)
         } catch let error as DriveError where error.code == .noDrive {}
     }
 
     package func notices(_ question: NoticesQuery, _ caller: Caller) async throws -> NoticesAnswer {
-        try await query(question, in: caller.drive, caller)
+        try await files.query(question, in: caller.drive, caller)
     }
 
     private func activeUserName(of account: UInt64) async -> String? {
         guard
-            case .account(let found)? = try? await directory.ask(
+            case .account(let found)? = try? await files.directory.ask(
                 .account(AccountQuery(account: account))),
             found.account.row.status == .active
         else { return nil }

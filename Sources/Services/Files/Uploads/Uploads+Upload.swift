@@ -6,7 +6,7 @@ internal import Storage
 internal import World
 
 // Uploads in one request, and the steps that all kinds of upload share.
-extension Files {
+extension Uploads {
     /// Saves the source's bytes as a file. Rights, conditions and space are checked before the
     /// first byte is read, unless the file is small enough to travel in its command.
     package func upload(
@@ -14,9 +14,9 @@ extension Files {
     ) async throws -> SavedFile {
         try file.check(for: caller)
         let stream = try StreamedUpload(
-            self, file.beginning, in: file.drive, caller, chargingMemoryTo: caller.client,
+            files, file.beginning, in: file.drive, caller, chargingMemoryTo: caller.client,
             hasher: FileHasher(for: file))
-        if file.byteCount ?? .max > settings.smallByteCountMax { try await stream.checkMayBegin() }
+        if file.byteCount ?? .max > files.settings.smallByteCountMax { try await stream.checkMayBegin() }
         return try await stream.save(from: source) { file }
     }
 
@@ -32,7 +32,7 @@ extension Files {
             place ?? link.map { ItemID(drive: $0.drive, number: $0.item) }
             ?? .root(of: caller.drive)
         let stream = try StreamedUpload(
-            self, BeginUpload(item: place.reference), in: place.drive, caller,
+            files, BeginUpload(item: place.reference), in: place.drive, caller,
             chargingMemoryTo: caller.client)
         return try await stream.save(from: source, as: describe)
     }
@@ -74,7 +74,7 @@ extension Files {
         }
         operations[operations.count - 1].wantsOutcome = true
         let caller = file.copiesOnConflict ? try await namingDevice(of: caller) : caller
-        return try await change(
+        return try await files.change(
             operations, in: file.drive, caller, request: request, checked: checked)
     }
 
@@ -82,7 +82,7 @@ extension Files {
     /// The devices are in the caller's own drive, which may be on another shard than the file.
     func namingDevice(of caller: Caller) async throws -> Caller {
         guard let device = caller.device, caller.account != .guest,
-            case .devices(let answer) = try await query(
+            case .devices(let answer) = try await files.query(
                 .devices(DevicesQuery()), in: caller.drive, caller)
         else { return caller }
         var caller = caller
@@ -94,7 +94,7 @@ extension Files {
     func cancel(_ upload: UInt64, in drive: DriveID, _ caller: Caller, isSaved: Bool = false) async
     {
         let cancel = CancelUpload(upload: upload, isSaved: isSaved ? true : nil)
-        _ = try? await change(.cancelUpload(cancel), in: drive, caller)
+        _ = try? await files.change(.cancelUpload(cancel), in: drive, caller)
     }
 
     // MARK: Pages of chunks
@@ -122,8 +122,8 @@ extension Files {
             default: throw ServiceError.wrongChunkLength
             }
         }
-        let found = try await storage(of: drive).storedByteCounts(
-            of: distinct.map(\.id), until: clock.now() + settings.chunkTime)
+        let found = try await files.storage(of: drive).storedByteCounts(
+            of: distinct.map(\.id), until: files.clock.now() + files.settings.chunkTime)
         guard zip(distinct, found).allSatisfy({ $1 == nil || $1 == $0.byteCount }) else {
             throw ServiceError.wrongChunkLength
         }
@@ -134,13 +134,13 @@ extension Files {
     func storeAgain(
         _ chunk: (id: Digest, byteCount: Int), in drive: DriveID, _ caller: Caller
     ) async throws {
-        let mayBeCold = await storage(of: drive).view?.coldStore != nil
-        let turn = mayBeCold ? try await admission.coldReads.acquire(for: caller.client) : nil
+        let mayBeCold = await files.storage(of: drive).view?.coldStore != nil
+        let turn = mayBeCold ? try await files.admission.coldReads.acquire(for: caller.client) : nil
         defer { turn?.release() }
         do throws(StorageError) {
             // This queries the owners again, which saves a cold read if another request has stored
             // the chunk while this one waited.
-            try await storage(of: drive).keepStored([chunk], within: settings.chunkTime)
+            try await files.storage(of: drive).keepStored([chunk], within: files.settings.chunkTime)
         } catch {
             guard error.kind == .refused(.malformed) else { throw error }
             throw ServiceError.wrongChunkLength

@@ -10,7 +10,7 @@ package struct NotificationSettings: Sendable {
 }
 
 // What mail and web push need: the user's choice of kinds, and a notification as a sentence.
-extension Files {
+extension Feed {
     package func notificationSettings(for caller: Caller) async throws -> NotificationSettings {
         let muted = try await notices(NoticesQuery(after: .max, countMax: 1), caller).muted
         return NotificationSettings(
@@ -26,7 +26,7 @@ extension Files {
             NoticeKind.allCases.filter { !wanted.contains(.init($0)) }.reduce(0) { $0 | $1.bit }
         }
         let mute = MuteNotices(mail: mail.map(others), push: push.map(others))
-        _ = try await change(
+        _ = try await files.change(
             .changeNotices(ChangeNotices(step: .mute(mute))), in: caller.drive, caller,
             request: caller.request)
     }
@@ -34,13 +34,13 @@ extension Files {
     /// Describes a notification in one line, without a full stop.
     package func sentence(for notice: NoticeRow) async -> String {
         if let alert = notice.alert {
-            return "Security alert: \(await authenticator.describe(alert).text)"
+            return "Security alert: \(await files.authenticator.describe(alert).text)"
         }
         var user = "A user"
         if let id = notice.user.map(AccountID.init(rawValue:)) {
-            user = await directory.name(of: id)
+            user = await files.directory.name(of: id)
             // Anyone can choose any display name, so a request also shows the unique name.
-            if notice.kind == .accessRequested, let name = await directory.userName(of: id),
+            if notice.kind == .accessRequested, let name = await files.directory.userName(of: id),
                 name != user
             {
                 user += " (\(name))"
@@ -48,7 +48,7 @@ extension Files {
         }
         var notice = notice
         if let other = notice.otherUser {
-            notice.detail = await directory.userName(of: AccountID(rawValue: other))
+            notice.detail = await files.directory.userName(of: AccountID(rawValue: other))
         }
         return notice.sentence(by: user)
     }

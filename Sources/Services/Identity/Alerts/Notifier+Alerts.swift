@@ -18,17 +18,17 @@ package struct SecurityAlert: Sendable {
 }
 
 // Raising and describing security alerts.
-extension Authenticator {
+extension Notifier {
     /// Stores an alert, unless it repeats one of the last hour. Its notifications follow.
     package func raise(_ alert: Alert) async throws {
-        _ = try await command(.changeAlerts(ChangeAlerts(step: .raise(alert))), from: .cluster)
+        _ = try await authenticator.command(.changeAlerts(ChangeAlerts(step: .raise(alert))), from: .cluster)
     }
 
     /// Alerts show unique names, because an intruder can choose any display name.
     package func describe(_ alert: Alert) async -> SecurityAlert {
         func name(of account: UInt64?) async -> String? {
             guard let account, account != 0 else { return nil }
-            return await directory.userName(of: AccountID(rawValue: account))
+            return await authenticator.directory.userName(of: AccountID(rawValue: account))
         }
         let user = await name(of: alert.account)
         return SecurityAlert(

@@ -5,26 +5,26 @@ internal import Schema
 
 // Search in names and content. Items whose names match come first, in the shards' order. The files
 // whose text matches follow, best first. Without any index, names are still found.
-extension Files {
+extension Search {
     package func searchNamesAndContent(
         _ filter: SearchFilter, _ page: PageRequest, for caller: Caller
     ) async throws -> RankedResults {
         guard let text = filter.text else {
-            return RankedResults(try await search(filter, page, for: caller))
+            return RankedResults(try await find(filter, page, for: caller))
         }
-        try Self.require(text, "the search text", byteCountMax: 1_024)
+        try Feed.require(text, "the search text", byteCountMax: 1_024)
         let nameQuery = NameQuery(text)
         let scope = CursorScope("ranked-search", filter.parameters, for: caller)
-        let start = try await position(of: page.cursor, in: scope)
+        let start = try await files.position(of: page.cursor, in: scope)
         var place = try start.map(RankedPosition.init) ?? RankedPosition()
         var names: [Item] = []
         if place.contentOffset == nil {
             let request = PageRequest(limit: page.limit, cursor: place.namesCursor)
-            (names, place.namesCursor) = try await search(nameQuery, filter, request, for: caller)
+            (names, place.namesCursor) = try await find(nameQuery, filter, request, for: caller)
             if place.namesCursor == nil { place.contentOffset = 0 }
         }
         var content = try await ContentSearch(
-            text, nameText: nameQuery.text, filter, self, for: caller)
+            text, nameText: nameQuery.text, filter, files, for: caller)
         try await content.findHits(usesMeaning: place.usesMeaning)
         place.usesMeaning = content.hasMeaning
         let others = content.hits.filter { !$0.isNameMatch }
@@ -36,7 +36,7 @@ extension Files {
         if start == nil {
             if place.namesCursor != nil {
                 let request = PageRequest(limit: ContentSearch.hitCountMax)
-                names = try await search(nameQuery, filter, request, for: caller).items
+                names = try await find(nameQuery, filter, request, for: caller).items
             }
             let items = names + others.map(\.item)
             found.facets = SearchFacets(of: items.prefix(ContentSearch.hitCountMax))
@@ -45,18 +45,18 @@ extension Files {
         place.contentOffset? += shown.count
         found.countSoFar = place.count
         let isLast = place.contentOffset.map { $0 >= others.count } ?? false
-        found.cursor = try await cursor(at: isLast ? nil : place.bytes, in: scope)
+        found.cursor = try await files.cursor(at: isLast ? nil : place.bytes, in: scope)
         return found
     }
 
-    private func search(
+    private func find(
         _ query: NameQuery, _ filter: SearchFilter, _ page: PageRequest, for caller: Caller
     )
         async throws -> (items: [Item], cursor: String?)
     {
         var filter = filter
         filter.text = query.text
-        let found = try await search(filter, page, for: caller)
+        let found = try await find(filter, page, for: caller)
         return (found.items.filter { !query.excludes($0.name) }, found.cursor)
     }
 }

@@ -20,27 +20,27 @@ package struct OutgoingShare: Sendable {
 }
 
 // Listing, creating, changing and revoking shares.
-extension Files {
+extension Sharing {
     package static let recipientCountMax = 100
 
     // MARK: Reading
 
     package func accessList(of id: ItemID, for caller: Caller) async throws -> AccessList {
         let access = try await access(to: id, caller)
-        let found = try await item(id, for: caller)
+        let found = try await files.item(id, for: caller)
         let sharedItems = Set(access.grants.map(\.item) + access.links.map(\.link.item))
         let ancestors = sharedItems.subtracting([id.number]).sorted()
         let ancestorNames = try await concurrently(ancestors) { number -> String? in
             do {
-                return try await item(ItemID(drive: id.drive, number: number), for: caller).name
+                return try await files.item(ItemID(drive: id.drive, number: number), for: caller).name
             } catch let error as DriveError where error.code == .noItem { return nil }
         }
         var itemNames = [id.number: found.name]
         for (number, name) in zip(ancestors, ancestorNames) { itemNames[number] = name }
-        let names = try await names(in: access.grants, access.links, for: caller)
+        let names = try await files.names(in: access.grants, access.links, for: caller)
         return AccessList(
             owner: AccountID(rawValue: access.owner), role: found.details?.role ?? .viewer,
-            shares: shares(access.grants, access.links, in: id.drive, itemNames: itemNames, names),
+            shares: files.shares(access.grants, access.links, in: id.drive, itemNames: itemNames, names),
             isTruncated: access.isCut)
     }
 
@@ -50,10 +50,10 @@ extension Files {
             $0.item == number && id.target == .principal($0.grant.principal)
         }
         let links = access.links.filter { $0.link.item == number && id.target == .link($0.token) }
-        let itemNames = [number: try await item(id.item, for: caller).name]
-        let names = try await names(in: grants, links, for: caller)
+        let itemNames = [number: try await files.item(id.item, for: caller).name]
+        let names = try await files.names(in: grants, links, for: caller)
         guard
-            let share = shares(grants, links, in: id.item.drive, itemNames: itemNames, names).first
+            let share = files.shares(grants, links, in: id.item.drive, itemNames: itemNames, names).first
         else {
             throw ServiceError(.notFound, "no_share", "nothing is shared under this id any more")
         }
@@ -61,7 +61,7 @@ extension Files {
     }
 
     private func access(to id: ItemID, _ caller: Caller) async throws -> AccessAnswer {
-        let answer = try await query(.access(AccessQuery(item: id.number)), in: id.drive, caller)
+        let answer = try await files.query(.access(AccessQuery(item: id.number)), in: id.drive, caller)
         guard case .access(let access) = answer else { throw ServiceError.unexpectedAnswer }
         return access
     }
@@ -72,19 +72,19 @@ extension Files {
         OutgoingShare
     > {
         let scope = CursorScope("shared-by-me", [], for: caller)
-        let before = try await number(of: page.cursor, in: scope)
+        let before = try await files.number(of: page.cursor, in: scope)
         let found = try await sharedItems(in: caller.drive, before: before, page.limit, caller)
-        let names = try await names(
+        let names = try await files.names(
             in: found.items.flatMap(\.grants), found.items.flatMap(\.links), for: caller)
         let elements = found.items.map { shared in
             OutgoingShare(
                 item: Item(shared.info, in: caller.drive),
-                shares: shares(
+                shares: files.shares(
                     shared.grants, shared.links, in: caller.drive,
                     itemNames: [shared.info.entry.item: shared.info.name], names))
         }
         return ResultPage(
-            elements: elements, cursor: try await cursor(atNumber: found.before, in: scope))
+            elements: elements, cursor: try await files.cursor(atNumber: found.before, in: scope))
     }
 
     /// The names of a group's first members, for the owner of an item that is shared with it.
@@ -93,7 +93,7 @@ extension Files {
             return nil
         }
         let question = MembersQuery(group: principal.number ?? 0, after: 0, countMax: 1_000)
-        guard case .accounts(let page) = try await directory.ask(.members(question)) else {
+        guard case .accounts(let page) = try await files.directory.ask(.members(question)) else {
             return []
         }
         return page.accounts.map(\.row.name) + (page.hasMore ? ["…"] : [])
@@ -103,7 +103,7 @@ extension Files {
         async throws -> SharesAnswer
     {
         let question = SharesQuery(before: before, countMax: UInt32(clamping: limit))
-        let found = try await query(question, in: drive, caller)
+        let found = try await files.query(question, in: drive, caller)
         return found
     }
 
@@ -124,9 +124,9 @@ extension Files {
         let answer = try await grant(in: id.drive, caller) {
             let grants =
                 role == nil || expires == nil ? try await access(to: id, caller).grants : []
-            let now = clock.wallTime().stored
+            let now = files.clock.wallTime().stored
             return try await concurrently(recipients) { name in
-                let (principal, list) = try await directory.principal(name)
+                let (principal, list) = try await files.directory.principal(name)
                 var kept = grants.map(\.grant).first {
                     $0.principal == principal && $0.expires ?? .max > now
                 }
@@ -151,7 +151,7 @@ extension Files {
     package func updateShare(_ id: ShareID, _ settings: ShareSettings, for caller: Caller)
         async throws -> Share
     {
-        let answer = try await change(in: id.item.drive, caller, request: caller.request) {
+        let answer = try await files.change(in: id.item.drive, caller, request: caller.request) {
             [DriveOperation(wantsOutcome: true, action: try await update(of: id, settings, caller))]
         }
         return try await shares(changedBy: answer, in: id.item.drive, caller)[0]
@@ -202,7 +202,7 @@ extension Files {
             case .principal(let principal):
                 .revokeAccess(RevokeAccess(item: id.item.reference, principal: principal))
             }
-        _ = try await change(action, in: id.item.drive, caller, request: caller.request)
+        _ = try await files.change(action, in: id.item.drive, caller, request: caller.request)
     }
 
     /// Returns the shares as a command left them, one for each operation. The list is never empty.
@@ -214,8 +214,8 @@ extension Files {
         guard let result = answer.results.first, let item = result.item,
             !grants.isEmpty || !links.isEmpty
         else { throw ServiceError.unexpectedAnswer }
-        let names = try await names(in: grants, links, for: caller)
-        return shares(grants, links, in: drive, itemNames: [item: result.name ?? ""], names)
+        let names = try await files.names(in: grants, links, for: caller)
+        return files.shares(grants, links, in: drive, itemNames: [item: result.name ?? ""], names)
     }
 }
 

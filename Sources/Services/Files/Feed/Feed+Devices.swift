@@ -14,7 +14,7 @@ package struct SyncDevice: Sendable {
     package let lastSync: (time: WallTime, cursor: String)?
 }
 
-extension Files {
+extension Feed {
     /// An idle device's sync is recorded at most this often, in nanoseconds.
     private static let syncRecordInterval: UInt64 = 60_000_000_000
 
@@ -25,10 +25,10 @@ extension Files {
         try Self.require(name, "the device's name", byteCountMax: 64)
         try Self.require(kind, "the device's type", byteCountMax: 32)
         try Self.require(system, "the name of the operating system", byteCountMax: 64)
-        let device = authenticator.random.next()
+        let device = files.authenticator.random.next()
         let put = PutDevice(device: device, name: name, kind: kind, system: system)
         let request = try caller.request?.keeping("\(device)")
-        let answer = try await change(
+        let answer = try await files.change(
             [DriveOperation(action: .putDevice(put))], in: caller.drive, caller, request: request)
         return try request.flatMap { UInt64(try $0.secret(in: answer.memo)) } ?? device
     }
@@ -42,7 +42,7 @@ extension Files {
                 let cursor = FeedCursor(entries: [
                     FeedCursor.Entry(drive: caller.drive, position: position)
                 ])
-                lastSync = (seen, try await text(of: cursor, drive: nil, for: caller))
+                lastSync = (seen, try await files.text(of: cursor, drive: nil, for: caller))
             }
             devices.append(
                 SyncDevice(
@@ -53,7 +53,7 @@ extension Files {
     }
 
     package func removeDevice(_ device: UInt64, for caller: Caller) async throws {
-        _ = try await change(
+        _ = try await files.change(
             .removeDevice(RemoveDevice(device: device)), in: caller.drive, caller,
             request: caller.request)
     }
@@ -65,20 +65,20 @@ extension Files {
         guard let row = try await deviceRows(DevicesQuery(device: device), caller).first?.row
         else { return }
         let position = position ?? row.synced ?? FeedPosition(sequence: 0)
-        guard row.synced != position || row.seen + Self.syncRecordInterval < clock.wallTime().stored
+        guard row.synced != position || row.seen + Self.syncRecordInterval < files.clock.wallTime().stored
         else { return }
         let record = DriveOperation(
             action: .recordSync(RecordSync(device: device, position: position)))
         let drive = caller.drive.rawValue
         let transaction = DriveTransaction(drive: drive, actor: caller.actor, operations: [record])
-        _ = try await groups.command(drive: drive, .transaction(transaction), until: deadline)
+        _ = try await files.groups.command(drive: drive, .transaction(transaction), until: files.deadline)
     }
 
     /// The devices of any account. The caller of this method decides what it may reveal.
     func deviceRows(of account: AccountID) async throws -> [Device] {
-        let answer = try await groups.query(
+        let answer = try await files.groups.query(
             drive: account.drive.rawValue, by: Actor(user: account.rawValue),
-            .devices(DevicesQuery()), until: deadline)
+            .devices(DevicesQuery()), until: files.deadline)
         switch answer {
         case .devices(let found): return found.devices
         case .refused(let error) where error.code == .noDrive: return []
@@ -88,7 +88,7 @@ extension Files {
     }
 
     private func deviceRows(_ question: DevicesQuery, _ caller: Caller) async throws -> [Device] {
-        try await query(question, in: caller.drive, caller).devices
+        try await files.query(question, in: caller.drive, caller).devices
     }
 
     /// Throws if a text is too long for its field in a query or command.

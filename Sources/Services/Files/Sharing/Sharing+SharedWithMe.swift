@@ -40,7 +40,7 @@ package struct IncomingShare: Sendable {
 
 // The account, each of its groups and its domain have a list of the items that are shared with them.
 // All lists have the same order, so one position serves to merge them.
-extension Files {
+extension Sharing {
     /// Lists the items that other drives share with the caller, each once, with its highest role.
     /// With `declined`, it lists those that the caller has declined instead.
     package func sharedWithMe(_ page: PageRequest, declined: Bool = false, for caller: Caller)
@@ -50,17 +50,17 @@ extension Files {
     {
         let scope = CursorScope("shared-with-me", [], for: caller)
         let found = try await incomingShares(
-            after: position(of: page.cursor, in: scope), countMax: page.limit, declined: declined,
+            after: files.position(of: page.cursor, in: scope), countMax: page.limit, declined: declined,
             for: caller)
         // A deleted team keeps its grants, because it may be restored.
         let drives = Set(found.shares.map(\.item.drive)).sorted { $0.rawValue < $1.rawValue }
         let areDeleted = try await concurrently(drives) {
-            try await authenticator.isOwnerDeleted(of: $0)
+            try await files.authenticator.isOwnerDeleted(of: $0)
         }
         let deleted = Set(zip(drives, areDeleted).filter(\.1).map(\.0))
         return ResultPage(
             elements: found.shares.filter { !deleted.contains($0.item.drive) },
-            cursor: try await cursor(at: found.next, in: scope))
+            cursor: try await files.cursor(at: found.next, in: scope))
     }
 
     /// The drives that hold the "shared with me" lists of the caller's account, groups and domain.
@@ -120,7 +120,7 @@ extension Files {
     private func shared(_ question: SharedQuery, in list: DriveID, _ caller: Caller) async throws
         -> SharedAnswer
     {
-        do { return try await query(question, in: list, caller) } catch let error as DriveError
+        do { return try await files.query(question, in: list, caller) } catch let error as DriveError
             where error.code == .noDrive && caller.skippedRegions != nil
         { return SharedAnswer() }
     }
@@ -133,13 +133,13 @@ extension Files {
             throw DriveError(code: .noGrant, item: id.number)
         }
         if isDeclined, id == .root(of: id.drive),
-            await directory.userName(of: id.drive.owner)?.hasPrefix(TeamMark.prefix) == true
+            await files.directory.userName(of: id.drive.owner)?.hasPrefix(TeamMark.prefix) == true
         {
             throw ServiceError(
                 .conflict, "is_team", "a team drive can't be declined; leave the team instead")
         }
         // Only an item that the caller can see gets a mark.
-        if isDeclined { _ = try await item(id, for: caller) }
+        if isDeclined { _ = try await files.item(id, for: caller) }
         try await change(
             .decline(ShareMark(drive: id.drive.rawValue, item: id.number, isDeclined: isDeclined)),
             caller)
@@ -160,7 +160,7 @@ extension Files {
     }
 
     private func change(_ step: ChangeIncomingSharesStep, _ caller: Caller) async throws {
-        _ = try await change(
+        _ = try await files.change(
             .changeIncomingShares(ChangeIncomingShares(step: step)), in: caller.drive, caller,
             request: caller.request)
     }

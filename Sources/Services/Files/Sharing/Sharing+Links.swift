@@ -22,14 +22,14 @@ package struct LinkDescription: Sendable {
 }
 
 // Public links.
-extension Files {
+extension Sharing {
     /// Creates a public link. The drive stores its code in encrypted form.
     package func createLink(to id: ItemID, _ settings: ShareSettings, for caller: Caller)
         async throws -> (share: Share, code: String)
     {
-        let secret = PublicLinkSecret(for: id.drive.rawValue, random: authenticator.random)
-        let answer = try await change(in: id.drive, caller, request: caller.request) {
-            guard try await authenticator.allowsLinks else {
+        let secret = PublicLinkSecret(for: id.drive.rawValue, random: files.authenticator.random)
+        let answer = try await files.change(in: id.drive, caller, request: caller.request) {
+            guard try await files.authenticator.allowsLinks else {
                 throw DriveError(violating: .noLinks)
             }
             try settings.checkForLink()
@@ -42,7 +42,7 @@ extension Files {
                 isUploadOnly: settings.access == .uploadOnly ? true : nil,
                 uploadByteCountMax: settings.uploadLimit ?? nil,
                 uploadFileCountMax: settings.uploadFileLimit ?? nil,
-                sealedCode: try await authenticator.sealer().seal(secret))
+                sealedCode: try await files.authenticator.sealer().seal(secret))
             return [DriveOperation(wantsOutcome: true, action: .putLink(put))]
         }
         let share = try await shares(changedBy: answer, in: id.drive, caller)[0]
@@ -53,7 +53,7 @@ extension Files {
     /// Hashes a link's password. Returns nil if the password is absent or empty.
     func hash(ofLinkPassword password: String?, _ caller: Caller) async throws -> [UInt8]? {
         guard let password, !password.isEmpty else { return nil }
-        return try await authenticator.stored(linkPassword: password, for: caller)
+        return try await files.authenticator.stored(linkPassword: password, for: caller)
     }
 
     /// Describes a public link to a caller, who needs no account. `key` is the proof of the link's
@@ -61,14 +61,14 @@ extension Files {
     package func describeLink(_ code: String, key: String?, for caller: Caller) async throws
         -> LinkDescription
     {
-        let (drive, row, guest) = try await authenticator.inspectLink(
+        let (drive, row, guest) = try await files.authenticator.inspectLink(
             code, key: key, from: caller.address)
         var target: LinkDescription.Target?
         if let guest {
             let found = try await linkedItem(row, in: drive, guest)
             target = LinkDescription.Target(
                 id: found.id, name: found.name, isFolder: found.isFolder,
-                sharedByName: await directory.name(of: AccountID(rawValue: row.grantedBy)))
+                sharedByName: await files.directory.name(of: AccountID(rawValue: row.grantedBy)))
         }
         return LinkDescription(
             needsPassword: row.password != nil, access: ShareAccess(row),
@@ -80,13 +80,13 @@ extension Files {
     private func linkedItem(_ row: LinkRow, in drive: DriveID, _ guest: Caller) async throws -> Item
     {
         let id = ItemID(drive: drive, number: row.item)
-        guard row.isUploadOnly == true else { return try await item(id, for: guest) }
+        guard row.isUploadOnly == true else { return try await files.item(id, for: guest) }
         // An upload-only link can't read, so its folder is looked up as the link's creator.
         var backer = guest
         backer.actor = Schema.Actor(
             user: row.grantedBy,
             groups: guest.actor.link?.groups ?? [], domain: guest.actor.link?.domain)
-        let folder = try await item(id, for: backer)
+        let folder = try await files.item(id, for: backer)
         guard folder.details?.role ?? .denied >= .editor else { throw Authenticator.noLink }
         return folder
     }
@@ -100,15 +100,15 @@ extension Files {
         let scope = CursorScope("all-links", [], for: caller)
         // The cursor holds the last fully listed account and, optionally, a position in the next
         // account's drive.
-        var reader = KeyReader((try await position(of: page.cursor, in: scope) ?? [])[...])
+        var reader = KeyReader((try await files.position(of: page.cursor, in: scope) ?? [])[...])
         var finished: UInt64 = reader.fixed() ?? 0
         var before: UInt64? = reader.fixed()
-        let accounts = try await directory.accounts(
-            after: finished, countMax: settings.accountCountPerPage, withDisabled: true)
+        let accounts = try await files.directory.accounts(
+            after: finished, countMax: files.settings.accountCountPerPage, withDisabled: true)
         var links: [Share] = []
         func ending(at numbers: [UInt64]?) async throws -> ResultPage<Share> {
             let position = numbers?.flatMap { [UInt8](fixed: $0) }
-            return ResultPage(elements: links, cursor: try await cursor(at: position, in: scope))
+            return ResultPage(elements: links, cursor: try await files.cursor(at: position, in: scope))
         }
         for account in accounts.accounts.map(\.account) {
             guard links.count < page.limit else { return try await ending(at: [finished]) }
@@ -118,10 +118,10 @@ extension Files {
                 owner.actor.policy = caller.actor.policy
                 let found = try await sharedItems(
                     in: drive, before: before.take(), page.limit, owner)
-                let names = try await names(in: [], found.items.flatMap(\.links), for: nil)
+                let names = try await files.names(in: [], found.items.flatMap(\.links), for: nil)
                 for shared in found.items {
                     let itemNames = [shared.info.entry.item: shared.info.name]
-                    links += shares([], shared.links, in: drive, itemNames: itemNames, names)
+                    links += files.shares([], shared.links, in: drive, itemNames: itemNames, names)
                 }
                 if let rest = found.before { return try await ending(at: [finished, rest]) }
             } catch let error as DriveError where error.code == .noDrive {

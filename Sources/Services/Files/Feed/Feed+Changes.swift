@@ -7,7 +7,7 @@ internal import World
 package typealias CallerRenewal = @Sendable () async throws -> Caller
 
 // The change feed, which sync clients follow, and the activity log.
-extension Files {
+extension Feed {
     package func changes(_ request: ChangesRequest, for caller: Caller) async throws -> ChangePage {
         try await firstRead(request, for: caller).page()
     }
@@ -16,18 +16,18 @@ extension Files {
     package func waitForChanges(
         _ request: ChangesRequest, timeout: Duration, for caller: Caller, renewal: CallerRenewal
     ) async throws -> ChangePage {
-        let listener = try await DriveListener(self, for: caller, interest: .changes)
+        let listener = try await DriveListener(files, for: caller, interest: .changes)
         defer { withExtendedLifetime(listener) {} }
         if case .now = request.start { return try await changes(request, for: caller) }
         // Jitter keeps clients that were disconnected together from reconnecting together.
-        listener.setTimeout(timeout * Int(800 + authenticator.random.next() % 201) / 1_000)
+        listener.setTimeout(timeout * Int(800 + files.authenticator.random.next() % 201) / 1_000)
         var reader = try await firstRead(request, for: caller)
         var listenerCount = 0
         // Changes that the caller can't see never end the wait, however many there are.
         while reader.changes.isEmpty {
             listener.setPositions(reader.cursor.entries, for: reader.caller)
             listener.listen(to: reader.watchedDrives, isBehind: reader.hasMore)
-            listenerCount = fanOut.listenerCount(of: request.drive ?? caller.drive)
+            listenerCount = files.fanOut.listenerCount(of: request.drive ?? caller.drive)
             let changed = try await listener.next()
             reader.caller = try await renewal()
             reader.skip(to: listener.positions)
@@ -38,15 +38,15 @@ extension Files {
         // A change wakes all clients of a drive together. A random backoff spreads their next
         // requests to about a hundred per second.
         if let drive = reader.changes.first?.item.drive {
-            listenerCount = max(listenerCount, fanOut.listenerCount(of: drive))
+            listenerCount = max(listenerCount, files.fanOut.listenerCount(of: drive))
         }
-        page.backoff = Int(authenticator.random.next() % UInt64(min(listenerCount / 100, 60) + 1))
+        page.backoff = Int(files.authenticator.random.next() % UInt64(min(listenerCount / 100, 60) + 1))
         return page
     }
 
     private func firstRead(_ request: ChangesRequest, for caller: Caller) async throws -> FeedReader
     {
-        var reader = try await FeedReader(self, request, for: caller)
+        var reader = try await FeedReader(files, request, for: caller)
         let start = reader.cursor.entries[0]
         if case .now = request.start {} else { try await reader.read() }
         if let device = request.device ?? caller.device, start.drive == caller.drive {
@@ -62,9 +62,9 @@ extension Files {
     package func watchChanges(
         in drive: DriveID?, for caller: Caller, renewal: @escaping CallerRenewal
     ) async throws -> ChangeWatcher {
-        let listener = try await DriveListener(self, for: caller, interest: .signal)
+        let listener = try await DriveListener(files, for: caller, interest: .signal)
         let reader = try await FeedReader(
-            self, ChangesRequest(from: .now, drive: drive), for: caller)
+            files, ChangesRequest(from: .now, drive: drive), for: caller)
         return ChangeWatcher(reader, listener, renewal)
     }
 
@@ -76,12 +76,12 @@ extension Files {
         let drive = item?.drive ?? caller.drive
         let scope = CursorScope("activity", [item?.description ?? "all"], for: caller)
         let question = ActivityQuery(
-            item: item?.number, before: try await number(of: page.cursor, in: scope),
+            item: item?.number, before: try await files.number(of: page.cursor, in: scope),
             countMax: UInt32(clamping: page.limit))
-        let found = try await query(question, in: drive, caller)
+        let found = try await files.query(question, in: drive, caller)
         return ResultPage(
             elements: found.changes.map { ItemChange($0, in: drive) },
-            cursor: try await cursor(atNumber: found.before, in: scope))
+            cursor: try await files.cursor(atNumber: found.before, in: scope))
     }
 }
 

@@ -13,7 +13,7 @@ internal import World
 // 2. Its space is reserved before it is stored, and it counts as received only after it is stored.
 // 3. Chunks that arrive in one request share these two commands, which cost more than a small chunk.
 // 4. A request stores the chunks that it holds before it waits for more memory.
-extension Files {
+extension Uploads {
     private typealias ArrivedChunk = (chunk: ChunkBuffer, place: ChunkPlace)
 
     /// Stores a chunk of an upload.
@@ -60,10 +60,10 @@ extension Files {
         if let encoding {
             return try await receive(expected, of: id, from: source, encoding, caller)
         }
-        let lease = try await admission.memory.acquire(
-            settings.uploads.splitBufferByteCount, for: caller.client)
+        let lease = try await files.admission.memory.acquire(
+            files.settings.uploads.splitBufferByteCount, for: caller.client)
         defer { lease.release() }
-        let body = SplitSource(source, bufferByteCount: settings.uploads.splitBufferByteCount)
+        let body = SplitSource(source, bufferByteCount: files.settings.uploads.splitBufferByteCount)
         var held: [ArrivedChunk] = []
         for (index, (hash, place)) in zip(places, expected) {
             // The last part is one byte longer, to detect a body that is too long.
@@ -95,7 +95,7 @@ extension Files {
     ) async throws -> ChunkBuffer {
         let heldByteCount = held.reduce(0) { $0 + $1.chunk.byteCount }
         // The bytes that have arrived must justify a buffer of the full size.
-        if heldByteCount < settings.uploads.heldByteCountMax,
+        if heldByteCount < files.settings.uploads.heldByteCountMax,
             body.byteCountLeft <= 16 * heldByteCount,
             let chunk = availableBuffer(body.byteCountLeft, caller.client)
         {
@@ -113,7 +113,7 @@ extension Files {
                 .invalid, "checksum_mismatch",
                 "the chunk was declared with \(place.byteCount) bytes; send exactly that many")
         }
-        await computeHash(chunk, Int(place.place), of: nil)
+        await files.computeHash(chunk, Int(place.place), of: nil)
         try check(chunk.id, hash)
     }
 
@@ -124,11 +124,11 @@ extension Files {
         // sent. The shard reserves no more than the file's size.
         let space = ReserveSpace(
             upload: id.number, byteCount: chunks.reduce(0) { $0 + UInt64($1.place.byteCount) })
-        _ = try await change(.reserveSpace(space), in: id.drive, caller)
-        let deadline = clock.now() + settings.chunkTime
+        _ = try await files.change(.reserveSpace(space), in: id.drive, caller)
+        let deadline = files.clock.now() + files.settings.chunkTime
         var writes: [Task<Void, any Error>] = []
         for (chunk, _) in chunks {
-            writes.append(storage(of: id.drive).storing(chunk, until: deadline))
+            writes.append(files.storage(of: id.drive).storing(chunk, until: deadline))
         }
         for write in writes { try await write.value }
         let missing = chunks.map(\.place).filter(\.isMissing)
@@ -137,7 +137,7 @@ extension Files {
             let receipt = ReceiveChunk(upload: id.number, page: $0.page, place: $0.place)
             return DriveOperation(action: .receiveChunk(receipt))
         }
-        _ = try await change(receipts, in: id.drive, caller)
+        _ = try await files.change(receipts, in: id.drive, caller)
     }
 }
 

@@ -6,7 +6,7 @@ internal import Schema
 internal import World
 
 // Saving the content of an existing file, without moving its bytes.
-extension Files {
+extension Uploads {
     /// Saves a version's content as another file, or as the next version of its own file. The copy
     /// keeps the checksum and the hashes. All other metadata comes from `file`.
     package func save(
@@ -39,7 +39,7 @@ extension Files {
             }
             var begin = file.beginning
             begin.byteCount = content.byteCount
-            answer = try await ManifestWriter(self, begin, in: file.drive, caller).cancellingOnFailure {
+            answer = try await ManifestWriter(files, begin, in: file.drive, caller).cancellingOnFailure {
                 try await $0.append(0..<content.byteCount, of: content)
                 let stored = try await $0.finish()
                 copy.source = stored.source
@@ -73,9 +73,9 @@ extension Files {
         }
         let part = UploadPart(
             number: number, name: nil, byteCount: UInt64(range.count),
-            tag: content.tag(ofPart: range), created: WallTime(stored: await groups.timeAgreed()))
+            tag: content.tag(ofPart: range), created: WallTime(stored: await files.groups.timeAgreed()))
         let begin = beginningOfPart(byteCount: range.count, caller)
-        try await ManifestWriter(self, begin, in: caller.drive, caller).cancellingOnFailure {
+        try await ManifestWriter(files, begin, in: caller.drive, caller).cancellingOnFailure {
             try await $0.append(range, of: content)
             try await put(part, of: upload, $0.finish(), caller)
         }
@@ -87,7 +87,7 @@ extension Files {
     private func beginCopy(of content: FileContent, to drive: DriveID, _ caller: Caller) throws {
         if caller.isReadOnly { throw ServiceError.readOnly }
         guard caller.link == nil else { throw DriveError(code: .forbidden) }
-        try recordRead(of: content, as: .copy(to: drive), by: caller)
+        try files.recordRead(of: content, as: .copy(to: drive), by: caller)
     }
 }
 

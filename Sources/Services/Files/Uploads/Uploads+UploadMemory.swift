@@ -38,7 +38,7 @@ package struct BufferedBody: Sendable {
 // 2. A buffer grows as its bytes arrive, so announcing a large chunk takes little memory.
 // 3. A request waits for memory only while it holds a small buffer. So the requests of one client
 //    can't fill its share and then wait for each other.
-extension Files {
+extension Uploads {
     /// Reads a whole body that has to be parsed in memory. `byteCount` is its size, if known.
     package func read(
         bodyOf byteCount: Int?, atMost byteCountMax: Int, from source: some ByteSource,
@@ -62,7 +62,7 @@ extension Files {
         upTo byteCountMax: Int, expecting expected: Int = 0, mayStopEarly: Bool = false,
         from source: some ByteSource, for client: ClientID?
     ) async throws -> ChunkBuffer {
-        let smallest = min(settings.uploads.firstBufferByteCount, byteCountMax)
+        let smallest = min(files.settings.uploads.firstBufferByteCount, byteCountMax)
         var chunk: ChunkBuffer
         if expected > smallest, let large = availableBuffer(min(expected, byteCountMax), client) {
             chunk = large
@@ -72,9 +72,9 @@ extension Files {
         while true {
             try await chunk.fill { try await source.read(into: $0) }
             guard chunk.byteCountFree == 0, chunk.byteCount < byteCountMax else { return chunk }
-            let isSmall = chunk.byteCount < settings.uploads.secondBufferByteCount
+            let isSmall = chunk.byteCount < files.settings.uploads.secondBufferByteCount
             let size =
-                isSmall ? min(settings.uploads.secondBufferByteCount, byteCountMax) : byteCountMax
+                isSmall ? min(files.settings.uploads.secondBufferByteCount, byteCountMax) : byteCountMax
             let larger =
                 mayStopEarly ? availableBuffer(size, client) : try await buffer(size, client)
             guard let larger else { return chunk }
@@ -86,19 +86,19 @@ extension Files {
     private func buffer(_ byteCount: Int, _ client: ClientID?) async throws -> ChunkBuffer {
         let capacity = ChunkBuffer.capacity(for: byteCount)
         guard let client else { return allocate(capacity, nil) }
-        return allocate(capacity, try await admission.memory.acquire(capacity, for: client))
+        return allocate(capacity, try await files.admission.memory.acquire(capacity, for: client))
     }
 
     func availableBuffer(_ byteCount: Int, _ client: ClientID?) -> ChunkBuffer? {
         let capacity = ChunkBuffer.capacity(for: byteCount)
         guard let client else { return allocate(capacity, nil) }
-        return admission.memory.tryAcquire(capacity, for: client).map { allocate(capacity, $0) }
+        return files.admission.memory.tryAcquire(capacity, for: client).map { allocate(capacity, $0) }
     }
 
     /// Allocates an upload buffer. The buffer pool only serves to avoid page faults here, so half
     /// of it is left for reads.
     func allocate(_ capacity: Int, _ lease: FairShare.Lease?) -> ChunkBuffer {
-        let pool = localStorage.pool
+        let pool = files.localStorage.pool
         let pooled = pool.buffer(capacity: capacity, sparing: pool.byteCountMax / 2)
         let chunk = ChunkBuffer(in: pooled ?? AlignedBuffer(capacity: capacity))
         chunk.lease = lease

@@ -8,11 +8,11 @@ internal import Schema
 // 1. A pass compares all that the drives have stored with the accounts. So it can be repeated, and it
 //    needs no list of changes.
 // 2. A shard that fails doesn't keep the others from being updated.
-extension Authenticator {
+extension Delegators {
     package func updateDelegators() async throws {
         var accounts: [UInt64: DelegatorRow] = [:]
         var failure: (any Error)?
-        for shard in try await directory.shards() where shard.row.slotCount > 0 {
+        for shard in try await authenticator.directory.shards() where shard.row.slotCount > 0 {
             do { try await updateDelegators(in: shard.shard, &accounts) } catch { failure = error }
         }
         if let failure { throw failure }
@@ -23,8 +23,8 @@ extension Authenticator {
     {
         var next: DelegatorsQuery? = DelegatorsQuery(first: 0)
         while let query = next {
-            let bytes = try await groups.query(
-                group: shard, encoded(ShardQuery(question: .delegators(query))), until: deadline)
+            let bytes = try await authenticator.groups.query(
+                group: shard, encoded(ShardQuery(question: .delegators(query))), until: authenticator.deadline)
             guard case .delegators(let page) = try ShardQueryAnswer(decoding: bytes).answer else {
                 throw ControlError(code: .malformed)
             }
@@ -46,7 +46,7 @@ extension Authenticator {
     }
 
     private func delegator(_ user: UInt64) async throws -> DelegatorRow {
-        guard let found = try await account(AccountQuery(account: user)) else {
+        guard let found = try await authenticator.account(AccountQuery(account: user)) else {
             return DelegatorRow(isActive: false)
         }
         let row = found.account.row
@@ -57,7 +57,7 @@ extension Authenticator {
     }
 
     private func send(_ set: SetDelegator) async throws {
-        let answer = try await groups.command(drive: set.drive, .setDelegator(set), until: deadline)
+        let answer = try await authenticator.groups.command(drive: set.drive, .setDelegator(set), until: authenticator.deadline)
         if let refused = answer.refused, refused.code != .noDrive { throw refused }
     }
 }

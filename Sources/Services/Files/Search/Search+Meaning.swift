@@ -10,14 +10,14 @@ package struct SuggestedTags: Sendable {
 }
 
 // The vectors of files, and the tags that they suggest.
-extension Files {
+extension Search {
     private static let suggestedTagCountMax = 5
     /// The number of similar files with tags that vote for them.
     private static let voterCountMax = 10
 
     /// The vectors of a file's current text, and the stamp of that text.
     package func vectors(of id: ItemID, for caller: Caller) async throws -> VectorsAnswer {
-        let answer = try await query(.vectors(VectorsQuery(item: id.number)), in: id.drive, caller)
+        let answer = try await files.query(.vectors(VectorsQuery(item: id.number)), in: id.drive, caller)
         guard case .vectors(let found) = answer else { throw ServiceError.unexpectedAnswer }
         return found
     }
@@ -25,8 +25,8 @@ extension Files {
     /// Returns the tags that the file lacks, and that the most similar files have. Only files that
     /// the caller can read count.
     package func suggestedTags(for id: ItemID, for caller: Caller) async throws -> SuggestedTags {
-        let item = try await item(id, for: caller)
-        guard let model = embedder?.model else {
+        let item = try await files.item(id, for: caller)
+        guard let model = files.embedder?.model else {
             return SuggestedTags(
                 reason: "Search by meaning is off. An administrator can turn it on.")
         }
@@ -36,7 +36,7 @@ extension Files {
         guard let vectors = stored.vectors, vectors.origin.model == model.id else {
             return SuggestedTags(reason: "The file is still being indexed. Try again later.")
         }
-        var search = try await ContentSearch("", nameText: "", SearchFilter(), self, for: caller)
+        var search = try await ContentSearch("", nameText: "", SearchFilter(), files, for: caller)
         let firstPassage = Array(vectors.values.prefix(model.dimensionCount))
         let similar = try await search.taggedFiles(like: firstPassage, by: model)
         let own = Set((item.details?.tags ?? []).map(Names.folded))

@@ -35,7 +35,7 @@ package struct UploadCompletion: Sendable {
 //    checksum, an editor could replace a file and have the owner's client report it as unchanged.
 //    So the gateway reads other users' uploads back, and stores no checksum if they are too large.
 //    It does the same for an upload that states no checksum.
-extension Files {
+extension Uploads {
     private static let checkTime = Duration.seconds(10)
 
     /// Completes an upload. The file exists when this returns `saved`.
@@ -45,7 +45,7 @@ extension Files {
         do { return try await complete(id, completion, caller) } catch let error as DriveError
             where error.code == .noUpload
         {
-            guard let first = try await firstAnswer(to: caller.request, in: id.drive, caller) else {
+            guard let first = try await files.firstAnswer(to: caller.request, in: id.drive, caller) else {
                 throw error
             }
             return .saved(try SavedFile(first.results, in: id.drive, for: caller))
@@ -105,18 +105,18 @@ extension Files {
     private func checkPages(
         of id: UploadID, _ pageCount: UInt32, _ completion: UploadCompletion, _ caller: Caller
     ) async throws -> String? {
-        let scope = CursorScope("upload", [id, epoch], for: caller)
-        let first = UInt32(clamping: try await number(of: completion.cursor, in: scope) ?? 0)
-        let end = clock.now() + Self.checkTime
+        let scope = CursorScope("upload", [id, files.epoch], for: caller)
+        let first = UInt32(clamping: try await files.number(of: completion.cursor, in: scope) ?? 0)
+        let end = files.clock.now() + Self.checkTime
         let otherOrder = ServiceError(
             .invalid, "checksum_mismatch",
             "the chunk order differs from the one declared at the start")
         // All pages of the upload's chunk list but the last are full.
-        var order = completion.chunks?.dropFirst(Int(first) * settings.uploads.chunkCountPerPage)
+        var order = completion.chunks?.dropFirst(Int(first) * files.settings.uploads.chunkCountPerPage)
         for page in min(first, pageCount)..<pageCount {
-            let limits = settings.uploads.checkedPageCounts
-            if page - first >= (clock.now() < end ? limits.upperBound : limits.lowerBound) {
-                return try await cursor(atNumber: UInt64(page), in: scope)
+            let limits = files.settings.uploads.checkedPageCounts
+            if page - first >= (files.clock.now() < end ? limits.upperBound : limits.lowerBound) {
+                return try await files.cursor(atNumber: UInt64(page), in: scope)
             }
             let chunks = try await self.chunks(onPage: page, of: id, caller)
             guard order?.starts(with: chunks.map(\.id)) != false else { throw otherOrder }
@@ -140,7 +140,7 @@ extension Files {
         onPage page: UInt32, of id: UploadID, _ caller: Caller
     ) async throws -> [(id: Digest, byteCount: Int)] {
         let question = UploadQuery(upload: id.number, page: page)
-        return ChunkList.decoded(try await query(question, in: id.drive, caller).chunks ?? [])
+        return ChunkList.decoded(try await files.query(question, in: id.drive, caller).chunks ?? [])
     }
 
     /// Refuses a file whose name or preconditions would fail its save, so that it isn't read back in
@@ -154,11 +154,11 @@ extension Files {
             var begin = file.beginning
             begin.draft?.conditions = conditions
             do {
-                _ = try await query(.mayUpload(begin), in: file.drive, caller)
+                _ = try await files.query(.mayUpload(begin), in: file.drive, caller)
             } catch let error as DriveError {
                 // The save decides the rest, since limits on new uploads don't apply to this one.
                 guard error.code == .changed || error.code == .nameTaken else { continue }
-                guard let first = try await firstAnswer(to: caller.request, in: file.drive, caller)
+                guard let first = try await files.firstAnswer(to: caller.request, in: file.drive, caller)
                 else { throw error }
                 return first
             }
@@ -171,8 +171,8 @@ extension Files {
     private func readBack(
         expecting checksum: Digest?, of id: UploadID, _ manifest: ManifestRow, _ caller: Caller
     ) async throws -> Digest? {
-        guard manifest.pageCount <= settings.uploads.readBackPageCountMax,
-            manifest.byteCount <= settings.uploads.readBackByteCountMax
+        guard manifest.pageCount <= files.settings.uploads.readBackPageCountMax,
+            manifest.byteCount <= files.settings.uploads.readBackByteCountMax
         else { return nil }
         let whole = FileHasher()
         for page in 0..<manifest.pageCount {
@@ -195,11 +195,11 @@ extension Files {
         _ caller: Caller
     ) async throws {
         for (turn, chunk) in chunks.enumerated() {
-            let lease = try await admission.memory.acquire(chunk.byteCount, for: caller.client)
+            let lease = try await files.admission.memory.acquire(chunk.byteCount, for: caller.client)
             defer { lease.release() }
-            let reading = storage(of: drive).reading(
-                chunk.id, 0..<chunk.byteCount, until: clock.now() + settings.chunkTime)
-            await hashing.add(try await reading.bytes(), turn, to: whole)
+            let reading = files.storage(of: drive).reading(
+                chunk.id, 0..<chunk.byteCount, until: files.clock.now() + files.settings.chunkTime)
+            await files.hashing.add(try await reading.bytes(), turn, to: whole)
         }
     }
 }

@@ -16,7 +16,7 @@ internal import World
 //    the first result, and never saves a second version.
 // 5. A refused completion leaves the upload as it was, unless its content is damaged. The client
 //    would otherwise resume it forever.
-extension Files {
+extension Uploads {
     /// Joins an upload's parts into a file, and ends the upload. Metadata that `file` lacks comes
     /// from the upload's start. Its size and checksums are verified, and `verify` may refuse the
     /// chosen parts.
@@ -26,7 +26,7 @@ extension Files {
     ) async throws -> SavedFile {
         if caller.isReadOnly { throw ServiceError.readOnly }
         try file.check(for: caller)
-        try requireSameRegion(staging: id.drive, for: file)
+        try files.requireSameRegion(staging: id.drive, for: file)
         let key = completionKey(of: id, selection, file)
         let answer: DriveAnswer
         do {
@@ -60,7 +60,7 @@ extension Files {
     private func firstCompletion(
         _ key: IdempotencyKey, in drive: DriveID, _ caller: Caller
     ) async throws -> DriveAnswer? {
-        do { return try await firstAnswer(to: key, in: drive, caller) } catch let error
+        do { return try await files.firstAnswer(to: key, in: drive, caller) } catch let error
             as DriveError where error.code == .requestReused
         { return nil }
     }
@@ -83,9 +83,9 @@ extension Files {
         begin.byteCount = byteCount
         if file.drive == id.drive { begin.multipart = id.number }
         let verifier = verifier(of: file, byteCount: byteCount)
-        if verifier != nil { _ = try await query(.mayUpload(begin), in: file.drive, caller) }
+        if verifier != nil { _ = try await files.query(.mayUpload(begin), in: file.drive, caller) }
         do {
-            return try await ManifestWriter(self, begin, in: file.drive, caller).cancellingOnFailure { joined in
+            return try await ManifestWriter(files, begin, in: file.drive, caller).cancellingOnFailure { joined in
                 try await forEachPage(of: parts, in: upload, caller) { chunks in
                     try await joined.append(chunks)
                     if let verifier {
@@ -103,7 +103,7 @@ extension Files {
             }
         } catch let error where Self.isDamage(error) {
             // Invariant 5. The upload stays if the client has replaced a part meanwhile.
-            _ = try? await change([upload.finishing(saved: 0)], in: id.drive, caller)
+            _ = try? await files.change([upload.finishing(saved: 0)], in: id.drive, caller)
             throw error
         }
     }
@@ -187,7 +187,7 @@ extension Files {
     private func queryParts(
         _ question: PartsQuery, unchanged upload: MultipartUpload, _ caller: Caller
     ) async throws -> PartsAnswer {
-        let answer = try await query(question, in: caller.drive, caller)
+        let answer = try await files.query(question, in: caller.drive, caller)
         guard answer.upload.upload.upload?.multipart?.revision == upload.revision else {
             throw DriveError(code: .partsChanged)
         }
@@ -200,7 +200,7 @@ extension Files {
     private func verifier(of file: UploadRequest, byteCount: UInt64) -> FileHasher? {
         let hasher = FileHasher(for: file)
         guard file.checksum != nil || hasher.computesLegacyHashes,
-            byteCount <= settings.uploads.verifiedMultipartByteCountMax
+            byteCount <= files.settings.uploads.verifiedMultipartByteCountMax
         else { return nil }
         return hasher
     }

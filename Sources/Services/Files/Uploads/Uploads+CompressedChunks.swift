@@ -6,7 +6,7 @@ internal import World
 
 // Receiving chunks in a compressed body. The declared lengths of the chunks bound both the body and
 // what it may expand to, so a small body can't take much memory or time.
-extension Files {
+extension Uploads {
     /// Reads a compressed body, and returns its consecutive chunks without their hashes.
     func expand(
         _ source: some ByteSource, _ encoding: ContentEncoding, into byteCounts: [Int],
@@ -22,13 +22,13 @@ extension Files {
         // Content that doesn't compress gets a little longer.
         let bodyByteCountMax = total + total / 64 + 1_024
         let head = try await fillBuffer(
-            upTo: min(bodyByteCountMax, settings.uploads.secondBufferByteCount), from: source,
+            upTo: min(bodyByteCountMax, files.settings.uploads.secondBufferByteCount), from: source,
             for: caller.client)
         // Reserving memory for the body and its content together prevents a deadlock.
         let hasMore = head.byteCountFree == 0 && head.byteCount < bodyByteCountMax
         let cost = (hasMore ? bodyByteCountMax : 0) + total * min(2, byteCounts.count)
-        let lease = try await admission.memory.acquire(
-            min(cost, admission.memory.limits.perClient * 3 / 4), for: caller.client)
+        let lease = try await files.admission.memory.acquire(
+            min(cost, files.admission.memory.limits.perClient * 3 / 4), for: caller.client)
         let body = hasMore ? allocate(ChunkBuffer.capacity(for: bodyByteCountMax), lease) : head
         if hasMore {
             _ = head.withBytes { body.append($0) }
@@ -37,10 +37,10 @@ extension Files {
         let chunks = byteCounts.map { allocate(ChunkBuffer.capacity(for: $0), lease) }
         let content =
             chunks.count == 1 ? chunks[0] : allocate(ChunkBuffer.capacity(for: total), lease)
-        let turn = try await admission.decompressions.acquire(for: caller.client)
+        let turn = try await files.admission.decompressions.acquire(for: caller.client)
         defer { turn.release() }
         // A crafted body is slow, and must not delay the hashing of other uploads.
-        return try await hashing.runUntrusted {
+        return try await files.hashing.runUntrusted {
             let count = body.withBytes { bytes -> Int? in
                 guard encoding != .zstd || Self.isOrdinaryFrame(bytes, total) else { return nil }
                 return content.append(atMost: total) { encoding.decompress(bytes, into: &$0) }
