@@ -1,5 +1,4 @@
 internal import Cluster
-internal import Files
 internal import Identity
 internal import SyncDevices
 package import VirtualWorld

@@ -1,5 +1,4 @@
 internal import Chunking
-internal import Reconcile
 package import Sync
 package import VirtualWorld
 internal import World

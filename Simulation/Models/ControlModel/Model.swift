@@ -175,7 +175,8 @@ package struct Model {
         case .restoreCluster: throw Refusal(.forbidden)  // never sent here
         case .changeAlerts, .changeBackupSchedule, .changeColdStore, .changeLogins, .containAccount,
             .createTeam,
-            .addRegion, .removeRegion, .provision, .recordClockConfirmation, .recordReview, .recordUsage,
+            .addRegion, .removeRegion, .provision, .recordClockConfirmation, .recordReview,
+            .recordUsage,
             .updateTeam:
             throw Refusal(.malformed)  // never sent here
         case .createClusterKey(let command): create(command)

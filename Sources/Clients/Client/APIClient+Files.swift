@@ -1,5 +1,4 @@
 package import APIModel
-internal import Coding
 internal import JSON
 
 /// Removes the fraction of a second from an API timestamp.

@@ -1,5 +1,4 @@
 internal import Platform
-internal import World
 
 /// A pool of connections for concurrent transfers, each on its own thread.
 package actor ClientPool {

@@ -1,7 +1,6 @@
 package import APIModel
 internal import Client
 package import CommandLine
-internal import JSON
 internal import World
 
 /// `cairn token`: manages the user's own API tokens and sessions.

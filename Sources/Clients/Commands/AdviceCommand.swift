@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Client
 internal import CommandLine
-internal import JSON
 
 /// `cairn file analyze`: shows what could be deleted to free quota.
 enum AdviceCommand {

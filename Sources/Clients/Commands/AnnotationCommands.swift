@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Client
 internal import CommandLine
-internal import JSON
 internal import World
 
 /// Commands for stars, tags and comments.

@@ -1,7 +1,6 @@
 internal import APIModel
 package import Client
 package import CommandLine
-internal import JSON
 
 /// The commands for files and their options. They use the REST API.
 package enum FileCommands {

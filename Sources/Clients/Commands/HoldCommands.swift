@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Client
 internal import CommandLine
-internal import JSON
 internal import World
 
 /// `cairn admin hold`: manages legal holds. Auditors needn't be administrators, so it uses their login.

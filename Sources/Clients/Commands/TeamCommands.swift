@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Client
 internal import CommandLine
-internal import JSON
 internal import World
 
 /// `cairn team`: manages team drives. Their members are managed with `cairn share`.

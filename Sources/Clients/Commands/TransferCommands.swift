@@ -2,7 +2,6 @@ internal import Client
 internal import CommandLine
 internal import Glibc
 internal import Platform
-internal import World
 
 /// The `put` and `get` commands.
 struct TransferCommands {

@@ -4,7 +4,6 @@ internal import MountStore
 internal import Platform
 internal import SyncClient
 internal import Synchronization
-internal import World
 
 /// The connection between the kernel and a `MountedTree`. It lasts until the process ends.
 ///

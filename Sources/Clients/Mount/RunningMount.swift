@@ -5,7 +5,6 @@ internal import Platform
 internal import Sync
 internal import SyncClient
 internal import Vault
-internal import World
 
 /// One run of `cairn mount`: a store, the engine that syncs it, and the kernel's connection to it.
 struct RunningMount {

@@ -1,5 +1,4 @@
 internal import Glibc
-internal import Reconcile
 package import Sync
 package import World
 

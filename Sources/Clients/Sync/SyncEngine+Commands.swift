@@ -1,4 +1,3 @@
-internal import Crypto
 internal import Names
 internal import Reconcile
 internal import World

@@ -1,6 +1,5 @@
 internal import IgnoreRules
 internal import Reconcile
-internal import World
 
 extension SyncEngine {
     /// Where the scanner last saw an item.

@@ -1,7 +1,6 @@
 internal import IgnoreRules
 internal import Names
 internal import Reconcile
-internal import World
 
 extension SyncStatus {
     static let listCountMax = 1000

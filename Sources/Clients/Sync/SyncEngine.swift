@@ -1,5 +1,3 @@
-internal import Crypto
-internal import IgnoreRules
 internal import Reconcile
 package import World
 

@@ -2,9 +2,7 @@ internal import APIModel
 internal import Cluster
 internal import CommandLine
 internal import JSON
-internal import NativeClient
 internal import Schema
-internal import World
 
 // Runs the operations of `Administration` on a node.
 extension AdminCommands {

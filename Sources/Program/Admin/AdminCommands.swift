@@ -1,4 +1,3 @@
-internal import NativeClient
 internal import JSON
 internal import CommandLine
 internal import Schema

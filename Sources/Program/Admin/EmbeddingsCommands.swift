@@ -5,7 +5,6 @@ internal import Embeddings
 internal import JSON
 internal import Platform
 internal import Schema
-internal import World
 
 /// Commands for the embeddings server, which search by meaning needs.
 struct EmbeddingsCommands: ConnectedCommands {

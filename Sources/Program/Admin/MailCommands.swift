@@ -4,8 +4,6 @@ internal import CommandLine
 internal import Control
 internal import JSON
 internal import Platform
-internal import Schema
-internal import World
 
 /// Commands that set up and test the cluster's mail server.
 struct MailCommands: ConnectedCommands {

@@ -3,7 +3,6 @@ internal import Administration
 internal import Cluster
 internal import CommandLine
 internal import Control
-internal import Identity
 internal import JSON
 package import Schema
 

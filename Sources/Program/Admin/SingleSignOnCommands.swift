@@ -5,7 +5,6 @@ internal import Control
 internal import JSON
 internal import Platform
 internal import Schema
-internal import World
 
 /// Commands that connect the cluster to an OpenID Connect provider.
 struct SingleSignOnCommands: ConnectedCommands {

@@ -1,9 +1,7 @@
 internal import APIModel
 internal import Accounts
-internal import Coding
 internal import Cluster
 internal import NativeClient
-internal import Control
 internal import Crypto
 internal import JSON
 internal import CommandLine

@@ -5,7 +5,6 @@ internal import Control
 internal import Node
 internal import OfficeText
 internal import Platform
-internal import Replication
 internal import Schema
 
 /// Runs the command in the arguments of this process, and exits.

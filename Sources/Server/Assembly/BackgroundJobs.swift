@@ -1,7 +1,5 @@
-internal import Cluster
 internal import Identity
 internal import Jobs
-internal import Schema
 internal import Supervisor
 internal import Telemetry
 internal import World

@@ -4,7 +4,6 @@ package import Identity
 package import Jobs
 internal import Replication
 package import Schema
-internal import Storage
 internal import Supervisor
 internal import Synchronization
 package import Telemetry

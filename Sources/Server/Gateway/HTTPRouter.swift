@@ -1,11 +1,9 @@
 internal import Assembly
-internal import Frontend
 internal import HTTP
 internal import Node
 internal import Platform
 internal import Synchronization
 internal import Telemetry
-internal import World
 
 /// Answers HTTP requests. The web page and the simple health checks are public, and the protocols
 /// are for users.

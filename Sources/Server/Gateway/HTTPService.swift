@@ -1,5 +1,4 @@
 internal import APIModel
-internal import Administration
 internal import Assembly
 internal import Cluster
 internal import DAV
@@ -15,7 +14,6 @@ internal import Outbound
 package import Platform
 internal import Push
 internal import REST
-internal import Replication
 internal import S3
 internal import SCIM
 internal import Scanner

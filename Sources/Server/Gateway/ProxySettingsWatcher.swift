@@ -2,9 +2,7 @@ internal import Assembly
 internal import Control
 internal import HTTP
 internal import Identity
-internal import Node
 internal import Platform
-internal import Schema
 internal import Supervisor
 
 /// Passes the cluster's public address and trusted proxies to the HTTP servers.

@@ -1,5 +1,4 @@
 package import Assembly
-internal import Cluster
 package import Platform
 internal import Raft
 package import Replication

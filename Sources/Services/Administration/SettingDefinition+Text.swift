@@ -1,7 +1,6 @@
 package import CommandLine
 package import Control
 internal import Identity
-internal import JSON
 package import Schema
 internal import World
 

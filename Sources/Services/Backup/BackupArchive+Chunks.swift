@@ -1,6 +1,5 @@
 internal import Cluster
 package import Crypto
-internal import KeyValue
 internal import Replication
 package import Schema
 

@@ -1,5 +1,4 @@
 internal import Crypto
-internal import Replication
 package import Schema
 internal import World
 

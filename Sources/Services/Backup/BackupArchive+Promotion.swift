@@ -1,4 +1,3 @@
-internal import KeyValue
 package import Schema
 internal import World
 

@@ -1,6 +1,4 @@
-internal import Replication
 package import Crypto
-internal import KeyValue
 package import Schema
 package import World
 

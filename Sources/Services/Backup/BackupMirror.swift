@@ -1,5 +1,4 @@
 package import Crypto
-internal import KeyValue
 package import Schema
 
 /// Keeps a copy of one backup's metadata in a second archive, and tells which chunks it needs. A

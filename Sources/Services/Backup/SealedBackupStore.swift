@@ -1,7 +1,6 @@
 internal import Coding
 package import Crypto
 internal import Encryption
-internal import KeyValue
 package import World
 
 /// Compresses and encrypts the objects of another store, and encrypts their names.

@@ -2,7 +2,6 @@ package import Control
 package import Drive
 package import KeyValue
 package import Replication
-internal import Schema
 
 /// Chooses each group's state machine. The control group has the cluster's tables, and a shard has
 /// the drives of its slots. One more group, numbered above all shards, has the engine's own map.

@@ -1,5 +1,4 @@
 internal import Identity
-internal import KeyValue
 internal import Schema
 
 extension Files {

@@ -1,8 +1,6 @@
 package import Accounts
 package import Cluster
-internal import Control
 internal import Crypto
-internal import KeyValue
 package import Schema
 internal import Synchronization
 package import World

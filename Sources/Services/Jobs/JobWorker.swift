@@ -1,6 +1,5 @@
 package import Cluster
 package import Identity
-internal import Requests
 package import Schema
 internal import Synchronization
 package import World

@@ -1,7 +1,6 @@
 internal import Descriptors
 internal import Glibc
 internal import Platform
-internal import World
 
 /// A Unix socket in an encrypted data folder, through which the running node hands its tokens to
 /// the folder's owner. So `cairn admin --data` needs no key, and no token lies on the disk in plain.

@@ -1,6 +1,5 @@
 package import Backup
 internal import Cluster
-internal import Control
 internal import NativeClient
 package import Schema
 internal import World

@@ -4,7 +4,6 @@ package import Identity
 internal import Outbound
 internal import Platform
 internal import Schema
-internal import World
 
 /// Sends mail through the server that the cluster's settings name.
 package struct Mailer: Sendable {

@@ -1,6 +1,5 @@
 package import Files
 internal import Control
-internal import Identity
 package import Jobs
 package import Schema
 

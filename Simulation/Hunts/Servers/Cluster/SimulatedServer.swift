@@ -1,14 +1,8 @@
 internal import Assembly
 internal import Chunks
-internal import Cluster
-internal import Crypto
-internal import Drive
 internal import Encryption
 internal import Identity
 internal import KeyValue
-internal import Raft
-internal import Replication
-internal import Schema
 internal import Storage
 internal import StorageMachines
 internal import Telemetry

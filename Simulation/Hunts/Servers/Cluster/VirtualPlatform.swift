@@ -1,5 +1,4 @@
 internal import Assembly
-internal import Backup
 internal import Cluster
 internal import Control
 internal import KeyValue

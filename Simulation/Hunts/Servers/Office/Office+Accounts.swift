@@ -44,11 +44,17 @@ extension Office {
     }
 
     @discardableResult
-    func perform<Operation: AdminOperation>(_ operation: Operation) async throws(Refusal) -> Operation.Output {
-        try await send(as: admin, writes: true) { try await $0.administration.perform(operation, for: $1, at: "") }
+    func perform<Operation: AdminOperation>(_ operation: Operation) async throws(Refusal)
+        -> Operation.Output
+    {
+        try await send(as: admin, writes: true) {
+            try await $0.administration.perform(operation, for: $1, at: "")
+        }
     }
 
-    private func attempt(_ operation: some AdminOperation) async throws(Refusal) { try await perform(operation) }
+    private func attempt(_ operation: some AdminOperation) async throws(Refusal) {
+        try await perform(operation)
+    }
 
     /// Flips a fact, which is uncertain meanwhile. The administrator's requests must succeed.
     private func flip(
@@ -78,7 +84,7 @@ extension Office {
             person.isInGroup = $0
         } _: {
             if $0 { return API.AddGroupMember { ($0.group, $0.user) = (group, person.name) } }
-return API.RemoveGroupMember { ($0.group, $0.user) = (group, person.name) }
+            return API.RemoveGroupMember { ($0.group, $0.user) = (group, person.name) }
         }
     }
 
@@ -122,7 +128,8 @@ return API.RemoveGroupMember { ($0.group, $0.user) = (group, person.name) }
         async let race = try? logIn(visitor)
         await cluster.sleep(cluster.random.duration(in: .zero ... .milliseconds(3)))
         if isReset {
-            try await perform(API.UpdateAccount { ($0.user, $0.resetsPassword) = (visitor.name, true) })
+            try await perform(
+                API.UpdateAccount { ($0.user, $0.resetsPassword) = (visitor.name, true) })
         } else {
             _ = try await send(with: session, writes: true) {
                 try await $0.authenticator.changePassword(
@@ -166,7 +173,7 @@ return API.RemoveGroupMember { ($0.group, $0.user) = (group, person.name) }
                 (drive.isOpen, drive.accountChanged) = ($0, now)
             } _: {
                 if $0 { return API.RestoreTeam { $0.name = drive.name } }
-return API.DeleteTeam { $0.name = drive.name }
+                return API.DeleteTeam { $0.name = drive.name }
             }
             let isInTime = now - drive.lastOpen < .seconds(2) && !cluster.hasWrongClocks
             guard drive.isOpen == .maybe, !doTeamsExpire || isInTime || drive.isHeld && !wasMaybe
@@ -183,7 +190,9 @@ return API.DeleteTeam { $0.name = drive.name }
             await flip(person.isActive, ("enables \(person.name)", "disables \(person.name)")) {
                 (person.isActive, drive.accountChanged) = ($0, now)
             } _: { isOn in
-                API.UpdateAccount { ($0.user, $0.status) = (person.name, isOn ? .active : .disabled) }
+                API.UpdateAccount {
+                    ($0.user, $0.status) = (person.name, isOn ? .active : .disabled)
+                }
             }
         }
     }
@@ -198,7 +207,7 @@ return API.DeleteTeam { $0.name = drive.name }
                 if !drive.isHeld { drive.held = [] }
             } _: {
                 if $0 { return API.AddHold { ($0.caseName, $0.name) = (matter, name) } }
-return API.ReleaseHold { ($0.caseName, $0.account) = (matter, "\(drive.id.owner)") }
+                return API.ReleaseHold { ($0.caseName, $0.account) = (matter, "\(drive.id.owner)") }
             }
             for file in drive.files where drive.isHeld && !wasHeld && file.state == .live {
                 guard let content = file.content else { continue }

@@ -1,6 +1,5 @@
 internal import APIModel
 internal import Accounts
-internal import Administration
 internal import Assembly
 internal import Cluster
 internal import Identity

@@ -81,7 +81,9 @@ extension Office {
         let add = AddShard(members: [ShardMember(node: founder, role: .voter)])
         let heir = try await cluster.command(.addShard(add)).number
         await wait {
-            if try await cluster.regions().wasRemoved(region) { return try await unsettledAccount() }
+            if try await cluster.regions().wasRemoved(region) {
+                return try await unsettledAccount()
+            }
             try await cluster.command(.removeRegion(RemoveRegion(region: region, heir: heir)))
             return "the region is being removed"
         }

@@ -116,7 +116,8 @@ extension Office {
                         try await $0.emptyTrash(for: $0.manager(ofTeam: team, $1))
                     },
                     "lifts the policy of": {
-                        try await $0.sharing.changePolicy(ofTeam: team, [.isMembersOnly(nil)], for: $1)
+                        try await $0.sharing.changePolicy(
+                            ofTeam: team, [.isMembersOnly(nil)], for: $1)
                     },
                 ])
         }

@@ -1,5 +1,4 @@
 internal import APIModel
-internal import Administration
 internal import Assembly
 internal import Cluster
 internal import Files
@@ -155,11 +154,15 @@ extension Office {
         await wait {
             for group in try await cluster.shards().map(\.shard) where !checked.contains(group) {
                 guard let leader = cluster.leaders[group],
-                    case .done(let done) = try await cluster.ask(.check(ClientCheck(group: group)), of: leader)
+                    case .done(let done) = try await cluster.ask(
+                        .check(ClientCheck(group: group)), of: leader)
                 else { return "group \(group) can't be checked" }
                 checked.insert(group)
                 guard !done.answer.isEmpty else { continue }
-                cluster.fail(.data, "group \(group) on \(leader.name): " + String(decoding: done.answer, as: UTF8.self))
+                cluster.fail(
+                    .data,
+                    "group \(group) on \(leader.name): "
+                        + String(decoding: done.answer, as: UTF8.self))
             }
             return nil
         }

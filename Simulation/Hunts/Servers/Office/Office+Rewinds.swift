@@ -1,6 +1,5 @@
 internal import Assembly
 internal import Files
-internal import Identity
 internal import VirtualWorld
 internal import World
 

@@ -9,7 +9,8 @@ extension Office {
         if drive.isTeam, chance(0.3), case let isOn = drive.isMembersOnly != .yes {
             (grantCount, drive.isMembersOnly) = (grantCount + 1, .maybe)
             let isDone: Void? = await change(drive, "sets members-only to \(isOn)") {
-                try await $0.files.sharing.changePolicy(ofTeam: drive.name, [.isMembersOnly(isOn)], for: $1)
+                try await $0.files.sharing.changePolicy(
+                    ofTeam: drive.name, [.isMembersOnly(isOn)], for: $1)
             }
             if isDone != nil { drive.isMembersOnly = isOn ? .yes : .no }
         }
@@ -68,7 +69,9 @@ extension Office {
             chance(0.5) ? file.id : folder, chance(0.5) ? person.name : "group:only-\(person.name)"
         )
         try await perform { try await $0.sharing.share(top, with: [denied], as: .editor, for: $1) }
-        try await perform { try await $0.sharing.share(hidden, with: [denied], as: .denied, for: $1) }
+        try await perform {
+            try await $0.sharing.share(hidden, with: [denied], as: .denied, for: $1)
+        }
         await trespass(
             "the folder above the hidden \(name)", as: person, writes: true,
             [
@@ -123,7 +126,8 @@ extension Office {
         let isDisabled = folder.grants[recipient]?.code != nil && chance(0.5)
         let revoked: Void? = try? await send(as: drive.keeper, writes: true) {
             guard !isDisabled else {
-                _ = try await $0.files.sharing.updateShare(share, ShareSettings(isDisabled: true), for: $1)
+                _ = try await $0.files.sharing.updateShare(
+                    share, ShareSettings(isDisabled: true), for: $1)
                 return
             }
             try await $0.files.sharing.revokeShare(share, for: $1)

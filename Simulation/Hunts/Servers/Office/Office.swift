@@ -1,6 +1,5 @@
 internal import APIModel
 internal import Accounts
-internal import Administration
 internal import Assembly
 internal import Drive
 internal import Files
@@ -236,7 +235,9 @@ final class Office: @unchecked Sendable {
     func createOtherAccount(_ name: String, quota: UInt64) async throws -> Person {
         let person = try await createAccount(name)
         try await perform(
-            API.UpdateAccount { ($0.user, $0.displayName, $0.quota) = (name, name.uppercased(), Int(quota)) })
+            API.UpdateAccount {
+                ($0.user, $0.displayName, $0.quota) = (name, name.uppercased(), Int(quota))
+            })
         otherDrives.append(KnownDrive(name, person.id.drive, keeper: person))
         return person
     }
@@ -250,7 +251,8 @@ final class Office: @unchecked Sendable {
             drives.append(KnownDrive(name, person.id.drive, keeper: person))
         }
         if features.contains(.teams) {
-            let team = try await perform(API.CreateTeam { ($0.name, $0.manager) = ("sales", "ann") })
+            let team = try await perform(
+                API.CreateTeam { ($0.name, $0.manager) = ("sales", "ann") })
             guard let root = ItemID(team.root) else { throw DriveError(code: .malformed) }
             drives.append(KnownDrive(team.name, root.drive, keeper: people[0]))
         }
@@ -324,6 +326,7 @@ extension Files {
     {
         var request = UploadRequest(target)
         request.byteCount = content.byteCount
-        return try await uploads.upload(request, from: InMemoryByteSource(content.bytes), for: caller)
+        return try await uploads.upload(
+            request, from: InMemoryByteSource(content.bytes), for: caller)
     }
 }

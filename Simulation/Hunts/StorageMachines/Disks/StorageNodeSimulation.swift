@@ -1,5 +1,4 @@
 internal import Chunks
-internal import KeyValue
 internal import Schema
 internal import Storage
 internal import VirtualWorld

@@ -1,4 +1,3 @@
-internal import Chunking
 internal import Sync
 internal import VirtualWorld
 

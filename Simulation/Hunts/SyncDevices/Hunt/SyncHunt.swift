@@ -1,4 +1,3 @@
-internal import Reconcile
 internal import Sync
 package import VirtualWorld
 internal import World

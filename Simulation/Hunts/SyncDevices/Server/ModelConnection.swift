@@ -2,7 +2,6 @@ internal import Chunking
 internal import Reconcile
 internal import Sync
 internal import VirtualWorld
-internal import World
 
 /// Carries the requests of one process to the model server.
 ///

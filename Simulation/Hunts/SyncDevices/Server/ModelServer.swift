@@ -1,5 +1,4 @@
 internal import Chunking
-internal import Crypto
 package import Reconcile
 package import Sync
 internal import VirtualWorld

@@ -2,7 +2,6 @@ internal import APIModel
 internal import Crypto
 internal import Descriptors
 internal import Glibc
-internal import World
 
 /// Writes a bag into a local folder.
 ///

@@ -1,5 +1,4 @@
 internal import Glibc
-internal import JSON
 internal import World
 
 /// The result of `stat`. Any write to a file changes its status.

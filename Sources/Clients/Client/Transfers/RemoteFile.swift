@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Crypto
 internal import JSON
-internal import Vault
 internal import World
 
 /// One version of a file in the cluster.

@@ -1,5 +1,4 @@
 internal import APIModel
-internal import JSON
 internal import Vault
 
 /// A folder in the cluster that receives uploads.

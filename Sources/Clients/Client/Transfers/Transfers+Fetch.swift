@@ -1,5 +1,4 @@
 internal import APIModel
-internal import Crypto
 
 // Downloads of small files in batches.
 //

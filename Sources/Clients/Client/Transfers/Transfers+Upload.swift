@@ -1,10 +1,8 @@
 internal import APIModel
-internal import Chunking
 internal import Crypto
 internal import Glibc
 internal import JSON
 internal import Synchronization
-internal import Vault
 internal import World
 
 // Uploads.

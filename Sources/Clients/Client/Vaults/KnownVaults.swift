@@ -1,9 +1,7 @@
 internal import Descriptors
 internal import Glibc
 internal import JSON
-internal import Platform
 package import Vault
-internal import World
 
 /// The vaults that were created or unlocked on this machine, like ssh's `known_hosts`.
 ///

@@ -2,7 +2,6 @@ internal import Coding
 internal import Glibc
 internal import Platform
 package import Vault
-internal import World
 
 /// The keys of the unlocked vaults. They are files in memory, which only their user can read and a
 /// restart removes: in `XDG_RUNTIME_DIR`, or else in `/dev/shm`.

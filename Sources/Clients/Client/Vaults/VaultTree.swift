@@ -1,6 +1,5 @@
 internal import APIModel
 package import Vault
-internal import World
 
 /// An unlocked vault, whose folder on the server was verified.
 package struct VaultTree: Sendable {

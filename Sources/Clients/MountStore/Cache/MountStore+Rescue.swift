@@ -1,6 +1,5 @@
 internal import Reconcile
 internal import Sync
-internal import World
 
 // Rescuing files whose source leaves the server. Such a file is fetched like an `always` file, and
 // then becomes dirty, so that nothing evicts it. The engine repeats its requests after a restart.

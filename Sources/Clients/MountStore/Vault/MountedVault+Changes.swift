@@ -1,7 +1,6 @@
 internal import Glibc
 internal import Names
 internal import Vault
-internal import World
 
 // Creates, removes and renames items.
 extension MountedVault {

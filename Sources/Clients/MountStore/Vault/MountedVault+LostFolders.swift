@@ -1,4 +1,3 @@
-internal import Vault
 internal import World
 
 // Finds the storages that no entry leads to. The engine keeps a file that one computer adds while

@@ -1,5 +1,4 @@
 internal import Glibc
-internal import Vault
 internal import World
 
 /// The files that were removed from a storage in the last moments, or together with their folder.

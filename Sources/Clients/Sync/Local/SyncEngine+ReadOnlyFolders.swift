@@ -1,5 +1,4 @@
 internal import Reconcile
-internal import World
 
 // The entries of a read-only folder can change only while it is writable. The state lists such
 // folders first, so that a crash doesn't make the temporary mode look like a user's change.

@@ -1,4 +1,3 @@
-internal import Crypto
 internal import Reconcile
 internal import World
 

@@ -1,7 +1,6 @@
 internal import Chunking
 internal import Crypto
 internal import Reconcile
-internal import World
 
 /// What a remote operation or a conflict needs next.
 enum NextStep {

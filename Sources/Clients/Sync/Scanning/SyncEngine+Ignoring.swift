@@ -1,7 +1,6 @@
 internal import IgnoreRules
 internal import Names
 internal import Reconcile
-internal import World
 
 // A change from the server must never make the engine upload an ignored item, or any editor of a
 // shared folder could take such items. So before the engine changes the rules or moves a folder, it

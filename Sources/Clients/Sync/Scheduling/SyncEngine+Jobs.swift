@@ -1,4 +1,3 @@
-internal import Reconcile
 internal import World
 
 /// The work on large files, which runs beside the passes.

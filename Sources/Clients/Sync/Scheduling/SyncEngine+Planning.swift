@@ -1,5 +1,4 @@
 internal import Crypto
-internal import IgnoreRules
 internal import Reconcile
 internal import World
 

@@ -1,6 +1,4 @@
-internal import Crypto
 internal import Reconcile
-internal import World
 
 extension SyncID: StateValue {
     init(from reader: inout StateReader) throws { self.init(try reader.takeNumber()) }

@@ -1,6 +1,5 @@
 internal import Chunking
 internal import Crypto
-internal import Reconcile
 internal import World
 
 /// A value that the engine keeps in its state. Fields follow each other without tags, so a change

@@ -1,7 +1,6 @@
 internal import Chunking
 internal import Crypto
 internal import Reconcile
-internal import World
 
 /// How the engine's memory relates to the store.
 struct StorageState {

@@ -8,7 +8,6 @@ internal import JSON
 internal import Platform
 internal import Sync
 internal import SyncDisk
-internal import World
 
 /// The commands that show or steer a synced folder. Each asks the running client, or does the work
 /// itself if none runs.

@@ -1,6 +1,5 @@
 package import CommandLine
 package import Commands
-internal import JSON
 internal import Sync
 internal import SyncDisk
 

@@ -4,7 +4,6 @@ package import Commands
 internal import Glibc
 internal import JSON
 internal import Platform
-internal import World
 
 /// The systemd user unit that runs `cairn sync` or `cairn mount` for one folder.
 package struct SyncService {

@@ -1,7 +1,6 @@
 internal import Glibc
 package import JSON
 internal import Platform
-internal import World
 
 /// Sends a request to the process that is syncing a folder. A request is a JSON object with a
 /// `command`; an answer with an `error` is a refusal.

@@ -1,7 +1,6 @@
 internal import CommandLine
 internal import Platform
 internal import Sync
-internal import World
 
 /// Raises a desktop notification for each stop, each new conflicted copy, and each reason for which
 /// items don't sync. The words are those of `StatusReport`.

@@ -4,7 +4,6 @@ internal import Platform
 internal import Reconcile
 internal import Sync
 internal import Synchronization
-internal import World
 
 /// The remote folder, through whichever login is current. The login is read again after each refusal
 /// or outage, so `cairn login` revives a running client, also with a new address or certificate.

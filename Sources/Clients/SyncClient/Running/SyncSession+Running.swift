@@ -2,7 +2,6 @@ internal import Glibc
 package import JSON
 internal import Platform
 package import Sync
-internal import World
 
 extension SyncSession {
     /// Runs the engine, with output and the control socket, until a signal or `engine.stop()`.

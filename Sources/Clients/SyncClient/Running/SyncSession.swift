@@ -7,7 +7,6 @@ package import Sync
 package import SyncDisk
 internal import Synchronization
 package import Vault
-internal import World
 
 /// A paired folder, with all that an engine needs except the folder itself. Only one session at a
 /// time can change a folder.

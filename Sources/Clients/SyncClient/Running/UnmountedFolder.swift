@@ -3,7 +3,6 @@ internal import Glibc
 internal import MountStore
 package import Platform
 internal import Sync
-internal import World
 
 /// What a mount that isn't mounted has left in its cache.
 struct UnmountedFolder {

@@ -1,5 +1,4 @@
 internal import APIModel
-internal import Reconcile
 package import Sync
 
 // The shares use the connections of the user's own drive.

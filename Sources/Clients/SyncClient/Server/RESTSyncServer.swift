@@ -1,7 +1,6 @@
 internal import APIModel
 package import Chunking
 package import Client
-internal import Crypto
 package import Reconcile
 package import Sync
 internal import Synchronization

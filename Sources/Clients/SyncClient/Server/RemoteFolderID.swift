@@ -1,8 +1,6 @@
 internal import APIModel
-internal import Crypto
 internal import Reconcile
 internal import Sync
-internal import World
 
 /// The id of a synced folder. It converts the ids and items of the API, and refuses those that no
 /// honest server sends.

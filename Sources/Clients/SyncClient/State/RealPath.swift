@@ -1,6 +1,5 @@
 internal import Glibc
 internal import Platform
-internal import World
 
 /// An absolute path without symbolic links. The item needn't exist, so the path of a folder stays
 /// the same while its disk isn't mounted.

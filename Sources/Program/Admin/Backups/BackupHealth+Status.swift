@@ -1,6 +1,4 @@
 internal import Backup
-internal import Control
-internal import NativeClient
 internal import Platform
 internal import Schema
 internal import World

@@ -3,14 +3,11 @@ internal import Archives
 internal import Backup
 internal import Cluster
 internal import CommandLine
-internal import Control
 internal import Encryption
 internal import Glibc
-internal import JSON
 internal import NativeClient
 internal import Platform
 internal import Schema
-internal import World
 
 /// Commands that let the cluster make its backups by itself.
 struct BackupScheduleCommands: ConnectedCommands {

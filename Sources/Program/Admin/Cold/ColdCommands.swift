@@ -1,7 +1,6 @@
 internal import Archives
 internal import Cluster
 internal import CommandLine
-internal import Control
 internal import Crypto
 internal import JSON
 internal import Platform

@@ -1,4 +1,3 @@
-internal import Cluster
 internal import CommandLine
 internal import Control
 internal import JSON

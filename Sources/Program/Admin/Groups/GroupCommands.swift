@@ -1,7 +1,6 @@
 internal import JSON
 internal import CommandLine
 internal import Schema
-internal import World
 
 /// Commands for replica groups and their leaders.
 struct GroupCommands: ConnectedCommands {

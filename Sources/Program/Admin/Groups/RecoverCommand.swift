@@ -1,10 +1,7 @@
 internal import Cluster
 internal import CommandLine
 internal import struct CommandLine.Settings
-internal import Control
 internal import JSON
-internal import NativeClient
-internal import Platform
 internal import Raft
 internal import Replication
 internal import Schema

@@ -4,7 +4,6 @@ internal import JSON
 internal import CommandLine
 internal import Requests
 internal import Schema
-internal import World
 
 /// Commands for shards and the slots that they hold.
 struct ShardCommands: ConnectedCommands {

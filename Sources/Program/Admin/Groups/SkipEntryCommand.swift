@@ -4,7 +4,6 @@ internal import JSON
 internal import Raft
 internal import Replication
 internal import Schema
-internal import World
 
 /// Turns the log entry at which a group is halted into a refusal on all replicas.
 ///

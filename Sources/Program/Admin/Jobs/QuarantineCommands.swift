@@ -1,4 +1,3 @@
-internal import Accounts
 internal import Cluster
 internal import CommandLine
 internal import Control

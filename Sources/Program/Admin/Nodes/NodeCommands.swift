@@ -1,5 +1,4 @@
 internal import Cluster
-internal import NativeClient
 internal import Control
 internal import JSON
 internal import Placement

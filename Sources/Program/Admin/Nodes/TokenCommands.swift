@@ -1,7 +1,6 @@
 internal import Accounts
 internal import Cluster
 internal import NativeClient
-internal import Control
 internal import JSON
 internal import CommandLine
 internal import Platform

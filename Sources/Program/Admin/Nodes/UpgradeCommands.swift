@@ -2,7 +2,6 @@ internal import Cluster
 internal import CommandLine
 internal import Control
 internal import JSON
-internal import NativeClient
 internal import Replication
 internal import Schema
 

@@ -3,7 +3,6 @@ internal import CommandLine
 internal import JSON
 internal import NativeClient
 internal import Schema
-internal import World
 
 /// `cairn admin check`: has the leader of each group check its rows.
 struct CheckCommand: ConnectedCommands {

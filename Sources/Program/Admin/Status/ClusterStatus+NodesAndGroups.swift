@@ -1,6 +1,5 @@
 internal import Cluster
 internal import CommandLine
-internal import Control
 internal import JSON
 internal import Schema
 internal import World

@@ -1,6 +1,5 @@
 internal import Cluster
 internal import CommandLine
-internal import Control
 internal import Schema
 
 // Where the nodes are, and what the loss of a zone or a region would stop.

@@ -3,7 +3,6 @@ internal import Cluster
 internal import CommandLine
 internal import Control
 internal import JSON
-internal import NativeClient
 internal import Schema
 internal import Usage
 internal import World
@@ -155,7 +154,9 @@ struct ClusterStatus: Sendable {
             if try await cluster.settings()[.scanMode] != "off" {
                 look.infectedCount = try await cluster.infectedCounts(in: look).values.reduce(0, &+)
             }
-        } catch { look.gap = "failed jobs and infected files can't be counted now (\(error)); try again" }
+        } catch {
+            look.gap = "failed jobs and infected files can't be counted now (\(error)); try again"
+        }
         return look
     }
 

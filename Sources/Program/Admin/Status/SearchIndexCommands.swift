@@ -3,7 +3,6 @@ internal import CommandLine
 internal import Control
 internal import JSON
 internal import Schema
-internal import World
 
 /// Commands that show and rebuild the gateways' search indexes.
 struct SearchIndexCommands: ConnectedCommands {

@@ -1,8 +1,5 @@
-internal import Cluster
 internal import JSON
 internal import CommandLine
-internal import Control
-internal import Schema
 internal import Platform
 internal import World
 

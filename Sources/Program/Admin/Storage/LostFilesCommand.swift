@@ -1,9 +1,7 @@
-internal import Backup
 internal import Cluster
 internal import CommandLine
 internal import Crypto
 internal import JSON
-internal import NativeClient
 internal import Requests
 internal import Schema
 internal import Storage

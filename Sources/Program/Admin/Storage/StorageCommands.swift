@@ -4,7 +4,6 @@ internal import Control
 internal import JSON
 internal import Placement
 internal import Schema
-internal import World
 
 /// Commands that show replica health and locate chunks.
 struct StorageCommands: ConnectedCommands {

@@ -1,7 +1,6 @@
 internal import Admin
 internal import Assembly
 internal import CommandLine
-internal import Encryption
 internal import JSON
 internal import NativeClient
 internal import Node

@@ -5,7 +5,6 @@ internal import Glibc
 internal import JSON
 internal import Node
 internal import Platform
-internal import World
 
 /// The commands for the keys of encrypted data folders. They work while the node runs.
 enum KeyCommand: Sendable {

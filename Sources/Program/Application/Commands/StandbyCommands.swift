@@ -3,12 +3,10 @@ internal import Archives
 internal import Assembly
 internal import Backup
 internal import CommandLine
-internal import Encryption
 internal import JSON
 internal import NativeClient
 internal import Node
 internal import Platform
-internal import Schema
 internal import World
 
 /// Commands that keep a second site ready, and let it take over.

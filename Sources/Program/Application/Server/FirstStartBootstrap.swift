@@ -1,4 +1,3 @@
-internal import Accounts
 internal import Admin
 internal import Assembly
 internal import Coding

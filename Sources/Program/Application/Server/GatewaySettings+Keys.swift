@@ -2,7 +2,6 @@ internal import CommandLine
 internal import Gateway
 internal import HTTP
 internal import Identity
-internal import World
 
 extension GatewaySettings {
     init(_ settings: Settings, certificate: Certificate?) {

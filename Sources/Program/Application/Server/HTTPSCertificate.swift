@@ -2,7 +2,6 @@ internal import Assembly
 internal import CommandLine
 internal import Gateway
 internal import HTTP
-internal import Identity
 internal import Node
 internal import Platform
 internal import Supervisor

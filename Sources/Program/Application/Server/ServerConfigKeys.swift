@@ -3,7 +3,6 @@ internal import CommandLine
 internal import Gateway
 internal import Identity
 internal import Replication
-internal import Schema
 internal import World
 
 /// All configuration keys of a node.

@@ -40,13 +40,6 @@ final class Multistatus {
         xml.close("d:response")
     }
 
-    func add(href: String, status: Int) {
-        xml.open("d:response")
-        xml.element("d:href", href)
-        xml.status(status)
-        xml.close("d:response")
-    }
-
     /// Ends the document, and returns the part that wasn't taken yet.
     func finish() -> [UInt8] {
         xml.close("d:multistatus")

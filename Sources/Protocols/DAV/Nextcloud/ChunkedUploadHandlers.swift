@@ -2,7 +2,6 @@ internal import Files
 internal import Frontend
 internal import HTTP
 internal import Identity
-internal import XML
 
 // Uploads in pieces, at `/remote.php/dav/uploads/USER`. An app creates a folder, puts numbered
 // pieces into it, and moves the name `.file` to the destination. Each folder is a multipart upload.

@@ -1,6 +1,5 @@
 internal import Files
 internal import HTTP
-internal import Identity
 internal import World
 internal import XML
 

@@ -2,7 +2,6 @@ internal import Frontend
 internal import HTTP
 internal import Identity
 internal import JSON
-internal import World
 
 // Reads JSON bodies within the client's share of memory.
 extension APICall {

@@ -1,7 +1,6 @@
 internal import APIModel
 internal import HTTP
 internal import Identity
-internal import JSON
 
 /// An operation together with its handler.
 final class Route: Sendable {
@@ -36,6 +35,19 @@ final class Route: Sendable {
                 return status == 204
                     ? Response(status: status, headers: call.responseHeaders)
                     : .json(output, status: status, call.responseHeaders)
+            }
+        })
+    }
+
+    /// `handler` is that of an operation without output.
+    convenience init<Operation: APIOperation>(
+        _ handler: @escaping @Sendable (RESTService) -> (Operation, APICall) async throws -> Void
+    ) where Operation.Output == API.NoContent {
+        self.init(responding: { service in
+            { (input: Operation, call) in
+                try await handler(service)(input, call)
+                return Response(
+                    status: call.status ?? Operation.status, headers: call.responseHeaders)
             }
         })
     }

@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Administration
 internal import Files
-internal import HTTP
 internal import Identity
 
 // Handlers for login, logout and the caller's account.
@@ -44,10 +43,9 @@ extension RESTService {
         API.UserName(try await authenticator.user(ofLoginLink: input.code, for: call.caller))
     }
 
-    private func logOut(_: API.LogOut, _ call: APICall) async throws -> API.NoContent {
+    private func logOut(_: API.LogOut, _ call: APICall) async throws {
         try await authenticator.logOut(for: call.caller)
         call.responseHeaders.append(SessionCookie.header(nil, for: call.origin))
-        return API.NoContent()
     }
 
     func getMe(_: API.GetMe, _ call: APICall) async throws -> API.User {
@@ -83,40 +81,28 @@ extension RESTService {
         return API.PushStatus { ($0.key, $0.endpoint) = status }
     }
 
-    private func subscribeToPush(_ input: API.SubscribeToPush, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func subscribeToPush(_ input: API.SubscribeToPush, _ call: APICall) async throws {
         try await authenticator.push.subscribeToPush(
             at: input.endpoint, key: input.key, secret: input.secret, for: call.caller)
         // This creates the drive of a new user, without which no notification is sent.
         _ = try await files.feed.notificationSettings(for: call.caller)
-        return API.NoContent()
     }
 
-    private func unsubscribeFromPush(_: API.UnsubscribeFromPush, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func unsubscribeFromPush(_: API.UnsubscribeFromPush, _ call: APICall) async throws {
         try await authenticator.push.unsubscribeFromPush(for: call.caller)
-        return API.NoContent()
     }
 
     // MARK: Credentials
 
-    private func changePassword(_ input: API.ChangePassword, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func changePassword(_ input: API.ChangePassword, _ call: APICall) async throws {
         try await authenticator.changePassword(
             input.password, to: input.newPassword, code: input.code,
             revokingTokens: input.revokesTokens, for: call.caller)
-        return API.NoContent()
     }
 
-    private func confirmLogin(_ input: API.ConfirmLogin, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func confirmLogin(_ input: API.ConfirmLogin, _ call: APICall) async throws {
         try await authenticator.confirmLogin(
             password: input.password, code: input.code, for: call.caller)
-        return API.NoContent()
     }
 
     private func createTwoFactorSecret(_: API.CreateTwoFactorSecret, _ call: APICall) async throws
@@ -135,12 +121,9 @@ extension RESTService {
         return API.RecoveryCodes { $0.codes = codes }
     }
 
-    private func disableTwoFactor(_ input: API.DisableTwoFactor, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func disableTwoFactor(_ input: API.DisableTwoFactor, _ call: APICall) async throws {
         try await authenticator.disableTwoFactor(
             password: input.password, code: input.code, for: call.caller)
-        return API.NoContent()
     }
 
     private func listTokens(_: API.ListTokens, _ call: APICall) async throws
@@ -177,13 +160,10 @@ extension RESTService {
         }
     }
 
-    private func revokeToken(_ input: API.RevokeToken, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func revokeToken(_ input: API.RevokeToken, _ call: APICall) async throws {
         // An invalid token ID becomes 0, which matches no token.
         try await authenticator.revokeToken(
             UInt64(input.token) ?? 0, for: call.caller)
-        return API.NoContent()
     }
 }
 

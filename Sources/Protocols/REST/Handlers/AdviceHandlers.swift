@@ -1,6 +1,5 @@
 internal import APIModel
 internal import Files
-internal import Identity
 
 // The handler for advice on storage.
 extension RESTService {

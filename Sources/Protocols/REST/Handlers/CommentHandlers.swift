@@ -45,12 +45,9 @@ extension RESTService {
         return API.CommentID { $0.id = "\(id)" }
     }
 
-    private func deleteComment(_ input: API.DeleteComment, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func deleteComment(_ input: API.DeleteComment, _ call: APICall) async throws {
         try await files.deleteComment(
             Self.comment(input.comment), on: call.item(input.item), for: call.caller)
-        return API.NoContent()
     }
 
     private static func comment(_ id: String) throws -> UInt64 {

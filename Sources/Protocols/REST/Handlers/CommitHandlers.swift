@@ -3,8 +3,6 @@ internal import Files
 internal import Frontend
 internal import HTTP
 internal import Identity
-internal import JSON
-internal import World
 
 // Handlers with which sync clients change a folder.
 extension RESTService {

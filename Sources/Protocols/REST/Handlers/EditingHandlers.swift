@@ -1,8 +1,6 @@
 internal import APIModel
 internal import Files
-internal import Frontend
 internal import HTTP
-internal import Identity
 
 // Handlers for editing a text file together.
 extension RESTService {

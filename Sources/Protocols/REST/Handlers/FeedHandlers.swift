@@ -4,7 +4,6 @@ internal import Files
 internal import Frontend
 internal import HTTP
 internal import Identity
-internal import JSON
 internal import World
 
 // Handlers for the change feed, activity, devices and notifications.
@@ -110,9 +109,7 @@ extension RESTService {
         return API.ResultPage(devices, total: devices.count)
     }
 
-    private func removeDevice(_ input: API.RemoveDevice, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func removeDevice(_ input: API.RemoveDevice, _ call: APICall) async throws {
         guard let device = UInt64(input.device, radix: 16) else {
             throw HTTPError(
                 status: 404, code: "no_device", message: "\(input.device) is not a device id")
@@ -121,7 +118,6 @@ extension RESTService {
         try await authenticator.revokeAPITokens(
             endingIn: API.Device.tokenNameSuffix(id: String(device, radix: 16)), for: call.caller)
         try await files.feed.removeDevice(device, for: call.caller)
-        return API.NoContent()
     }
 
     // MARK: Notifications
@@ -138,10 +134,9 @@ extension RESTService {
     }
 
     private func markNotificationsRead(_ input: API.MarkNotificationsRead, _ call: APICall)
-        async throws -> API.NoContent
+        async throws
     {
         try await files.feed.markNotificationsRead(upTo: input.notification, for: call.caller)
-        return API.NoContent()
     }
 
     private func getNotificationSettings(_: API.GetNotificationSettings, _ call: APICall)
@@ -159,20 +154,16 @@ extension RESTService {
 
     private func updateNotificationSettings(
         _ input: API.UpdateNotificationSettings, _ call: APICall
-    ) async throws -> API.NoContent {
+    ) async throws {
         func kinds(_ named: [API.Notification.Kind]) -> [UserNotification.Kind] {
             UserNotification.Kind.allCases.filter { named.contains(.init($0)) }
         }
         try await files.feed.setNotificationKinds(
             mail: input.mail.map(kinds), push: input.push.map(kinds), for: call.caller)
-        return API.NoContent()
     }
 
-    private func requestAccess(_ input: API.RequestAccess, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func requestAccess(_ input: API.RequestAccess, _ call: APICall) async throws {
         try await files.feed.requestAccess(to: call.item(input.item), for: call.caller)
-        return API.NoContent()
     }
 }
 

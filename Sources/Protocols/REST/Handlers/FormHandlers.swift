@@ -1,6 +1,5 @@
 internal import APIModel
 internal import Files
-internal import Frontend
 internal import HTTP
 internal import Identity
 internal import JSON
@@ -27,7 +26,8 @@ extension RESTService {
         }
         let known = try form.fields().file
         let place = try (known.file ?? known.parent).map(call.item)
-        let saved = try await files.uploads.upload(from: form, reservingAt: place, for: call.caller) {
+        let saved = try await files.uploads.upload(from: form, reservingAt: place, for: call.caller)
+        {
             guard try await form.nextFile() == nil else {
                 throw Form.invalid("the form has several files; send one, or use `files/batch`")
             }

@@ -102,16 +102,13 @@ extension RESTService {
         return CachedListing(items: items, total: page.total, cursor: page.cursor)
     }
 
-    private func breakLocks(_ input: API.BreakLocks, _ call: APICall) async throws -> API.NoContent
-    {
+    private func breakLocks(_ input: API.BreakLocks, _ call: APICall) async throws {
         try await files.breakLocks(on: call.item(input.id), for: call.caller)
-        return API.NoContent()
     }
 
     // MARK: The trash
 
-    private func deleteItem(_ input: API.DeleteItem, _ call: APICall) async throws -> API.NoContent
-    {
+    private func deleteItem(_ input: API.DeleteItem, _ call: APICall) async throws {
         let id = try call.item(input.id)
         let precondition = try Precondition(input.conditions)
         if input.isPermanent == true {
@@ -119,7 +116,6 @@ extension RESTService {
         } else {
             try await files.trash(id, if: precondition, for: call.caller)
         }
-        return API.NoContent()
     }
 
     private func restoreItem(_ input: API.RestoreItem, _ call: APICall) async throws -> API.Item {
@@ -146,9 +142,8 @@ extension RESTService {
             try await files.listSharedTrash(PageRequest(input.paging), for: call.caller), call)
     }
 
-    private func emptyTrash(_: API.EmptyTrash, _ call: APICall) async throws -> API.NoContent {
+    private func emptyTrash(_: API.EmptyTrash, _ call: APICall) async throws {
         try await files.emptyTrash(for: call.caller)
-        return API.NoContent()
     }
 }
 

@@ -17,12 +17,9 @@ extension RESTService {
         }
     }
 
-    private func approveLoginFlow(_ input: API.ApproveLoginFlow, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func approveLoginFlow(_ input: API.ApproveLoginFlow, _ call: APICall) async throws {
         try await authenticator.approveLoginFlow(
             code: input.flow, for: call.caller)
-        return API.NoContent()
     }
 
     private func beginLoginFlow(_ input: API.BeginLoginFlow, _ call: APICall) async throws

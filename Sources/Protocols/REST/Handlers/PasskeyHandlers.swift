@@ -43,21 +43,16 @@ extension RESTService {
         return API.PasskeyChallenge { $0.challenge = challenge }
     }
 
-    private func addPasskey(_ input: API.AddPasskey, _ call: APICall) async throws -> API.NoContent
-    {
+    private func addPasskey(_ input: API.AddPasskey, _ call: APICall) async throws {
         let response = PasskeyResponse(
             credentialID: input.credentialID, clientData: input.clientData,
             authenticatorData: input.authenticatorData)
         try await authenticator.addPasskey(
             input.name, response, publicKey: input.publicKey, for: call.caller)
-        return API.NoContent()
     }
 
-    private func removePasskey(_ input: API.RemovePasskey, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func removePasskey(_ input: API.RemovePasskey, _ call: APICall) async throws {
         try await authenticator.removePasskey(
             input.id, for: call.caller)
-        return API.NoContent()
     }
 }

@@ -1,6 +1,5 @@
 internal import APIModel
 internal import Files
-internal import Identity
 
 // Handlers for the policies of drives.
 extension RESTService {
@@ -16,11 +15,9 @@ extension RESTService {
         }
     }
 
-    private func updateTeamPolicy(_ input: API.UpdateTeamPolicy, _ call: APICall) async throws
-        -> API.NoContent
-    {
-        try await files.sharing.changePolicy(ofTeam: input.team, input.policy.changes, for: call.caller)
-        return API.NoContent()
+    private func updateTeamPolicy(_ input: API.UpdateTeamPolicy, _ call: APICall) async throws {
+        try await files.sharing.changePolicy(
+            ofTeam: input.team, input.policy.changes, for: call.caller)
     }
 }
 

@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Files
 internal import HTTP
-internal import Identity
 
 // Handlers for rewinds.
 extension RESTService {

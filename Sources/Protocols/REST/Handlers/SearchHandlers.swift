@@ -77,14 +77,17 @@ extension RESTService {
     private func listStarred(_ input: API.ListStarred, _ call: APICall) async throws
         -> API.ResultPage<API.Item>
     {
-        await describe(try await files.search.starred(PageRequest(input.paging), for: call.caller), call)
+        await describe(
+            try await files.search.starred(PageRequest(input.paging), for: call.caller), call)
     }
 
     private func listRecent(_ input: API.ListRecent, _ call: APICall) async throws
         -> API.ResultPage<API.RecentFile>
     {
         var recent: [API.RecentFile] = []
-        for (file, saved) in try await files.search.recentFiles(limit: input.limit, for: call.caller) {
+        for (file, saved) in try await files.search.recentFiles(
+            limit: input.limit, for: call.caller)
+        {
             let described = await describe(file, call)
             recent.append(API.RecentFile { ($0.file, $0.saved) = (described, saved) })
         }

@@ -2,7 +2,6 @@ internal import APIModel
 internal import Files
 internal import HTTP
 internal import Identity
-internal import World
 
 // Handlers for sharing. A share is either a grant to a user, group or domain, or a link.
 extension RESTService {
@@ -68,7 +67,8 @@ extension RESTService {
     }
 
     private func getShare(_ input: API.GetShare, _ call: APICall) async throws -> API.Share {
-        API.Share(try await files.sharing.share(call.share(input.id), for: call.caller), at: call.origin)
+        API.Share(
+            try await files.sharing.share(call.share(input.id), for: call.caller), at: call.origin)
     }
 
     private func updateShare(_ input: API.UpdateShare, _ call: APICall) async throws -> API.Share {
@@ -87,12 +87,9 @@ extension RESTService {
             at: call.origin)
     }
 
-    private func revokeShare(_ input: API.RevokeShare, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func revokeShare(_ input: API.RevokeShare, _ call: APICall) async throws {
         try await files.sharing.revokeShare(
             call.share(input.id), for: authenticator.notingLogin(of: call.caller))
-        return API.NoContent()
     }
 
     private func listSharedWithMe(_ input: API.ListSharedWithMe, _ call: APICall) async throws
@@ -115,10 +112,9 @@ extension RESTService {
     }
 
     private func updateIncomingShare(_ input: API.UpdateIncomingShare, _ call: APICall) async throws
-        -> API.NoContent
     {
-        try await files.sharing.setDeclined(input.isDeclined, call.item(input.item), for: call.caller)
-        return API.NoContent()
+        try await files.sharing.setDeclined(
+            input.isDeclined, call.item(input.item), for: call.caller)
     }
 
     private func listBlockedUsers(_: API.ListBlockedUsers, _ call: APICall) async throws
@@ -137,16 +133,13 @@ extension RESTService {
         return API.ResultPage(users, total: users.count)
     }
 
-    private func blockUser(_ input: API.BlockUser, _ call: APICall) async throws -> API.NoContent {
+    private func blockUser(_ input: API.BlockUser, _ call: APICall) async throws {
         try await files.sharing.setBlocked(true, AccountID(parameter: input.user), for: call.caller)
-        return API.NoContent()
     }
 
-    private func unblockUser(_ input: API.UnblockUser, _ call: APICall) async throws
-        -> API.NoContent
-    {
-        try await files.sharing.setBlocked(false, AccountID(parameter: input.user), for: call.caller)
-        return API.NoContent()
+    private func unblockUser(_ input: API.UnblockUser, _ call: APICall) async throws {
+        try await files.sharing.setBlocked(
+            false, AccountID(parameter: input.user), for: call.caller)
     }
 
     private func listSharedByMe(_ input: API.ListSharedByMe, _ call: APICall) async throws
@@ -218,11 +211,8 @@ extension RESTService {
         return await API.ResultPage(page) { API.Share($0, at: call.origin) }
     }
 
-    private func revokeAnyLink(_ input: API.RevokeAnyLink, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func revokeAnyLink(_ input: API.RevokeAnyLink, _ call: APICall) async throws {
         try await files.sharing.revokeAnyLink(call.share(input.id), for: call.caller)
-        return API.NoContent()
     }
 }
 

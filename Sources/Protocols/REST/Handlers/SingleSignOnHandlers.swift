@@ -1,5 +1,4 @@
 internal import APIModel
-internal import Frontend
 internal import HTTP
 internal import Identity
 internal import JSON
@@ -44,12 +43,9 @@ extension RESTService {
         return await finishedLogin(session, usesCookie: input.usesCookie, call)
     }
 
-    private func unlinkIdentity(_ input: API.UnlinkIdentity, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func unlinkIdentity(_ input: API.UnlinkIdentity, _ call: APICall) async throws {
         try await authenticator.unlinkIdentity(
             for: call.caller)
-        return API.NoContent()
     }
 
     private func backChannelLogOut(_: API.BackChannelLogOut, _ call: APICall) async throws

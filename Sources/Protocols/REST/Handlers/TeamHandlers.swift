@@ -26,12 +26,9 @@ extension RESTService {
         try await team(named: input.name, call)
     }
 
-    private func appointManager(_ input: API.AppointManager, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func appointManager(_ input: API.AppointManager, _ call: APICall) async throws {
         try await files.appointManager(
             input.user, ofTeam: input.name, for: call.caller)
-        return API.NoContent()
     }
 
     private func listTeamTrash(_ input: API.ListTeamTrash, _ call: APICall) async throws
@@ -42,11 +39,8 @@ extension RESTService {
         return await describe(page, call)
     }
 
-    private func emptyTeamTrash(_ input: API.EmptyTeamTrash, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func emptyTeamTrash(_ input: API.EmptyTeamTrash, _ call: APICall) async throws {
         try await files.emptyTrash(for: files.manager(ofTeam: input.name, call.caller))
-        return API.NoContent()
     }
 
     private func listTeamAuditTrail(_ input: API.ListTeamAuditTrail, _ call: APICall) async throws

@@ -1,11 +1,8 @@
 internal import APIModel
-internal import Crypto
 internal import Files
 internal import Frontend
 internal import HTTP
 internal import Identity
-internal import JSON
-internal import World
 
 // Handlers for uploads in one request and in chunks.
 extension RESTService {
@@ -41,7 +38,8 @@ extension RESTService {
         file.checksum = try content.checksum.digest()
         (file.precondition, file.copiesOnConflict) = try call.conditions(content.conditions)
         return await describe(
-            try await files.uploads.upload(file, from: BodySource(request: request), for: call.caller), call
+            try await files.uploads.upload(
+                file, from: BodySource(request: request), for: call.caller), call
         )
     }
 
@@ -92,24 +90,18 @@ extension RESTService {
         return described
     }
 
-    private func uploadChunk(_ input: API.UploadChunk, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func uploadChunk(_ input: API.UploadChunk, _ call: APICall) async throws {
         try await files.uploads.receive(
             chunk: input.hash, of: Self.upload(input.upload),
             from: BodySource(request: call.request), encoding: call.request.contentEncoding,
             for: call.caller)
-        return API.NoContent()
     }
 
-    private func uploadChunks(_ input: API.UploadChunks, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func uploadChunks(_ input: API.UploadChunks, _ call: APICall) async throws {
         try await files.uploads.receive(
             chunks: input.first..<input.first + input.count, onPage: input.page,
             of: Self.upload(input.upload), from: BodySource(request: call.request),
             encoding: call.request.contentEncoding, for: call.caller)
-        return API.NoContent()
     }
 
     private func completeUpload(_ input: API.CompleteUpload, _ call: APICall) async throws
@@ -138,7 +130,8 @@ extension RESTService {
         }
         var known = API.HashCheckResult()
         if let checksum = input.checksum {
-            known.exists = try await files.uploads.hasContent(withChecksum: checksum, for: call.caller)
+            known.exists = try await files.uploads.hasContent(
+                withChecksum: checksum, for: call.caller)
         }
         if let chunks = input.chunks {
             known.missing = try await files.uploads.missingChunks(among: chunks, for: call.caller)
@@ -169,11 +162,8 @@ extension RESTService {
         }
     }
 
-    private func cancelUpload(_ input: API.CancelUpload, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func cancelUpload(_ input: API.CancelUpload, _ call: APICall) async throws {
         try await files.uploads.cancelUpload(Self.upload(input.upload), for: call.caller)
-        return API.NoContent()
     }
 
     static func upload(_ id: String) throws -> UploadID {

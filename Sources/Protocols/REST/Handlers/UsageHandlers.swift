@@ -1,7 +1,6 @@
 internal import APIModel
 internal import Frontend
 internal import HTTP
-internal import Identity
 internal import Usage
 
 // Handlers for usage reports and the forecast.

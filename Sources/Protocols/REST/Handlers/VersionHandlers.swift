@@ -46,21 +46,15 @@ extension RESTService {
                 if: Precondition(input.conditions), for: call.caller), call)
     }
 
-    private func updateVersion(_ input: API.UpdateVersion, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func updateVersion(_ input: API.UpdateVersion, _ call: APICall) async throws {
         try await files.keepVersion(
             Self.version(input.version), of: call.item(input.file), forever: input.isKept,
             for: call.caller)
-        return API.NoContent()
     }
 
-    private func deleteVersion(_ input: API.DeleteVersion, _ call: APICall) async throws
-        -> API.NoContent
-    {
+    private func deleteVersion(_ input: API.DeleteVersion, _ call: APICall) async throws {
         try await files.deleteVersion(
             Self.version(input.version), of: call.item(input.file), for: call.caller)
-        return API.NoContent()
     }
 
     private static func version(_ id: String) throws -> UInt64 {

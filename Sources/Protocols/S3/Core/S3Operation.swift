@@ -1,5 +1,3 @@
-internal import HTTP
-
 /// The operations of S3 that Cairn implements. The raw value names one in metrics and logs.
 package enum S3Operation: String, Sendable {
     case listBuckets = "s3_list_buckets"

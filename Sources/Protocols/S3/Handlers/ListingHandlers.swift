@@ -1,8 +1,6 @@
 internal import Coding
 internal import Files
-internal import Frontend
 internal import HTTP
-internal import Identity
 internal import World
 internal import XML
 

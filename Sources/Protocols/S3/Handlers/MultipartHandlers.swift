@@ -2,7 +2,6 @@ internal import Crypto
 internal import Files
 internal import HTTP
 internal import Identity
-internal import World
 internal import XML
 
 // Handlers for multipart uploads. An upload's name is its bucket and key.

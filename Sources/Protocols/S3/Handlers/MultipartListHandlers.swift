@@ -1,7 +1,6 @@
 internal import Files
 internal import HTTP
 internal import Identity
-internal import World
 internal import XML
 
 // Handlers that list multipart uploads and their parts.

@@ -1,5 +1,4 @@
 internal import Files
-internal import Identity
 internal import World
 
 /// The conditional headers of a request that reads an object (RFC 9110, section 13).

@@ -113,7 +113,8 @@ extension S3Service {
             upload.mediaType = content.mediaType
         }
         guard
-            let file = try await files.uploads.save(copyOf: content, as: upload, for: call.caller).item?
+            let file = try await files.uploads.save(copyOf: content, as: upload, for: call.caller)
+                .item?
                 .file
         else { throw S3Error(.internalError, "the copy was saved, but can't be described") }
         return copyResult(tag: file.objectTag, saved: file.saved)

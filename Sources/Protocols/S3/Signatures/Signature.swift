@@ -1,5 +1,3 @@
-internal import Crypto
-internal import HTTP
 package import World
 
 /// The signature that a request presents. It proves nothing until it is verified.

@@ -3,7 +3,7 @@ package import JSON
 
 /// One operation of the API. A value holds the parameters of one request.
 package protocol APIOperation: FieldTable {
-    associatedtype Output: APIValue
+    associatedtype Output: APIValue = API.NoContent
     static var definition: OperationDefinition { get }
 }
 
@@ -120,6 +120,8 @@ package enum Access: Sendable {
 }
 
 extension APIOperation {
+    package static var fields: [Field<Self>] { [] }
+
     /// The operation's name in the OpenAPI document, in metrics and in the access log, such as
     /// `createFolder`.
     package static var name: String {

@@ -42,13 +42,11 @@ extension API {
     }
 
     package struct LogOut: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "logout", "End this session.", access: .anyLogin,
             retryWithoutKey: "A retry gets status 401, since the session has ended.")
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct GetMe: APIOperation {
@@ -57,11 +55,9 @@ extension API {
             .get, "me", "Get your account and quota.", access: .anyLogin)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct ChangePassword: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .put, "me/password", "Change the password. Other sessions end.", access: .session)
 
@@ -84,7 +80,6 @@ extension API {
     }
 
     package struct ConfirmLogin: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "me/confirm",
             "Enter your password again, after the error `confirmation_required`. The login then counts as recent for ten minutes.",
@@ -109,7 +104,6 @@ extension API {
             access: .twoFactorSetup, retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct EnableTwoFactor: APIOperation {
@@ -130,7 +124,6 @@ extension API {
     }
 
     package struct DisableTwoFactor: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "me/two-factor/remove", "Disable two-factor authentication.", access: .session)
 
@@ -152,7 +145,6 @@ extension API {
             access: .anyLogin)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct ListCredentials: APIOperation {
@@ -162,7 +154,6 @@ extension API {
 
         package init() {}
 
-        package static let fields: [Field<Self>] = []
     }
 
     package struct ListAccountCredentials: APIOperation {
@@ -218,7 +209,6 @@ extension API {
     }
 
     package struct RevokeToken: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "me/tokens/{token_id}", "Revoke a session, token or access key.",
             access: .recentLogin)

@@ -11,7 +11,6 @@ extension API {
                 + "and repair.", access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct ListAccounts: PagedOperation {
@@ -103,7 +102,6 @@ extension API {
     }
 
     package struct DeleteAccount: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/users/{user_id}", "Permanently delete an account and its drive.",
             access: .administrator)
@@ -115,7 +113,6 @@ extension API {
     }
 
     package struct ConvertAccountToTeam: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "admin/users/{user_id}/to-team",
             "Delete an account, and keep its drive as a team drive.", access: .administrator)
@@ -132,7 +129,6 @@ extension API {
     }
 
     package struct DisableAccountTwoFactor: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/users/{user_id}/two-factor",
             "Turn off an account's two-factor authentication, and end its sessions.",
@@ -145,7 +141,6 @@ extension API {
     }
 
     package struct RevokeAccountCredentials: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/users/{user_id}/credentials",
             "Revoke an account's sessions, tokens and keys.", access: .administrator)
@@ -166,7 +161,6 @@ extension API {
             .get, "admin/groups", "List groups.", access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct CreateGroup: APIOperation {
@@ -183,7 +177,6 @@ extension API {
     }
 
     package struct DeleteGroup: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/groups/{group_id}",
             "Delete a group. Its members lose what was shared with it.", access: .administrator)
@@ -197,7 +190,6 @@ extension API {
     }
 
     package struct AddGroupMember: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .put, "admin/groups/{group_id}/members/{user_id}", "Add a member.",
             access: .administrator)
@@ -213,7 +205,6 @@ extension API {
     }
 
     package struct RemoveGroupMember: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/groups/{group_id}/members/{user_id}", "Remove a member.",
             access: .administrator)
@@ -235,11 +226,9 @@ extension API {
             access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct AddDomain: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .put, "admin/domains/{name}", "Allow sharing with all accounts of a domain.",
             access: .administrator)
@@ -253,7 +242,6 @@ extension API {
     }
 
     package struct RemoveDomain: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/domains/{name}", "Remove a domain. Its shares stop working.",
             access: .administrator)

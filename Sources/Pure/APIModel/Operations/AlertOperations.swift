@@ -8,11 +8,9 @@ extension API {
             .get, "admin/alerts", "List security alerts, newest first.", access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct ContainAccount: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "admin/users/{user_id}/contain",
             "Disable an account with its links, and revoke its credentials. To undo this, enable "

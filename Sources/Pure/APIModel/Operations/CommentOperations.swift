@@ -78,7 +78,6 @@ extension API {
     }
 
     package struct DeleteComment: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "files/{file_id}/comments/{comment_id}", "Delete a comment.",
             access: .writeOrLink)

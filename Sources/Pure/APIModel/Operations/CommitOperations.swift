@@ -94,7 +94,6 @@ extension API {
             access: .write, rawBodies: [.bytes, .init("application/json", CommitHeader.schema)])
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct StartCommitUpload: APIOperation {

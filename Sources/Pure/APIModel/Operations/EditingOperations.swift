@@ -25,7 +25,6 @@ extension API {
     }
 
     package struct OpenEditing: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .get, "files/{file_id}/editing",
             "A WebSocket that sends the edits of a text file, and takes those of an editor.",

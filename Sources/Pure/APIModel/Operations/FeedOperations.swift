@@ -77,7 +77,6 @@ extension API {
     }
 
     package struct OpenEvents: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .get, "events", "A WebSocket that sends a message whenever something has changed.",
             access: .read, status: 101)
@@ -141,11 +140,9 @@ extension API {
             .get, "devices", "List your devices.", access: .read)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct RemoveDevice: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "devices/{device_id}",
             "Remove a device, and revoke the API tokens whose names end in `-device-ID`.",
@@ -171,7 +168,6 @@ extension API {
     }
 
     package struct MarkNotificationsRead: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "notifications/read", "Mark this notification and all earlier ones as read.",
             access: .write)
@@ -189,11 +185,9 @@ extension API {
             access: .read)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct UpdateNotificationSettings: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .patch, "me/notification-settings", "Choose which notifications are sent to you.",
             access: .session)
@@ -209,7 +203,6 @@ extension API {
     }
 
     package struct RequestAccess: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "access-requests",
             "Ask the owner for access. The answer is the same whether or not the file exists.",

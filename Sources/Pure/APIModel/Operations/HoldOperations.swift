@@ -26,11 +26,9 @@ extension API {
             .get, "holds", "List the legal holds. For auditors.", access: .read)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct AddHold: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "holds",
             "Put a drive on legal hold. For auditors. From the response on, the drive loses nothing.",
@@ -50,7 +48,6 @@ extension API {
     }
 
     package struct ReleaseHold: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "holds/{case}/accounts/{account_id}/release",
             "Release a hold. For auditors. After its last hold, a drive drops its expired data.",
@@ -176,7 +173,6 @@ extension API {
     }
 
     package struct PurgeDeletedData: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "admin/users/{user_id}/purge",
             "Drop the deleted data that a drive retains for rewinds. Needs a recent login.",
@@ -190,7 +186,6 @@ extension API {
     }
 
     package struct EraseAccount: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "admin/users/{user_id}/erase",
             "Delete an account with its drive, its name and its addresses. Needs a recent login.",

@@ -119,7 +119,6 @@ extension API {
     }
 
     package struct BreakLocks: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "files/{file_id}/locks",
             "Remove the WebDAV locks that cover an item or are below it. Owners can remove any "
@@ -135,7 +134,6 @@ extension API {
     // MARK: The trash
 
     package struct DeleteItem: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "files/{file_id}",
             "Move to the trash. An item in a shared folder goes to its owner's trash, and "
@@ -200,11 +198,9 @@ extension API {
     }
 
     package struct EmptyTrash: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "trash", "Empty the trash of your drive.", access: .write)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 }

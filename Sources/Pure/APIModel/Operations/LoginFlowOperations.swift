@@ -30,7 +30,6 @@ extension API {
     }
 
     package struct ApproveLoginFlow: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "me/login-flows", "Let an app fetch an API token for your account.",
             access: .recentLogin)

@@ -23,7 +23,6 @@ extension API {
             access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package enum HistoryPeriod: String, APIEnumeration { case hour, day }

@@ -33,7 +33,6 @@ extension API {
             retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct ConfirmWithPasskey: APIOperation {
@@ -44,7 +43,6 @@ extension API {
             retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct FinishPasskeyLogin: APIOperation {
@@ -80,11 +78,9 @@ extension API {
             access: .recentLogin, retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct AddPasskey: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "me/passkeys", "Add a passkey.", access: .session)
 
@@ -105,7 +101,6 @@ extension API {
     }
 
     package struct RemovePasskey: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "me/passkeys/{passkey_id}", "Remove a passkey.", access: .recentLogin)
 

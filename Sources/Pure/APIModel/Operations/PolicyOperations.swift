@@ -46,7 +46,6 @@ extension API {
     }
 
     package struct UpdateTeamPolicy: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .patch, "teams/{name}/policies",
             "Tighten the policies of a team that you manage. With null, it follows the cluster.",
@@ -61,7 +60,6 @@ extension API {
     }
 
     package struct UpdateClusterPolicy: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .patch, "admin/policies",
             "Change exactly one of the cluster's policies. With null, it returns to its default.",

@@ -7,11 +7,9 @@ extension API {
             access: .read)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct SubscribeToPush: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "me/push", "Send notifications to a browser until this session ends.",
             access: .session)
@@ -31,11 +29,9 @@ extension API {
     }
 
     package struct UnsubscribeFromPush: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "me/push", "End this session's push subscription.", access: .session)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 }

@@ -8,20 +8,16 @@ extension API {
             access: .administrator, status: 201)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct RevokeSCIMToken: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/scim-token", "Revoke the SCIM token.", access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct AdoptForSCIM: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "admin/scim-adoptions",
             "Let SCIM manage an account or a group that it didn't create.", access: .administrator)

@@ -6,7 +6,6 @@ extension API {
             .get, "openapi.json", "Get this document.", access: .anonymous)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct ListGateways: APIOperation {
@@ -15,7 +14,6 @@ extension API {
             .get, "gateways", "List the addresses of all gateways, for failover.", access: .read)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct Gateways: APIObject {

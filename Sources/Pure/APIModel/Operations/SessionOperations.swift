@@ -43,7 +43,6 @@ extension API {
             .get, "login/options", "Get the ways to log in to this cluster.", access: .anonymous)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct GetLoginMethods: APIOperation {
@@ -53,7 +52,6 @@ extension API {
             access: .anyLogin)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct RefreshSession: APIOperation {
@@ -65,6 +63,5 @@ extension API {
             retryWithoutKey: "A retry within that minute gets the same token.")
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 }

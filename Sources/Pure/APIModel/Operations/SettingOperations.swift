@@ -6,11 +6,9 @@ extension API {
             .get, "admin/settings", "List all settings.", access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct SetSetting: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .put, "admin/settings/{name}", "Change a setting on all nodes.", access: .administrator)
 
@@ -27,7 +25,6 @@ extension API {
     }
 
     package struct ResetSetting: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/settings/{name}", "Reset a setting to its default.",
             access: .administrator)
@@ -45,7 +42,6 @@ extension API {
     }
 
     package struct SetMailServer: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .put, "admin/mail", "Send mail through an SMTP server.", access: .administrator)
 
@@ -62,13 +58,11 @@ extension API {
     }
 
     package struct RemoveMailServer: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/mail", "Stop sending mail, and discard the credentials.",
             access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct SendTestMail: APIOperation {

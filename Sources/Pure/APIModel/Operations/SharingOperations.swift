@@ -111,7 +111,6 @@ extension API {
     }
 
     package struct RevokeShare: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "shares/{share_id}", "Revoke a share immediately.", access: .write)
 
@@ -139,7 +138,6 @@ extension API {
     }
 
     package struct UpdateIncomingShare: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .patch, "shared-with-me/{file_id}", "Decline a share, or take that back.",
             access: .write)
@@ -161,11 +159,9 @@ extension API {
 
         package init() {}
 
-        package static let fields: [Field<Self>] = []
     }
 
     package struct BlockUser: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .put, "me/blocked-users/{user_id}", "Hide a user's shares and requests for access.",
             access: .write)
@@ -178,7 +174,6 @@ extension API {
     }
 
     package struct UnblockUser: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "me/blocked-users/{user_id}", "Show a user's shares again.", access: .write)
 
@@ -297,7 +292,6 @@ extension API {
     }
 
     package struct RevokeAnyLink: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/links/{share_id}", "Revoke any user's link.", access: .administrator)
 

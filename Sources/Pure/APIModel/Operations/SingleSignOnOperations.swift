@@ -18,7 +18,6 @@ extension API {
             retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct ConfirmWithProvider: APIOperation {
@@ -28,7 +27,6 @@ extension API {
             access: .session, retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct BeginLinking: APIOperation {
@@ -38,7 +36,6 @@ extension API {
             access: .recentLogin, retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct FinishProviderLogin: APIOperation {
@@ -64,13 +61,11 @@ extension API {
     }
 
     package struct UnlinkIdentity: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "me/sso", "Unlink your account from the identity provider.",
             access: .recentLogin)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct BackChannelLogOut: APIOperation {
@@ -81,7 +76,6 @@ extension API {
             retryWithoutKey: "A retry changes nothing.")
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct IdentityProvider: APIObject {
@@ -111,11 +105,9 @@ extension API {
             .get, "admin/sso", "Get the identity provider.", access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct SetIdentityProvider: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .put, "admin/sso", "Check and set the identity provider.", access: .administrator)
 
@@ -143,16 +135,13 @@ extension API {
     }
 
     package struct RemoveIdentityProvider: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/sso", "Turn single sign-on off.", access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct LinkAccount: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .put, "admin/users/{user_id}/sso", "Link an account to a user at the provider.",
             access: .administrator)
@@ -168,7 +157,6 @@ extension API {
     }
 
     package struct UnlinkAccount: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "admin/users/{user_id}/sso",
             "Unlink an account from its user at the provider.", access: .administrator)
@@ -180,7 +168,6 @@ extension API {
     }
 
     package struct CheckIdentityProvider: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "admin/sso/check",
             "Check the provider's keys, the client secret, and that nobody can be locked out or "
@@ -188,6 +175,5 @@ extension API {
             access: .administrator, retryWithoutKey: OperationDefinition.changesNothing)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 }

@@ -8,6 +8,5 @@ extension API {
                 + "zipped BagIt folder. For drives of up to 20,000 items.", access: .read)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 }

@@ -27,7 +27,6 @@ extension API {
             .get, "teams", "List your team drives.", access: .read)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct ListAllTeams: APIOperation {
@@ -37,7 +36,6 @@ extension API {
             access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 
     package struct GetTeam: APIOperation {
@@ -71,7 +69,6 @@ extension API {
     }
 
     package struct UpdateTeam: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .patch, "teams/{name}", "Set a team drive's quota.", access: .administrator)
 
@@ -85,7 +82,6 @@ extension API {
     }
 
     package struct DeleteTeam: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "teams/{name}",
             "Delete a team drive. It can be restored for `teams.restore-time`.",
@@ -98,7 +94,6 @@ extension API {
     }
 
     package struct RestoreTeam: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "teams/{name}/restore", "Restore a deleted team drive.", access: .administrator)
 
@@ -109,7 +104,6 @@ extension API {
     }
 
     package struct AppointManager: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .post, "teams/{name}/managers",
             "Appoint a manager, and notify all managers.", access: .administrator)
@@ -137,7 +131,6 @@ extension API {
     }
 
     package struct EmptyTeamTrash: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "teams/{name}/trash", "Empty the trash of a team that you manage.",
             access: .write)

@@ -95,7 +95,6 @@ extension API {
     }
 
     package struct UploadChunk: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .put, "files/upload/{upload_id}/chunks/{hash}",
             "Send a missing chunk. `Content-Encoding` may be zstd or gzip.",
@@ -112,7 +111,6 @@ extension API {
     }
 
     package struct UploadChunks: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .put, "files/upload/{upload_id}/pages/{page}/chunks",
             "Send consecutive chunks of a page in one body, which is faster for small chunks.",
@@ -217,7 +215,6 @@ extension API {
     }
 
     package struct CancelUpload: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "uploads/{upload_id}",
             "Cancel an upload, and free its space. You may cancel any upload to your drive.",

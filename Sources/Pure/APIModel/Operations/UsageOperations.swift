@@ -48,6 +48,5 @@ extension API {
             access: .administrator)
 
         package init() {}
-        package static let fields: [Field<Self>] = []
     }
 }

@@ -77,7 +77,6 @@ extension API {
     }
 
     package struct UpdateVersion: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .patch, "files/{file_id}/versions/{version_id}",
             "Keep a version forever, or let it expire again.", access: .write)
@@ -94,7 +93,6 @@ extension API {
     }
 
     package struct DeleteVersion: APIOperation {
-        package typealias Output = NoContent
         package static let definition = OperationDefinition(
             .delete, "files/{file_id}/versions/{version_id}",
             "Permanently delete an old version. Only an owner may.", access: .write)

@@ -1,4 +1,3 @@
-internal import KeyValue
 internal import Schema
 
 // Subscriptions to web push.

@@ -1,4 +1,3 @@
-internal import KeyValue
 package import Schema
 
 // Teams. A team is an account, so its drive has a quota, jobs and a search index like any other.

@@ -1,4 +1,3 @@
-internal import KeyValue
 package import Schema
 
 // Containing an account that may have been taken over.

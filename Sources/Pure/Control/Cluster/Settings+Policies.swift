@@ -1,4 +1,3 @@
-internal import KeyValue
 package import Schema
 
 // The settings that make up the cluster's policy. A team can tighten each of them for its drive.

@@ -1,4 +1,3 @@
-internal import KeyValue
 internal import Schema
 
 // Passkeys are part of an account's credentials, so they go when those do.

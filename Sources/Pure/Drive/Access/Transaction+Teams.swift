@@ -1,4 +1,3 @@
-internal import KeyValue
 internal import Schema
 
 // Team drives. Their owner is an account that nobody logs in as.

@@ -1,5 +1,4 @@
 internal import Crypto
-internal import KeyValue
 package import Schema
 
 // The digests of versions.

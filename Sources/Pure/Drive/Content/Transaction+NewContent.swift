@@ -1,4 +1,3 @@
-internal import KeyValue
 internal import Schema
 
 // Turning the content of a command into a version.

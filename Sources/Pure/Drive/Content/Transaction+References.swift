@@ -1,5 +1,3 @@
-internal import Schema
-
 // References to chunks.
 //
 // 1. Each version with short content, and each page of a manifest, has a reference row for each of

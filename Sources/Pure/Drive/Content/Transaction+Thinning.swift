@@ -1,4 +1,3 @@
-internal import KeyValue
 internal import Schema
 
 // Thinning out the versions of a file that keeps changing, so that they don't fill the quota.

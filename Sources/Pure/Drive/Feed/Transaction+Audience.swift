@@ -1,4 +1,3 @@
-internal import KeyValue
 internal import Schema
 
 /// What a part of the change feed means for one listener.

@@ -1,4 +1,3 @@
-internal import KeyValue
 internal import Schema
 
 // The audit trail of a drive: changes of access, final deletions, and downloads by links.

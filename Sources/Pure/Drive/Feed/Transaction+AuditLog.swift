@@ -1,4 +1,3 @@
-internal import KeyValue
 package import Schema
 
 // A drive's part of the cluster's audit log: downloads, and the search for rows.

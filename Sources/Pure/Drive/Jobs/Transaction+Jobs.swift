@@ -1,4 +1,3 @@
-internal import KeyValue
 internal import Schema
 
 // Background jobs: work that gateways do after a command, such as rendering a thumbnail.

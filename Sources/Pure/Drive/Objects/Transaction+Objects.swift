@@ -1,4 +1,3 @@
-internal import KeyValue
 internal import Names
 internal import Schema
 

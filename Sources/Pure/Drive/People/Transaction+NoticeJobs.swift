@@ -1,4 +1,3 @@
-internal import KeyValue
 package import Schema
 
 /// The subjects of mail jobs. Any other subject is the sequence of a notification.

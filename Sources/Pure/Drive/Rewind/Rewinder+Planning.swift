@@ -1,4 +1,3 @@
-internal import KeyValue
 internal import Schema
 
 // Deciding what a rewind does with each changed item.

@@ -1,4 +1,3 @@
-internal import Cluster
 package import Schema
 
 extension RunningNode {

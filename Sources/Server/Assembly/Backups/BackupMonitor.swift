@@ -1,10 +1,8 @@
 internal import Backup
-internal import Cluster
 internal import Identity
 internal import Schema
 internal import Supervisor
 internal import Telemetry
-internal import World
 
 /// Shows the state of scheduled backups in the metrics, and notifies administrators. It runs on
 /// every node, because the node that should make the backups may be dead.

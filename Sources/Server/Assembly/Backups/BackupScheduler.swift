@@ -1,6 +1,5 @@
 internal import Backup
 internal import BackupDriver
-internal import Cluster
 internal import Crypto
 internal import Identity
 internal import NativeClient

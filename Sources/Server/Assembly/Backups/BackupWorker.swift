@@ -1,10 +1,8 @@
 internal import Backup
 internal import BackupDriver
-internal import Cluster
 internal import Crypto
 internal import Identity
 internal import NativeClient
-internal import Replication
 internal import Schema
 internal import Supervisor
 internal import Telemetry

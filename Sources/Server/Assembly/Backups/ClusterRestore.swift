@@ -3,9 +3,7 @@ package import Backup
 package import Cluster
 internal import Control
 internal import Drive
-internal import Journal
 package import KeyValue
-internal import NativeClient
 package import Raft
 package import Replication
 package import Schema

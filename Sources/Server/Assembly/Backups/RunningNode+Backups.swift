@@ -1,7 +1,6 @@
 package import Backup
 internal import Cluster
 package import Crypto
-internal import NativeClient
 internal import Placement
 internal import Replication
 package import Schema

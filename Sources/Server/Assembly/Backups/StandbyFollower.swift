@@ -1,7 +1,6 @@
 package import Backup
 internal import Chunks
 internal import Crypto
-internal import KeyValue
 package import Schema
 package import Storage
 package import World

@@ -1,11 +1,7 @@
 internal import Accounts
 internal import Cluster
-internal import Control
-internal import NativeClient
 internal import Raft
-internal import Replication
 internal import Schema
-internal import World
 
 /// Signs certificates for nodes that join or renew, by the rules of `NodeRegistry`. Every node with
 /// the CA's key can do it.

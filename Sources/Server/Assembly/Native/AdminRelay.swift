@@ -3,7 +3,6 @@ internal import Administration
 internal import Cluster
 package import Identity
 internal import Raft
-internal import Replication
 internal import Schema
 internal import Storage
 internal import World

@@ -1,7 +1,5 @@
 internal import Cluster
 internal import Control
-internal import NativeClient
-internal import Replication
 internal import Schema
 
 extension AdminSession {

@@ -1,4 +1,3 @@
-internal import Replication
 internal import Schema
 internal import Synchronization
 

@@ -1,10 +1,8 @@
 internal import Cluster
 internal import Control
-internal import NativeClient
 internal import Raft
 internal import Replication
 internal import Schema
-internal import Storage
 internal import Supervisor
 internal import Synchronization
 internal import World

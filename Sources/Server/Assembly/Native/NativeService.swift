@@ -2,7 +2,6 @@ internal import Accounts
 internal import Cluster
 internal import Control
 internal import Drive
-internal import KeyValue
 internal import NativeClient
 internal import Raft
 internal import Replication
@@ -10,7 +9,6 @@ internal import Schema
 internal import Storage
 internal import Supervisor
 internal import Synchronization
-internal import Telemetry
 internal import World
 
 /// Serves the command line and joining nodes. Requests arrive in frames over TLS.

@@ -1,7 +1,6 @@
 package import Cluster
 internal import Control
 internal import Drive
-internal import Journal
 internal import KeyValue
 internal import Raft
 package import Replication

@@ -1,5 +1,3 @@
-internal import Cluster
-internal import Crypto
 internal import Identity
 internal import Schema
 internal import Storage

@@ -1,7 +1,6 @@
 internal import Cluster
 internal import Control
 internal import Crypto
-internal import Drive
 internal import Schema
 internal import Storage
 internal import Supervisor

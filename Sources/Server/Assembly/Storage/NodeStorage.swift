@@ -1,8 +1,6 @@
-internal import Chunks
 internal import Cluster
 internal import Control
 internal import Crypto
-internal import KeyValue
 internal import Placement
 internal import Raft
 internal import Replication
@@ -85,13 +83,15 @@ package final class NodeStorage: Sendable {
         @Sendable func areReferenced(_ chunks: [Digest], isOfFiles: Bool) async -> [Bool]? {
             let ids = chunks.map(\.array)
             return await supervisor.attempt("finding references to chunks") {
-                try await shards.areReferenced(ids, isOfFiles: isOfFiles, in: regions.own, until: clock.now() + .seconds(30))
+                try await shards.areReferenced(
+                    ids, isOfFiles: isOfFiles, in: regions.own, until: clock.now() + .seconds(30))
             } ?? nil
         }
         var asked = StorageMaintenance.Groups(
             confirm: { epoch, partitions in
                 await supervisor.attempt("confirming partitions") {
-                    let confirm = try ConfirmPartitions(epoch: epoch, node: node, partitions: partitions, region: regions.own)
+                    let confirm = try ConfirmPartitions(
+                        epoch: epoch, node: node, partitions: partitions, region: regions.own)
                     return try await control.command(.confirmPartitions(confirm))
                 } != nil
             },

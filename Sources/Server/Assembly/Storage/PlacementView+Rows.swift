@@ -1,9 +1,7 @@
 internal import Cluster
 internal import Control
-internal import Placement
 internal import Schema
 internal import Storage
-internal import World
 
 extension PlacementView {
     /// The view of one region's placement and nodes. Nil if there is no placement yet. The tables of

@@ -4,7 +4,6 @@ internal import Replication
 package import Schema
 internal import Storage
 internal import Synchronization
-internal import World
 
 /// How a node reaches its search indexes, which start after it.
 package struct SearchIndexAccess: Sendable {

@@ -5,7 +5,6 @@ internal import Identity
 internal import Platform
 internal import Schema
 internal import Synchronization
-internal import World
 
 /// Sends search texts to the embeddings server.
 ///

@@ -1,7 +1,6 @@
 internal import Frontend
 internal import HTTP
 internal import Identity
-internal import JSON
 internal import Node
 internal import Platform
 internal import Telemetry

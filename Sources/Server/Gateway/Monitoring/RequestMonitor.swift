@@ -1,5 +1,4 @@
 internal import APIModel
-internal import Files
 internal import Frontend
 internal import HTTP
 internal import Identity

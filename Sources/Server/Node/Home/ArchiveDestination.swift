@@ -3,7 +3,6 @@ internal import Assembly
 internal import Backup
 internal import Encryption
 internal import Schema
-internal import Synchronization
 internal import World
 
 /// The archive of scheduled backups. Its calls block.

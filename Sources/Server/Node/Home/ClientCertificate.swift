@@ -1,7 +1,6 @@
 internal import Assembly
 internal import Crypto
 internal import Platform
-internal import Replication
 internal import World
 
 extension DataFolder {

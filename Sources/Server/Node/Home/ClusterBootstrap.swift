@@ -1,7 +1,6 @@
 internal import Accounts
 internal import Assembly
 internal import Cluster
-internal import Control
 internal import Journal
 package import NativeClient
 internal import Platform

@@ -10,7 +10,6 @@ internal import Raft
 package import Replication
 internal import RocksDB
 package import Schema
-internal import Storage
 internal import World
 
 extension ClusterRestore {

@@ -1,6 +1,5 @@
 internal import Assembly
 internal import JSON
-internal import Platform
 package import Replication
 
 extension DataFolder {

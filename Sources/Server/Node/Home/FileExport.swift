@@ -1,7 +1,6 @@
 internal import Assembly
 package import Backup
 internal import Cluster
-internal import Control
 internal import Crypto
 internal import Glibc
 internal import Platform

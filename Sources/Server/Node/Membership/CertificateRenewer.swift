@@ -2,7 +2,6 @@ internal import Assembly
 internal import Cluster
 internal import Platform
 internal import Raft
-internal import World
 
 /// Keeps a node's certificate valid, with the same key. `CertificateRenewalScheduler` says when to renew it.
 ///

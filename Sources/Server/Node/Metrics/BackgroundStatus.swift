@@ -2,7 +2,6 @@ internal import Assembly
 internal import Cluster
 package import JSON
 internal import Platform
-internal import Replication
 internal import Schema
 internal import Storage
 internal import World

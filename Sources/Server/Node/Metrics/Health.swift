@@ -1,4 +1,3 @@
-internal import Cluster
 internal import Replication
 internal import Journal
 internal import Platform

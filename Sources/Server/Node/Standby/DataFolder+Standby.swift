@@ -1,7 +1,6 @@
 internal import Assembly
 internal import Backup
 internal import Platform
-internal import World
 
 /// The files of a standby. Beside `chunks/`, it has these until it is promoted:
 ///

@@ -1,10 +1,7 @@
 package import Assembly
-internal import Backup
 internal import JSON
 internal import Platform
 internal import Schema
-internal import Storage
-internal import World
 
 extension StandbyFollower {
     /// Opens a standby's folder, or turns an empty folder into one.

@@ -193,7 +193,9 @@ package final class SpanExporter: SpanSink {
             body: Array(body.utf8), timeout: .seconds(5))
         do {
             let status = try await post.send().status
-            guard status / 100 == 2 else { throw Refusal(description: "the collector answers \(status)") }
+            guard status / 100 == 2 else {
+                throw Refusal(description: "the collector answers \(status)")
+            }
             sent.add(UInt64(spans.count))
         } catch {
             dropped.add(UInt64(spans.count))

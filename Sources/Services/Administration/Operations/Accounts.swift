@@ -153,7 +153,8 @@ extension AdminRequest {
         output.loginLink = page.map(invitation.link)
         // The password has changed, so the administrator must get the link in any case.
         do {
-            output.mailedTo = try await authenticator.notifier.mailLoginLink(with: password, to: account)
+            output.mailedTo = try await authenticator.notifier.mailLoginLink(
+                with: password, to: account)
         } catch {
             output.mailError = "\(error)"
         }

@@ -1,6 +1,5 @@
 package import APIModel
 internal import Cluster
-internal import Identity
 internal import Schema
 
 // The groups and email domains that users can share with.

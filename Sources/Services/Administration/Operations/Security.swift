@@ -1,6 +1,5 @@
 package import APIModel
 internal import Cluster
-internal import Control
 package import Identity
 internal import Schema
 internal import World

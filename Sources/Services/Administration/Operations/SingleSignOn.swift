@@ -4,7 +4,6 @@ internal import Cluster
 internal import Control
 internal import Identity
 internal import Schema
-internal import World
 
 // The identity provider, and what it may do through SCIM.
 extension Administration {

@@ -72,7 +72,8 @@ package struct AuditLog: Sendable {
             return SharedWithMeDrives.drive(ofAccount: try await account(named: name))
         } catch let error as ControlError where error.code == .noAccount {
             do {
-                return SharedWithMeDrives.drive(ofAccount: try await account(named: TeamMark.prefix + name))
+                return SharedWithMeDrives.drive(
+                    ofAccount: try await account(named: TeamMark.prefix + name))
             } catch is ControlError { throw error }
         }
     }

@@ -1,6 +1,4 @@
-internal import Control
 package import Schema
-internal import World
 
 /// The rules for nodes that join, renew their certificates, or ask whether they were removed. The
 /// caller checks signatures and signs certificates.

@@ -1,4 +1,3 @@
-internal import Control
 package import Schema
 
 /// A client that can query the control group.

@@ -1,4 +1,3 @@
-internal import Control
 internal import Schema
 package import World
 

@@ -1,4 +1,3 @@
-internal import Replication
 package import Schema
 package import World
 

@@ -1,9 +1,7 @@
-internal import Control
 internal import Raft
 package import Replication
 internal import Requests
 internal import Schema
-internal import World
 
 extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
     package nonisolated func applied(_ group: UInt64) {

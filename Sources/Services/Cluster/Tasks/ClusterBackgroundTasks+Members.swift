@@ -1,7 +1,6 @@
 package import Raft
 internal import Replication
 internal import Schema
-internal import World
 
 extension ClusterBackgroundTasks {
     /// Starts the reconciler, which manages the memberships of groups. Called once.

@@ -1,7 +1,6 @@
 internal import Raft
 internal import Replication
 package import Schema
-internal import World
 
 extension ClusterBackgroundTasks {
     func balanceShards() {

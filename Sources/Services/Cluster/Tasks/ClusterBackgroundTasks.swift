@@ -1,9 +1,6 @@
-internal import Control
-internal import Raft
 package import Replication
 package import Requests
 internal import Schema
-internal import World
 
 /// The background tasks of a node. For each group that it leads, the node sweeps expired rows,
 /// delivers the shard's outbox to other drives, and drives slot moves. Whether it leads a group or

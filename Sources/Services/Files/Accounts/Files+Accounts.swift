@@ -27,8 +27,7 @@ package struct DriveUsage: Sendable {
 extension Files {
     /// The usage of the caller's own drive.
     package func usage(for caller: Caller) async throws -> DriveUsage {
-        let answer = try await query(.driveStat(DriveStatQuery()), in: caller.drive, caller)
-        guard case .driveStat(let found) = answer else { throw ServiceError.unexpectedAnswer }
+        let found = try await query(DriveStatQuery(), in: caller.drive, caller)
         return DriveUsage(found.drive)
     }
 

@@ -78,8 +78,7 @@ extension Files {
         repeat {
             try Task.checkCancellation()
             let question = FileUsageQuery(cursor: cursor, byteCountMin: tally.byteCountMin)
-            let answer = try await query(.fileUsage(question), in: caller.drive, caller)
-            guard case .fileUsage(let page) = answer else { throw ServiceError.unexpectedAnswer }
+            let page = try await query(question, in: caller.drive, caller)
             tally.add(page)
             cursor = page.cursor
         } while cursor != nil && clock.now() < end

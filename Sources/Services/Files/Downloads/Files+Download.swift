@@ -1,4 +1,3 @@
-internal import Cluster
 package import Coding
 internal import Crypto
 internal import Drive

@@ -1,4 +1,3 @@
-internal import Identity
 package import Jobs
 package import Schema
 

@@ -40,7 +40,8 @@ extension Feed {
         if let drive = reader.changes.first?.item.drive {
             listenerCount = max(listenerCount, files.fanOut.listenerCount(of: drive))
         }
-        page.backoff = Int(files.authenticator.random.next() % UInt64(min(listenerCount / 100, 60) + 1))
+        page.backoff = Int(
+            files.authenticator.random.next() % UInt64(min(listenerCount / 100, 60) + 1))
         return page
     }
 

@@ -65,13 +65,16 @@ extension Feed {
         guard let row = try await deviceRows(DevicesQuery(device: device), caller).first?.row
         else { return }
         let position = position ?? row.synced ?? FeedPosition(sequence: 0)
-        guard row.synced != position || row.seen + Self.syncRecordInterval < files.clock.wallTime().stored
+        guard
+            row.synced != position
+                || row.seen + Self.syncRecordInterval < files.clock.wallTime().stored
         else { return }
         let record = DriveOperation(
             action: .recordSync(RecordSync(device: device, position: position)))
         let drive = caller.drive.rawValue
         let transaction = DriveTransaction(drive: drive, actor: caller.actor, operations: [record])
-        _ = try await files.groups.command(drive: drive, .transaction(transaction), until: files.deadline)
+        _ = try await files.groups.command(
+            drive: drive, .transaction(transaction), until: files.deadline)
     }
 
     /// The devices of any account. The caller of this method decides what it may reveal.

@@ -1,4 +1,3 @@
-internal import Control
 internal import Drive
 package import Identity
 package import Schema
@@ -34,7 +33,7 @@ extension Feed {
     /// Describes a notification in one line, without a full stop.
     package func sentence(for notice: NoticeRow) async -> String {
         if let alert = notice.alert {
-            return "Security alert: \(await files.authenticator.describe(alert).text)"
+            return "Security alert: \(await files.authenticator.notifier.describe(alert).text)"
         }
         var user = "A user"
         if let id = notice.user.map(AccountID.init(rawValue:)) {

@@ -29,7 +29,9 @@ extension Feed {
     > {
         let scope = CursorScope("notifications", [], for: caller)
         var last = try await notices(NoticesQuery(after: .max, countMax: 1), caller).last
-        if let start = try await files.number(of: page.cursor, in: scope) { last = min(last, start) }
+        if let start = try await files.number(of: page.cursor, in: scope) {
+            last = min(last, start)
+        }
         let after = last - min(last, UInt64(page.limit))
         let found = try await notices(
             NoticesQuery(after: after, countMax: UInt32(clamping: page.limit)), caller)
@@ -43,7 +45,9 @@ extension Feed {
             }
             let drive = row.drive.map { DriveID(rawValue: $0) } ?? caller.drive
             var alert: SecurityAlert?
-            if let stored = row.alert { alert = await files.authenticator.describe(stored) }
+            if let stored = row.alert {
+                alert = await files.authenticator.notifier.describe(stored)
+            }
             elements.append(
                 UserNotification(
                     // Like a feed cursor, a notification's id identifies the cluster's history, so
@@ -58,7 +62,8 @@ extension Feed {
         }
         let hasMore = after > 0 && found.notices.first?.sequence == after + 1
         return ResultPage(
-            elements: elements, cursor: try await files.cursor(atNumber: hasMore ? after : nil, in: scope)
+            elements: elements,
+            cursor: try await files.cursor(atNumber: hasMore ? after : nil, in: scope)
         )
     }
 
@@ -67,13 +72,16 @@ extension Feed {
     package func markNotificationsRead(upTo id: String, for caller: Caller) async throws {
         var seen = SeeNotices(last: 0)
         if id != "0" {
-            let numbers = try await files.withoutHistory(id).split(separator: "-").map { UInt64($0) }
+            let numbers = try await files.withoutHistory(id).split(separator: "-").map {
+                UInt64($0)
+            }
             guard numbers.count == 2, let last = numbers[0], let time = numbers[1] else {
                 throw DriveError(code: .cursorInvalid)
             }
             seen = SeeNotices(last: last, time: time)
         }
-        _ = try await files.change(.seeNotices(seen), in: caller.drive, caller, request: caller.request)
+        _ = try await files.change(
+            .seeNotices(seen), in: caller.drive, caller, request: caller.request)
     }
 
     /// Asks the item's owner for access. It succeeds whether or not the item exists.

@@ -39,14 +39,15 @@ extension Uploads {
             }
             var begin = file.beginning
             begin.byteCount = content.byteCount
-            answer = try await ManifestWriter(files, begin, in: file.drive, caller).cancellingOnFailure {
-                try await $0.append(0..<content.byteCount, of: content)
-                let stored = try await $0.finish()
-                copy.source = stored.source
-                let answer = try await save(copy, stored)
-                await $0.release(after: answer)
-                return answer
-            }
+            answer = try await ManifestWriter(files, begin, in: file.drive, caller)
+                .cancellingOnFailure {
+                    try await $0.append(0..<content.byteCount, of: content)
+                    let stored = try await $0.finish()
+                    copy.source = stored.source
+                    let answer = try await save(copy, stored)
+                    await $0.release(after: answer)
+                    return answer
+                }
         }
         return try SavedFile(answer.results, in: file.drive, for: caller)
     }
@@ -73,7 +74,8 @@ extension Uploads {
         }
         let part = UploadPart(
             number: number, name: nil, byteCount: UInt64(range.count),
-            tag: content.tag(ofPart: range), created: WallTime(stored: await files.groups.timeAgreed()))
+            tag: content.tag(ofPart: range),
+            created: WallTime(stored: await files.groups.timeAgreed()))
         let begin = beginningOfPart(byteCount: range.count, caller)
         try await ManifestWriter(files, begin, in: caller.drive, caller).cancellingOnFailure {
             try await $0.append(range, of: content)

@@ -1,9 +1,7 @@
-internal import Cluster
 internal import Crypto
 internal import Drive
 package import Identity
 internal import Schema
-internal import World
 
 // Multipart uploads, as S3 and the Nextcloud apps make them.
 //
@@ -80,8 +78,7 @@ extension Uploads {
             guard let name = namespace.stored(after.name) else { throw ServiceError.badUploadName }
             (question.afterName, question.afterUpload) = (Array(name.utf8), after.id?.number)
         }
-        let answer = try await files.query(.multiparts(question), in: caller.drive, caller)
-        guard case .multiparts(let page) = answer else { throw ServiceError.unexpectedAnswer }
+        let page = try await files.query(question, in: caller.drive, caller)
         let uploads = try page.uploads.map {
             try MultipartUpload($0, in: namespace, of: caller.drive)
         }

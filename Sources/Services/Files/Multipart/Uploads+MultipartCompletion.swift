@@ -85,22 +85,23 @@ extension Uploads {
         let verifier = verifier(of: file, byteCount: byteCount)
         if verifier != nil { _ = try await files.query(.mayUpload(begin), in: file.drive, caller) }
         do {
-            return try await ManifestWriter(files, begin, in: file.drive, caller).cancellingOnFailure { joined in
-                try await forEachPage(of: parts, in: upload, caller) { chunks in
-                    try await joined.append(chunks)
-                    if let verifier {
-                        try await readBack(chunks, in: id.drive, into: verifier, caller)
+            return try await ManifestWriter(files, begin, in: file.drive, caller)
+                .cancellingOnFailure { joined in
+                    try await forEachPage(of: parts, in: upload, caller) { chunks in
+                        try await joined.append(chunks)
+                        if let verifier {
+                            try await readBack(chunks, in: id.drive, into: verifier, caller)
+                        }
                     }
+                    let stored = try await joined.finish()
+                    let content = try content(stored, of: file, selection, verifier)
+                    let ending = file.drive == id.drive ? [upload.finishing(saved: byteCount)] : []
+                    let answer = try await save(
+                        content, as: file, caller, request: key, after: ending,
+                        reserved: stored.reserved, checked: stored.checked)
+                    await joined.release(after: answer)
+                    return answer
                 }
-                let stored = try await joined.finish()
-                let content = try content(stored, of: file, selection, verifier)
-                let ending = file.drive == id.drive ? [upload.finishing(saved: byteCount)] : []
-                let answer = try await save(
-                    content, as: file, caller, request: key, after: ending,
-                    reserved: stored.reserved, checked: stored.checked)
-                await joined.release(after: answer)
-                return answer
-            }
         } catch let error where Self.isDamage(error) {
             // Invariant 5. The upload stays if the client has replaced a part meanwhile.
             _ = try? await files.change([upload.finishing(saved: 0)], in: id.drive, caller)

@@ -1,7 +1,6 @@
 internal import Drive
 package import Identity
 internal import Schema
-internal import World
 
 // Buckets and single objects. `Transaction+Objects` says how they correspond to folders and files.
 // An object is put like any file, with the target `object`.

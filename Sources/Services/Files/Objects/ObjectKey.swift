@@ -20,14 +20,6 @@ package struct ObjectKey: Sendable {
         self.key = key
     }
 
-    /// Parses the form of `path`.
-    package init(path: String) {
-        let end = path.utf8.firstIndex(of: Self.slash) ?? path.endIndex
-        self.init(
-            bucket: String(Substring(path.utf8[..<end])),
-            key: String(Substring(path.utf8[end...].dropFirst())))
-    }
-
     /// The bucket and the key, joined by a slash.
     package var path: String { bucket + "/" + key }
 

@@ -17,8 +17,7 @@ extension Search {
 
     /// The vectors of a file's current text, and the stamp of that text.
     package func vectors(of id: ItemID, for caller: Caller) async throws -> VectorsAnswer {
-        let answer = try await files.query(.vectors(VectorsQuery(item: id.number)), in: id.drive, caller)
-        guard case .vectors(let found) = answer else { throw ServiceError.unexpectedAnswer }
+        let found = try await files.query(VectorsQuery(item: id.number), in: id.drive, caller)
         return found
     }
 

@@ -166,7 +166,9 @@ extension Search {
             var seen: Set<UInt64> = []
             for _ in 0..<(drive == caller.drive ? 10 : 2) where seen.count < limit {
                 let answer: DriveQueryAnswerAnswer
-                do { answer = try await files.query(.activity(question), in: drive, caller) } catch let
+                do {
+                    answer = try await files.query(.activity(question), in: drive, caller)
+                } catch let
                     error
                     as DriveError where error.code == .noDrive
                 { break }

@@ -108,7 +108,8 @@ extension Sharing {
         var links: [Share] = []
         func ending(at numbers: [UInt64]?) async throws -> ResultPage<Share> {
             let position = numbers?.flatMap { [UInt8](fixed: $0) }
-            return ResultPage(elements: links, cursor: try await files.cursor(at: position, in: scope))
+            return ResultPage(
+                elements: links, cursor: try await files.cursor(at: position, in: scope))
         }
         for account in accounts.accounts.map(\.account) {
             guard links.count < page.limit else { return try await ending(at: [finished]) }

@@ -71,8 +71,7 @@ package enum PolicyChange: Sendable {
 extension Sharing {
     /// Returns the policies of an item's drive, to any user who can see the item.
     package func policies(of id: ItemID, for caller: Caller) async throws -> DrivePolicies {
-        let answer = try await files.query(.policy(PolicyQuery(item: id.number)), in: id.drive, caller)
-        guard case .policy(let found) = answer else { throw ServiceError.unexpectedAnswer }
+        let found = try await files.query(PolicyQuery(item: id.number), in: id.drive, caller)
         var effective = found.cluster.tightened(by: found.team)
         if found.team == nil { effective[.membersOnly] = nil }
         return DrivePolicies(
@@ -107,7 +106,8 @@ extension Sharing {
         in drive: DriveID, _ caller: Caller, preparing prepare: () async throws -> [DriveOperation]
     ) async throws -> DriveAnswer {
         do {
-            return try await files.change(in: drive, caller, request: caller.request, preparing: prepare)
+            return try await files.change(
+                in: drive, caller, request: caller.request, preparing: prepare)
         } catch let error as DriveError where error.code == .policy {
             let operations = try await concurrently(prepare()) { operation in
                 guard case .grantAccess(var grant) = operation.action,

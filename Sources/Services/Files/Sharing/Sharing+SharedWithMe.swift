@@ -50,7 +50,8 @@ extension Sharing {
     {
         let scope = CursorScope("shared-with-me", [], for: caller)
         let found = try await incomingShares(
-            after: files.position(of: page.cursor, in: scope), countMax: page.limit, declined: declined,
+            after: files.position(of: page.cursor, in: scope), countMax: page.limit,
+            declined: declined,
             for: caller)
         // A deleted team keeps its grants, because it may be restored.
         let drives = Set(found.shares.map(\.item.drive)).sorted { $0.rawValue < $1.rawValue }
@@ -120,7 +121,8 @@ extension Sharing {
     private func shared(_ question: SharedQuery, in list: DriveID, _ caller: Caller) async throws
         -> SharedAnswer
     {
-        do { return try await files.query(question, in: list, caller) } catch let error as DriveError
+        do { return try await files.query(question, in: list, caller) } catch let error
+            as DriveError
             where error.code == .noDrive && caller.skippedRegions != nil
         { return SharedAnswer() }
     }

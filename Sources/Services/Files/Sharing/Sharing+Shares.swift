@@ -32,7 +32,8 @@ extension Sharing {
         let ancestors = sharedItems.subtracting([id.number]).sorted()
         let ancestorNames = try await concurrently(ancestors) { number -> String? in
             do {
-                return try await files.item(ItemID(drive: id.drive, number: number), for: caller).name
+                return try await files.item(ItemID(drive: id.drive, number: number), for: caller)
+                    .name
             } catch let error as DriveError where error.code == .noItem { return nil }
         }
         var itemNames = [id.number: found.name]
@@ -40,7 +41,8 @@ extension Sharing {
         let names = try await files.names(in: access.grants, access.links, for: caller)
         return AccessList(
             owner: AccountID(rawValue: access.owner), role: found.details?.role ?? .viewer,
-            shares: files.shares(access.grants, access.links, in: id.drive, itemNames: itemNames, names),
+            shares: files.shares(
+                access.grants, access.links, in: id.drive, itemNames: itemNames, names),
             isTruncated: access.isCut)
     }
 
@@ -53,7 +55,8 @@ extension Sharing {
         let itemNames = [number: try await files.item(id.item, for: caller).name]
         let names = try await files.names(in: grants, links, for: caller)
         guard
-            let share = files.shares(grants, links, in: id.item.drive, itemNames: itemNames, names).first
+            let share = files.shares(grants, links, in: id.item.drive, itemNames: itemNames, names)
+                .first
         else {
             throw ServiceError(.notFound, "no_share", "nothing is shared under this id any more")
         }
@@ -61,8 +64,7 @@ extension Sharing {
     }
 
     private func access(to id: ItemID, _ caller: Caller) async throws -> AccessAnswer {
-        let answer = try await files.query(.access(AccessQuery(item: id.number)), in: id.drive, caller)
-        guard case .access(let access) = answer else { throw ServiceError.unexpectedAnswer }
+        let access = try await files.query(AccessQuery(item: id.number), in: id.drive, caller)
         return access
     }
 

@@ -1,4 +1,3 @@
-internal import Cluster
 internal import Crypto
 internal import Drive
 package import Identity
@@ -44,7 +43,9 @@ extension Files {
                 guard !added.isEmpty else { throw ServiceError.unexpectedAnswer }
                 results += added
             } catch let error as DriveError {
-                if let upload = part.reservation { await uploads.cancel(upload, in: folder.drive, caller) }
+                if let upload = part.reservation {
+                    await uploads.cancel(upload, in: folder.drive, caller)
+                }
                 guard error.code == .commitClosed else { throw error }
                 results += commands[results.count...].map { _ in DriveResult(refused: error) }
             }

@@ -45,7 +45,9 @@ extension Files {
         let left = try await commitUploads(in: folder, caller).filter {
             !kept.contains(UploadID(drive: folder.drive, number: $0.number))
         }
-        _ = try await concurrently(left) { await uploads.cancel($0.number, in: folder.drive, caller) }
+        _ = try await concurrently(left) {
+            await uploads.cancel($0.number, in: folder.drive, caller)
+        }
         return left.count
     }
 

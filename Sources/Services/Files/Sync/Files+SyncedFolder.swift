@@ -1,7 +1,5 @@
-internal import Cluster
 internal import Drive
 package import Identity
-internal import KeyValue
 internal import Schema
 internal import World
 

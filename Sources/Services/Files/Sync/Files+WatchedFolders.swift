@@ -1,6 +1,5 @@
 internal import Crypto
 package import Identity
-internal import KeyValue
 internal import Schema
 internal import World
 

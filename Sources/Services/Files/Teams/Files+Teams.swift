@@ -114,8 +114,7 @@ extension Files {
     /// Returns nil unless the caller owns or manages the drive.
     func driveRow(_ drive: DriveID, as caller: Caller) async throws -> DriveRow? {
         do {
-            let answer = try await query(.driveStat(DriveStatQuery()), in: drive, caller)
-            guard case .driveStat(let found) = answer else { throw ServiceError.unexpectedAnswer }
+            let found = try await query(DriveStatQuery(), in: drive, caller)
             return found.drive
         } catch let error as DriveError where error.code == .noDrive { return nil }
     }

@@ -1,6 +1,5 @@
 internal import Cluster
 internal import Crypto
-internal import Drive
 internal import Identity
 internal import Schema
 internal import Storage

@@ -42,9 +42,13 @@ final class ManifestWriter {
 
     /// Runs `body`, and cancels the upload if it fails. If the shard doesn't answer, the upload has
     /// to expire.
-    func cancellingOnFailure<Result>(_ body: (ManifestWriter) async throws -> Result) async throws -> Result {
+    func cancellingOnFailure<Result>(_ body: (ManifestWriter) async throws -> Result) async throws
+        -> Result
+    {
         do { return try await body(self) } catch {
-            if !(error is Schema.Failure), let upload { await files.uploads.cancel(upload, in: drive, caller) }
+            if !(error is Schema.Failure), let upload {
+                await files.uploads.cancel(upload, in: drive, caller)
+            }
             throw error
         }
     }
@@ -52,7 +56,9 @@ final class ManifestWriter {
     /// Cancels the upload unless the save has ended it. It hasn't if the shard had the answer to an
     /// earlier attempt, or if the file went to another drive.
     func release(after answer: DriveAnswer?, isSaved: Bool = true) async {
-        guard let upload, answer?.results.contains(where: { $0.upload == upload }) != true else { return }
+        guard let upload, answer?.results.contains(where: { $0.upload == upload }) != true else {
+            return
+        }
         await files.uploads.cancel(upload, in: drive, caller, isSaved: isSaved)
     }
 
@@ -78,7 +84,9 @@ final class ManifestWriter {
         for chunk in chunks {
             undeclared.append(chunk)
             byteCount += UInt64(chunk.byteCount)
-            if undeclared.count == files.settings.uploads.chunkCountPerPage { try await declarePage() }
+            if undeclared.count == files.settings.uploads.chunkCountPerPage {
+                try await declarePage()
+            }
         }
     }
 
@@ -122,7 +130,8 @@ final class ManifestWriter {
     /// Declares the chunks so far, and then confirms them (invariant 2).
     func declarePage() async throws {
         guard !undeclared.isEmpty else { return }
-        let add = AddChunks(upload: try await begun(), page: pageCount, chunks: ChunkList.encoded(undeclared))
+        let add = AddChunks(
+            upload: try await begun(), page: pageCount, chunks: ChunkList.encoded(undeclared))
         _ = try await files.change(.addChunks(add), in: drive, caller)
         try await waitUntilStored()
         try await files.uploads.checkStored(undeclared, in: drive, caller)
@@ -133,7 +142,9 @@ final class ManifestWriter {
     /// `storedAfter` is a time from before the first write, if this writer has stored all chunks
     /// itself. They then need no confirmation to be listed.
     func finish(storedAfter: UInt64? = nil) async throws -> StoredContent {
-        guard storedAfter != nil || byteCount == beginning.byteCount else { throw ServiceError.unexpectedAnswer }
+        guard storedAfter != nil || byteCount == beginning.byteCount else {
+            throw ServiceError.unexpectedAnswer
+        }
         guard pageCount == 0, undeclared.count <= files.settings.uploads.listedChunkCountMax else {
             try await declarePage()
             return StoredContent(source: .upload(UploadReference(number: try await begun())))

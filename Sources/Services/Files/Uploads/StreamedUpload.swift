@@ -110,7 +110,9 @@ final class StreamedUpload {
         let begun = await files.groups.timeAgreed()
         return try await manifest.cancellingOnFailure { _ in
             _ = try await receive(from: source, mayBeInline: false)
-            if let declared = request.checksum { try files.uploads.check(finishChecksum(), declared) }
+            if let declared = request.checksum {
+                try files.uploads.check(finishChecksum(), declared)
+            }
             let hashes = try whole.finishLegacyHashes(declared: request.declaredHashes)
             let part = UploadPart(
                 number: request.number, name: request.name, byteCount: UInt64(byteCount),
@@ -220,7 +222,8 @@ final class StreamedUpload {
             else { throw error }
             answer = first
         }
-        await manifest.release(after: file.drive == drive ? answer : nil, isSaved: file.drive != drive)
+        await manifest.release(
+            after: file.drive == drive ? answer : nil, isSaved: file.drive != drive)
         return answer
     }
 
@@ -244,9 +247,11 @@ final class StreamedUpload {
         // An upload belongs to one drive, so its pages are declared again in the file's drive.
         var begin = file.beginning
         begin.byteCount = UInt64(byteCount)
-        return try await ManifestWriter(files, begin, in: file.drive, caller).cancellingOnFailure { copy in
+        return try await ManifestWriter(files, begin, in: file.drive, caller).cancellingOnFailure {
+            copy in
             for page in 0..<manifest.pageCount {
-                let found = try await files.query(UploadQuery(upload: upload, page: page), in: drive, caller)
+                let found = try await files.query(
+                    UploadQuery(upload: upload, page: page), in: drive, caller)
                 try await copy.append(ChunkList.decoded(found.chunks ?? []))
                 try await copy.declarePage()
             }

@@ -1,6 +1,5 @@
 internal import Crypto
 package import Identity
-internal import KeyValue
 internal import Schema
 
 /// A whole file, for saving many at once.
@@ -56,8 +55,8 @@ extension Uploads {
     ) -> [Result<DriveOperation, any Error>] {
         var writes: [Result<DriveOperation, any Error>] = []
         var byteCount = 0
-        for entry in files.prefix(files.settings.uploads.batchFileCountMax) {
-            guard entry.data.count <= files.settings.smallByteCountMax,
+        for entry in files.prefix(self.files.settings.uploads.batchFileCountMax) {
+            guard entry.data.count <= self.files.settings.smallByteCountMax,
                 entry.file.drive == files.first?.file.drive
             else { break }
             let write = Result<DriveOperation, any Error> {
@@ -69,7 +68,7 @@ extension Uploads {
                 byteCount += bytes.count
                 return write
             }
-            guard byteCount <= files.settings.uploads.batchByteCountMax else { break }
+            guard byteCount <= self.files.settings.uploads.batchByteCountMax else { break }
             writes.append(write)
         }
         return writes

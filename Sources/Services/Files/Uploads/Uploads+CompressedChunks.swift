@@ -2,7 +2,6 @@ internal import Chunks
 internal import Coding
 internal import Identity
 internal import KeyValue
-internal import World
 
 // Receiving chunks in a compressed body. The declared lengths of the chunks bound both the body and
 // what it may expand to, so a small body can't take much memory or time.

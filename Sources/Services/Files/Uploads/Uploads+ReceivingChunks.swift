@@ -1,7 +1,6 @@
 internal import Chunks
 package import Coding
 package import Crypto
-internal import Drive
 package import Identity
 internal import Schema
 internal import Storage

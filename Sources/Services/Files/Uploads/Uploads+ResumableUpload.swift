@@ -2,10 +2,8 @@ internal import Chunks
 package import Crypto
 internal import Drive
 package import Identity
-internal import KeyValue
 internal import Schema
 internal import Storage
-internal import World
 
 /// Consecutive chunks of a file, as a client declares them.
 package struct DeclaredChunks: Sendable {
@@ -203,7 +201,8 @@ extension Uploads {
         else { throw ServiceError.unexpectedAnswer }
         let saved = zip(chunks, known.areKnown).filter { $1 == 1 }.map(\.0)
         var byteCounts =
-            (try? await files.storage(of: drive).storedByteCounts(of: saved, until: files.deadline)) ?? []
+            (try? await files.storage(of: drive).storedByteCounts(of: saved, until: files.deadline))
+            ?? []
         if isReliedOn {
             byteCounts = await files.storage(of: drive).verify(
                 byteCounts, of: saved, within: files.settings.chunkTime / 3)

@@ -1,4 +1,3 @@
-internal import Chunks
 internal import Crypto
 package import Identity
 internal import Schema
@@ -16,7 +15,9 @@ extension Uploads {
         let stream = try StreamedUpload(
             files, file.beginning, in: file.drive, caller, chargingMemoryTo: caller.client,
             hasher: FileHasher(for: file))
-        if file.byteCount ?? .max > files.settings.smallByteCountMax { try await stream.checkMayBegin() }
+        if file.byteCount ?? .max > files.settings.smallByteCountMax {
+            try await stream.checkMayBegin()
+        }
         return try await stream.save(from: source) { file }
     }
 

@@ -45,7 +45,8 @@ extension Uploads {
         do { return try await complete(id, completion, caller) } catch let error as DriveError
             where error.code == .noUpload
         {
-            guard let first = try await files.firstAnswer(to: caller.request, in: id.drive, caller) else {
+            guard let first = try await files.firstAnswer(to: caller.request, in: id.drive, caller)
+            else {
                 throw error
             }
             return .saved(try SavedFile(first.results, in: id.drive, for: caller))
@@ -112,7 +113,8 @@ extension Uploads {
             .invalid, "checksum_mismatch",
             "the chunk order differs from the one declared at the start")
         // All pages of the upload's chunk list but the last are full.
-        var order = completion.chunks?.dropFirst(Int(first) * files.settings.uploads.chunkCountPerPage)
+        var order = completion.chunks?.dropFirst(
+            Int(first) * files.settings.uploads.chunkCountPerPage)
         for page in min(first, pageCount)..<pageCount {
             let limits = files.settings.uploads.checkedPageCounts
             if page - first >= (files.clock.now() < end ? limits.upperBound : limits.lowerBound) {
@@ -158,7 +160,9 @@ extension Uploads {
             } catch let error as DriveError {
                 // The save decides the rest, since limits on new uploads don't apply to this one.
                 guard error.code == .changed || error.code == .nameTaken else { continue }
-                guard let first = try await files.firstAnswer(to: caller.request, in: file.drive, caller)
+                guard
+                    let first = try await files.firstAnswer(
+                        to: caller.request, in: file.drive, caller)
                 else { throw error }
                 return first
             }
@@ -195,7 +199,8 @@ extension Uploads {
         _ caller: Caller
     ) async throws {
         for (turn, chunk) in chunks.enumerated() {
-            let lease = try await files.admission.memory.acquire(chunk.byteCount, for: caller.client)
+            let lease = try await files.admission.memory.acquire(
+                chunk.byteCount, for: caller.client)
             defer { lease.release() }
             let reading = files.storage(of: drive).reading(
                 chunk.id, 0..<chunk.byteCount, until: files.clock.now() + files.settings.chunkTime)

@@ -46,7 +46,8 @@ extension Uploads {
                 started: mark.created.map { WallTime(stored: $0) },
                 expires: WallTime(stored: mark.expires))
         }
-        return ResultPage(elements: uploads, cursor: try await files.cursor(at: answer.cursor, in: scope))
+        return ResultPage(
+            elements: uploads, cursor: try await files.cursor(at: answer.cursor, in: scope))
     }
 
     /// Ends an upload and frees its space. The drive's owner may cancel any upload.

@@ -74,7 +74,8 @@ extension Uploads {
             guard chunk.byteCountFree == 0, chunk.byteCount < byteCountMax else { return chunk }
             let isSmall = chunk.byteCount < files.settings.uploads.secondBufferByteCount
             let size =
-                isSmall ? min(files.settings.uploads.secondBufferByteCount, byteCountMax) : byteCountMax
+                isSmall
+                ? min(files.settings.uploads.secondBufferByteCount, byteCountMax) : byteCountMax
             let larger =
                 mayStopEarly ? availableBuffer(size, client) : try await buffer(size, client)
             guard let larger else { return chunk }
@@ -92,7 +93,9 @@ extension Uploads {
     func availableBuffer(_ byteCount: Int, _ client: ClientID?) -> ChunkBuffer? {
         let capacity = ChunkBuffer.capacity(for: byteCount)
         guard let client else { return allocate(capacity, nil) }
-        return files.admission.memory.tryAcquire(capacity, for: client).map { allocate(capacity, $0) }
+        return files.admission.memory.tryAcquire(capacity, for: client).map {
+            allocate(capacity, $0)
+        }
     }
 
     /// Allocates an upload buffer. The buffer pool only serves to avoid page faults here, so half

@@ -1,4 +1,3 @@
-internal import Drive
 package import Identity
 internal import Schema
 

@@ -75,10 +75,12 @@ package final class UserDirectory: ControlClient {
         var name = "\(number)"
         var userName: String?
         let question: ControlQueryQuestion =
-            principal.kind == .group ? .group(GroupQuery(group: number)) : .account(AccountQuery(account: number))
+            principal.kind == .group
+            ? .group(GroupQuery(group: number)) : .account(AccountQuery(account: number))
         switch try? await ask(question) {
         case .groups(let found): name = found.groups.first?.row.name ?? name
-        case .account(let found): (name, userName) = (found.account.row.visibleName, found.account.row.name)
+        case .account(let found):
+            (name, userName) = (found.account.row.visibleName, found.account.row.name)
         // The number stands in for the name during an outage, but no longer.
         case nil: return CachedNames(name: name, userName: nil, at: now)
         default: break

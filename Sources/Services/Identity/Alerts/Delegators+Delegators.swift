@@ -24,7 +24,8 @@ extension Delegators {
         var next: DelegatorsQuery? = DelegatorsQuery(first: 0)
         while let query = next {
             let bytes = try await authenticator.groups.query(
-                group: shard, encoded(ShardQuery(question: .delegators(query))), until: authenticator.deadline)
+                group: shard, encoded(ShardQuery(question: .delegators(query))),
+                until: authenticator.deadline)
             guard case .delegators(let page) = try ShardQueryAnswer(decoding: bytes).answer else {
                 throw ControlError(code: .malformed)
             }
@@ -57,7 +58,8 @@ extension Delegators {
     }
 
     private func send(_ set: SetDelegator) async throws {
-        let answer = try await authenticator.groups.command(drive: set.drive, .setDelegator(set), until: authenticator.deadline)
+        let answer = try await authenticator.groups.command(
+            drive: set.drive, .setDelegator(set), until: authenticator.deadline)
         if let refused = answer.refused, refused.code != .noDrive { throw refused }
     }
 }

@@ -1,5 +1,3 @@
-internal import Crypto
-internal import Drive
 package import Schema
 
 // Sends the notifications of stored alerts.

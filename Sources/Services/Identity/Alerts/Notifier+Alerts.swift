@@ -1,6 +1,4 @@
-internal import Cluster
 internal import Control
-internal import KeyValue
 package import Schema
 package import World
 
@@ -21,7 +19,8 @@ package struct SecurityAlert: Sendable {
 extension Notifier {
     /// Stores an alert, unless it repeats one of the last hour. Its notifications follow.
     package func raise(_ alert: Alert) async throws {
-        _ = try await authenticator.command(.changeAlerts(ChangeAlerts(step: .raise(alert))), from: .cluster)
+        _ = try await authenticator.command(
+            .changeAlerts(ChangeAlerts(step: .raise(alert))), from: .cluster)
     }
 
     /// Alerts show unique names, because an intruder can choose any display name.

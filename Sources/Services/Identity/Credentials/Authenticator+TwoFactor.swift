@@ -1,5 +1,4 @@
 internal import Accounts
-internal import Control
 internal import Schema
 internal import World
 

@@ -1,7 +1,6 @@
 internal import Accounts
 internal import Cluster
 internal import Control
-internal import Replication
 internal import Schema
 internal import World
 

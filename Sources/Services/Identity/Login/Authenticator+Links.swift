@@ -2,9 +2,7 @@ internal import Accounts
 internal import Cluster
 internal import Control
 internal import KeyValue
-internal import Replication
 package import Schema
-internal import World
 
 // Authenticates guests, who have a link instead of an account.
 //

@@ -1,7 +1,5 @@
-internal import Coding
 internal import Control
 package import Schema
-internal import World
 
 /// The ways to log in that the cluster offers.
 package struct LoginOptions: Sendable {

@@ -1,7 +1,5 @@
 internal import Accounts
 internal import Cluster
-internal import Coding
-internal import Control
 internal import Crypto
 internal import Schema
 

@@ -1,7 +1,6 @@
 internal import Coding
 internal import KeyValue
 internal import Schema
-internal import World
 
 /// Makes URLs that stand in for one caller's credentials, each for one request.
 ///

@@ -1,6 +1,5 @@
 internal import Cluster
 internal import Coding
-internal import Control
 internal import KeyValue
 internal import Schema
 internal import World

@@ -25,7 +25,9 @@ extension Notifier {
         } else {
             try await add(notice, toDriveOf: pending.subject, for: pending)
         }
-        if pending.event == .contained { try await authenticator.delegators.updateOwnDrive(of: pending.subject) }
+        if pending.event == .contained {
+            try await authenticator.delegators.updateOwnDrive(of: pending.subject)
+        }
         _ = try await authenticator.command(
             .changeAlerts(ChangeAlerts(step: .clearNotice(pending))), from: .cluster)
     }
@@ -57,7 +59,8 @@ extension Notifier {
     /// Tells all active administrators that backups need attention.
     package func reportOverdueBackups() async throws {
         for administrator in try await activeAdministrators() {
-            guard let owner = try await authenticator.account(AccountQuery(account: administrator)) else {
+            guard let owner = try await authenticator.account(AccountQuery(account: administrator))
+            else {
                 continue
             }
             var notice = NoticeRow(kind: .security, time: 0)
@@ -88,7 +91,8 @@ extension Notifier {
             let owner = try await authenticator.account(AccountQuery(account: id.rawValue)),
             owner.account.row.status == .active, let address = owner.account.row.email
         else { return nil }
-        let sealed = try await authenticator.sealer().seal(Array(password.utf8), context: Self.linkContext(id))
+        let sealed = try await authenticator.sealer().seal(
+            Array(password.utf8), context: Self.linkContext(id))
         let put = PutJob(subject: MailSubject.loginLink, payload: sealed, delay: 0)
         try await send(
             .job(JobCommand(drive: owner.drive, kind: .mail, step: .put(put))), toDriveOf: owner)
@@ -110,13 +114,16 @@ extension Notifier {
 
     /// An account that has never used its drive has none yet.
     package func send(_ body: DriveCommandBody, toDriveOf owner: AccountAnswer) async throws {
-        var answer = try await authenticator.groups.command(drive: owner.drive, body, until: authenticator.deadline)
+        var answer = try await authenticator.groups.command(
+            drive: owner.drive, body, until: authenticator.deadline)
         if answer.refused?.code == .noDrive {
             let create = CreateDrive(
                 drive: owner.drive, owner: owner.account.account, rewindTime: owner.rewindTime,
                 byteCountMax: owner.byteCountMax)
-            _ = try await authenticator.groups.command(drive: owner.drive, .createDrive(create), until: authenticator.deadline)
-            answer = try await authenticator.groups.command(drive: owner.drive, body, until: authenticator.deadline)
+            _ = try await authenticator.groups.command(
+                drive: owner.drive, .createDrive(create), until: authenticator.deadline)
+            answer = try await authenticator.groups.command(
+                drive: owner.drive, body, until: authenticator.deadline)
         }
         if let refused = answer.refused { throw refused }
     }

@@ -68,7 +68,9 @@ extension PushSubscriptions {
     /// Lists the subscriptions of an active account's sessions.
     package func pushRecipients(of account: AccountID) async throws -> [PushRecipient] {
         let number = account.rawValue
-        guard try await self.authenticator.account(AccountQuery(account: number))?.account.row.status == .active,
+        guard
+            try await self.authenticator.account(AccountQuery(account: number))?.account.row.status
+                == .active,
             case .accountTokens(let found) = try await authenticator.query(
                 .accountTokens(AccountTokensQuery(account: number)))
         else { return [] }

@@ -1,6 +1,5 @@
 internal import Accounts
 internal import Coding
-internal import Control
 internal import Crypto
 internal import JSON
 internal import Schema

@@ -1,7 +1,6 @@
 package import Chunks
 internal import Coding
 package import Crypto
-internal import KeyValue
 internal import Placement
 internal import Schema
 package import World

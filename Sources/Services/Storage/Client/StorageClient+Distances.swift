@@ -1,5 +1,3 @@
-internal import World
-
 // How far away the other nodes are.
 extension StorageClient {
     enum Distance: Int {

@@ -1,6 +1,4 @@
-internal import Chunks
 internal import Crypto
-internal import KeyValue
 internal import Placement
 internal import Schema
 internal import World

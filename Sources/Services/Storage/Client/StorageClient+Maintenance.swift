@@ -1,6 +1,5 @@
 internal import Chunks
 package import Crypto
-internal import KeyValue
 internal import Placement
 package import Schema
 internal import World

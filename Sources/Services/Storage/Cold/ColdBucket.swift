@@ -1,7 +1,6 @@
 internal import Chunks
 internal import Crypto
 internal import Encryption
-internal import Placement
 internal import Synchronization
 package import World
 

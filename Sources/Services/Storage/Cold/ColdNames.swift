@@ -1,7 +1,4 @@
-internal import Chunks
 package import Crypto
-internal import Placement
-internal import World
 
 /// An object in the cold store, as a listing shows it.
 struct ColdObject: Sendable {

@@ -1,5 +1,4 @@
 internal import Chunks
-internal import Crypto
 internal import World
 
 // Reading ranges of cold chunks for users. Even one byte needs the whole object, which costs money.

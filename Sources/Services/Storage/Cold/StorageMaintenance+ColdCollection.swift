@@ -1,6 +1,3 @@
-internal import Chunks
-internal import Crypto
-internal import Placement
 internal import Schema
 internal import World
 

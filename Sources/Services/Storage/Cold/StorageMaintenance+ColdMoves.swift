@@ -1,7 +1,5 @@
 internal import Chunks
 internal import Crypto
-internal import Placement
-internal import Schema
 internal import World
 
 // Moving chunks to the cold store and back. Like a conversion, a move keeps no state, and may stop

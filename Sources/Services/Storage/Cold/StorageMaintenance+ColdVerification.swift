@@ -1,8 +1,6 @@
-internal import Chunks
 internal import Crypto
 internal import Placement
 internal import Schema
-internal import World
 
 // The verification that `cairn admin cold verify` requests. Each collector checks its partitions,
 // and sends its verdict to the control group.

@@ -1,4 +1,3 @@
-internal import Schema
 package import World
 
 /// The failures of a storage node's background tasks. Each task retries by itself, so only a step

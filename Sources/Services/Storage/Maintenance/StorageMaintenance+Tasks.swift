@@ -1,4 +1,3 @@
-internal import Placement
 internal import World
 
 // The runner of a storage node's background tasks.

@@ -2,7 +2,6 @@ internal import Chunks
 internal import Crypto
 internal import Placement
 internal import Schema
-internal import World
 
 // Writing pieces. With several disks:
 //

@@ -1,7 +1,6 @@
 internal import CSandbox
 internal import Glibc
 internal import Platform
-internal import World
 
 /// A failure of this machine to run a program. It says nothing about the file.
 struct SandboxFailure: Error, CustomStringConvertible {

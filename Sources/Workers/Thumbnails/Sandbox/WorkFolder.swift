@@ -1,6 +1,5 @@
 internal import Glibc
 internal import Platform
-internal import World
 
 /// Creates the files that programs work on. Programs need them unencrypted, so an encrypted node
 /// keeps them in its own memory, where no other user can take their space. All calls block.

@@ -81,7 +81,8 @@ import World
 
         let administration = Administration(authenticator) { _, _ in nil }
         let auditor = try node.run { _ in
-            try await administration.perform(API.AddHold { ($0.caseName, $0.name) = ("case", "anna") }, for: ada)
+            try await administration.perform(
+                API.AddHold { ($0.caseName, $0.name) = ("case", "anna") }, for: ada)
             return try await authenticator.auditor(of: anna.account, in: "case", ada)
         }
         let held = try saveAndDestroy(chunkCount: chunkCount, for: anna).samples
@@ -102,7 +103,9 @@ import World
         }
 
         try node.run { _ in
-            _ = try await administration.perform(API.ReleaseHold { ($0.caseName, $0.account) = ("case", "\(anna.account)") }, for: ada)
+            _ = try await administration.perform(
+                API.ReleaseHold { ($0.caseName, $0.account) = ("case", "\(anna.account)") },
+                for: ada)
         }
         collect(keeping: [], purging: held, of: anna)
     }

@@ -137,7 +137,8 @@ import World
         let first = try #require(try logIn(["groups": "['Staff','admins']"])).account
         #expect(first.isAdministrator && first.groups.count == 2)
         try gateway.perform(API.CreateGroup { $0.name = "local" }, for: root)
-        try gateway.perform(API.AddGroupMember { ($0.group, $0.user) = ("local", first.user.name) }, for: root)
+        try gateway.perform(
+            API.AddGroupMember { ($0.group, $0.user) = ("local", first.user.name) }, for: root)
         #expect(try logIn(["groups": "'staff!'"])?.account.isAdministrator == false)
         let groups = try gateway.perform(API.ListGroups(), for: root).items
         #expect(

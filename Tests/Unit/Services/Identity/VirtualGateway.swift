@@ -109,7 +109,9 @@ final class VirtualGateway: @unchecked Sendable {
     }
 
     @discardableResult
-    func perform<Operation: AdminOperation>(_ operation: Operation, for caller: Caller) throws -> Operation.Output {
+    func perform<Operation: AdminOperation>(_ operation: Operation, for caller: Caller) throws
+        -> Operation.Output
+    {
         try run { try await Administration($0) { _, _ in nil }.perform(operation, for: caller) }
     }
 

@@ -39,7 +39,9 @@ extension CommitClient {
     }
 
     private func share(_ item: ItemID, as role: Role) async throws {
-        _ = try await call { try await $0.files.sharing.share(item, with: ["member"], as: role, for: $1) }
+        _ = try await call {
+            try await $0.files.sharing.share(item, with: ["member"], as: role, for: $1)
+        }
     }
 
     private func move(_ item: ItemID, to parent: ItemID) async throws {

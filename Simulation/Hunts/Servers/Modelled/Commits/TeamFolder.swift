@@ -3,7 +3,6 @@ internal import Crypto
 internal import DriveModel
 internal import Files
 internal import Identity
-internal import Schema
 internal import StorageMachines
 internal import VirtualWorld
 internal import World

@@ -1,8 +1,6 @@
 internal import APIModel
-internal import Administration
 internal import Assembly
 internal import Control
-internal import Files
 internal import Identity
 internal import Schema
 
@@ -27,7 +25,8 @@ final class SharingDirectory: @unchecked Sendable {
         self.office = office
         try await office.perform(API.AddDomain { $0.name = "team.org" })
         for name in ["group0", "group1"] {
-            groups.append(UInt64(try await office.perform(API.CreateGroup { $0.name = name }).id) ?? 0)
+            groups.append(
+                UInt64(try await office.perform(API.CreateGroup { $0.name = name }).id) ?? 0)
         }
         for number in 0..<4 {
             let user = try await office.createOtherAccount("user\(number)", quota: Self.quota).id
@@ -89,7 +88,8 @@ final class SharingDirectory: @unchecked Sendable {
     func toggle(_ user: UInt64, in group: UInt64) async throws {
         let new = Set(memberships[user] ?? []).symmetricDifference([group])
         let ids = ("\(group)", "\(user)")
-        _ = try await new.contains(group)
+        _ =
+            try await new.contains(group)
             ? office.perform(API.AddGroupMember { ($0.group, $0.user) = ids })
             : office.perform(API.RemoveGroupMember { ($0.group, $0.user) = ids })
         memberships[user] = new.sorted()
@@ -97,13 +97,18 @@ final class SharingDirectory: @unchecked Sendable {
 
     func toggleDomain(of user: UInt64) async throws {
         domainMembers.formSymmetricDifference([user])
-        try await office.perform(API.UpdateAccount { ($0.user, $0.email) = ("\(user)", email(of: user)) })
+        try await office.perform(
+            API.UpdateAccount { ($0.user, $0.email) = ("\(user)", email(of: user)) })
     }
 
     /// Enables the disabled user, or else disables this one.
     func toggleStatus(of user: UInt64) async throws {
         try await office.perform(
- API.UpdateAccount { ($0.user, $0.status) = ("\(disabled ?? user)", disabled == nil ? .disabled : .active) })
+            API.UpdateAccount {
+                ($0.user, $0.status) = (
+                    "\(disabled ?? user)", disabled == nil ? .disabled : .active
+                )
+            })
         if let enabled = disabled.take() {
             try await issueTokens(to: enabled)
         } else {

@@ -66,7 +66,9 @@ extension SharingTeam {
             let result = try await send(as: follower.visitor) {
                 files, caller in
                 guard isWaiting else { return try await files.feed.changes(request, for: caller) }
-                return try await files.feed.waitForChanges(request, timeout: .seconds(99), for: caller) {
+                return try await files.feed.waitForChanges(
+                    request, timeout: .seconds(99), for: caller
+                ) {
                     caller
                 }
             }

@@ -250,7 +250,10 @@ extension SharingTeam {
             ("no_link", { try await $0.accessLog(of: grant, page, for: $1) }),
             ("cursor_invalid", { try await $0.feed.markNotificationsRead(upTo: "x", for: $1) }),
             ("cursor_invalid", changes("x")), ("rewound", changes("1.x")),
-            ("cursor_invalid", { try await $0.search.starred(PageRequest(cursor: "AAAA"), for: $1) }),
+            (
+                "cursor_invalid",
+                { try await $0.search.starred(PageRequest(cursor: "AAAA"), for: $1) }
+            ),
             (
                 "cursor_invalid",
                 { try await $0.list(id, .init(cursor: "x"), pageNumber: 2, for: $1) }

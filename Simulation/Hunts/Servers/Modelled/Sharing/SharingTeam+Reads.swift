@@ -306,10 +306,17 @@ extension SharingTeam {
             }
             .map { joined([$0.account, $0.view?.model.byteCountUsed ?? 0]) }
         } _: { files, page, caller in
-            let list = API.ListAccounts { ($0.text, $0.paging.limit, $0.paging.cursor) = (text, page.limit, page.cursor) }
-            let found = try await Administration(files.authenticator) { _, _ in nil }.perform(list, for: caller)
-            if found.items.contains(where: { $0.used == nil }) { throw Failure.notDone(.noLeader, "no usage") }
-            return TextPage(lines: found.items.map { joined([$0.id, $0.used ?? 0]) }, cursor: found.cursor, total: nil)
+            let list = API.ListAccounts {
+                ($0.text, $0.paging.limit, $0.paging.cursor) = (text, page.limit, page.cursor)
+            }
+            let found = try await Administration(files.authenticator) { _, _ in nil }.perform(
+                list, for: caller)
+            if found.items.contains(where: { $0.used == nil }) {
+                throw Failure.notDone(.noLeader, "no usage")
+            }
+            return TextPage(
+                lines: found.items.map { joined([$0.id, $0.used ?? 0]) }, cursor: found.cursor,
+                total: nil)
         }
     }
 }

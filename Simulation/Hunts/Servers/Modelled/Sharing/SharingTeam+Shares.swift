@@ -85,8 +85,10 @@ extension SharingTeam {
         intention.possibleRefusal = imminent.map { _ in "expiry_in_past" }
         intention.answer = { view, _ in recipients.map { view.line(of: $0.principal, on: id) } }
         try await change(intention) { [expires] in
-            try await $0.sharing.share(id, with: names, as: role?.role, until: Self.time(expires), for: $1)
-                .map(\.line)
+            try await $0.sharing.share(
+                id, with: names, as: role?.role, until: Self.time(expires), for: $1
+            )
+            .map(\.line)
         }
         if mayExpire, let imminent { try await waitForExpiry(imminent) }
     }
@@ -138,7 +140,9 @@ extension SharingTeam {
             intention.refusals = ["bad_field"]
         }
         intention.answer = { view, _ in [view.line(of: principal, on: id)] }
-        try await change(intention) { [try await $0.sharing.updateShare(share, settings, for: $1).line] }
+        try await change(intention) {
+            [try await $0.sharing.updateShare(share, settings, for: $1).line]
+        }
     }
 
     /// Revokes all grants that apply to one user in one drive, so that the drive leaves its feed.
@@ -260,7 +264,9 @@ extension SharingTeam {
             return [DriveOperation(action: .updateLink(update))]
         }
         intention.answer = { view, _ in [view.line(ofLink: link.token)] }
-        try await change(intention) { [try await $0.sharing.updateShare(share, settings, for: $1).line] }
+        try await change(intention) {
+            [try await $0.sharing.updateShare(share, settings, for: $1).line]
+        }
         if let password, row(of: link)?.password != old.password { link.password = password }
     }
 

@@ -150,7 +150,8 @@ extension FileStory {
         try await refuse("an undeclared chunk", as: account, with: "no_chunk") { files, caller in
             let body = InMemoryByteSource([0])
             if isByHash {
-                return try await files.uploads.receive(chunk: others[0], of: id, from: body, for: caller)
+                return try await files.uploads.receive(
+                    chunk: others[0], of: id, from: body, for: caller)
             }
             try await files.uploads.receive(
                 chunks: 0..<lengths.count + 1, onPage: 0, of: id, from: body, for: caller)
@@ -216,7 +217,8 @@ extension FileStory {
             case 0: _ = try await $0.uploads.completeUpload(id, for: $1)
             case 1: _ = try await $0.uploads.declare(chunks, page: 0, of: id, for: $1)
             case 2: try await $0.uploads.receive(chunk: hash, of: id, from: body, for: $1)
-            case 3: try await $0.uploads.receive(chunks: 0..<1, onPage: 0, of: id, from: body, for: $1)
+            case 3:
+                try await $0.uploads.receive(chunks: 0..<1, onPage: 0, of: id, from: body, for: $1)
             default: try await $0.uploads.cancelUpload(id, for: $1)
             }
         }
@@ -236,8 +238,10 @@ extension FileStory {
         let limit = max(0, bytes.count + number(in: -1...1))
         let body = try await send("a buffered body", as: account) {
             let source = InMemoryByteSource(bytes)
-            return try await $0.uploads.read(bodyOf: file.byteCount, atMost: limit, from: source, for: $1)
-                .bytes
+            return try await $0.uploads.read(
+                bodyOf: file.byteCount, atMost: limit, from: source, for: $1
+            )
+            .bytes
         }
         try check((try? body.get()) == (bytes.count <= limit ? bytes : nil), "a body is cut short")
         let folder = path.parent + "/" + uniqueName("folder")
@@ -332,8 +336,10 @@ extension FileStory {
         let folder = try id(of: "0")
         if linkCode.isEmpty {
             linkCode = try await require("create a link", as: 0) {
-                try await $0.sharing.createLink(to: folder, ShareSettings(access: .uploadOnly), for: $1)
-                    .code
+                try await $0.sharing.createLink(
+                    to: folder, ShareSettings(access: .uploadOnly), for: $1
+                )
+                .code
             }
         }
         // A guest's upload expires within a moment.

@@ -19,7 +19,9 @@ extension FileStory {
             try await $0.uploads.beginMultipartUpload(named: name, in: namespace, for: $1)
         }
         let upload = try await require("find \(name)", as: account) { files, caller in
-            if isListed { return try await files.uploads.multipartUpload(id, in: namespace, for: caller) }
+            if isListed {
+                return try await files.uploads.multipartUpload(id, in: namespace, for: caller)
+            }
             return try await files.uploads.multipartUpload(named: name, for: caller)
         }
         var parts = try await sendParts(of: upload, as: account)
@@ -90,7 +92,8 @@ extension FileStory {
             try expect(result, toBe: ["broken_body"], "a part that breaks off")
         }
         let part = try await require("part \(number)", as: account) {
-            try await $0.uploads.uploadPart(request, of: upload, from: InMemoryByteSource(bytes), for: $1)
+            try await $0.uploads.uploadPart(
+                request, of: upload, from: InMemoryByteSource(bytes), for: $1)
         }
         try check(part.tag == md5 && part.byteCount == bytes.count, "a part is stored as \(part)")
         return SentPart(stored: part, bytes: bytes)

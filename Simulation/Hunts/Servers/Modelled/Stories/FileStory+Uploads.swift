@@ -135,7 +135,9 @@ extension FileStory {
             let body = StoryBody(sample.bytes, at: offset, interruption)
             let saved =
                 if method == .form {
-                    try await files.uploads.upload(from: body, reservingAt: nil, for: caller) { file }
+                    try await files.uploads.upload(from: body, reservingAt: nil, for: caller) {
+                        file
+                    }
                 } else {
                     try await files.uploads.upload(file, from: body, for: caller)
                 }
@@ -203,7 +205,9 @@ extension FileStory {
 
     /// Cancels an upload that may have ended already.
     func cancel(_ id: UploadID, as account: Int) async throws {
-        _ = try await send("cancel \(id)", as: account) { try await $0.uploads.cancelUpload(id, for: $1) }
+        _ = try await send("cancel \(id)", as: account) {
+            try await $0.uploads.cancelUpload(id, for: $1)
+        }
     }
 
     func uploads(in side: Int, as account: Int) async throws -> [UploadID] {

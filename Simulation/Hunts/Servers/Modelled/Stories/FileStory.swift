@@ -2,7 +2,6 @@ internal import Drive
 internal import DriveModel
 internal import Files
 internal import Identity
-internal import Schema
 internal import StorageMachines
 internal import VirtualWorld
 internal import World

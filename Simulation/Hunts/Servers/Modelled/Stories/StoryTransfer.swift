@@ -100,7 +100,9 @@ final class StoryTransfer: @unchecked Sendable {
         let names = (count..<9).map { "file \($0)" }
         let batch = names.map { BatchUploadFile(.init(.name($0, in: folder)), Array($0.utf8)[...]) }
         try await story.require("fill \(source)", as: source.side) {
-            for result in try await $0.uploads.upload(batch: batch, for: $1) { _ = try result.get() }
+            for result in try await $0.uploads.upload(batch: batch, for: $1) {
+                _ = try result.get()
+            }
         }
         for name in names {
             story.expected["\(source)/\(name)"] = ExpectedItem(versions: [1: Array(name.utf8)])
@@ -172,7 +174,8 @@ final class StoryTransfer: @unchecked Sendable {
         let result = try await story.send("change \(way) of \(path)", as: source.side) {
             let file = UploadRequest(way == 0 ? .file(id) : .name(added.name, in: parent))
             switch way {
-            case 0, 2: _ = try await $0.uploads.upload(file, from: InMemoryByteSource(bytes), for: $1)
+            case 0, 2:
+                _ = try await $0.uploads.upload(file, from: InMemoryByteSource(bytes), for: $1)
             case 1: try await $0.update(id, ItemUpdate(description: "changed"), for: $1)
             default: try await $0.trash(id, for: $1)
             }

@@ -1,6 +1,5 @@
 internal import Files
 internal import HTTP
-internal import Identity
 internal import JSON
 
 // The search field of the desktop app, which Nextcloud calls unified search. Files are its only provider.

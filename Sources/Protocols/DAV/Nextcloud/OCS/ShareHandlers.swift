@@ -1,5 +1,4 @@
 internal import Files
-internal import HTTP
 internal import Identity
 internal import JSON
 internal import World
@@ -122,7 +121,8 @@ extension DAVService {
         let item = entry.item
         let settings = try ShareSettings(fields, isFolder: item.isFolder)
         if kind == .link {
-            let share = try await files.sharing.createLink(to: item.id, settings, for: call.caller).share
+            let share = try await files.sharing.createLink(to: item.id, settings, for: call.caller)
+                .share
             return await ocsShare(share, of: item, at: path, call).json
         }
         guard case .role(let role) = settings.access ?? .role(.viewer),

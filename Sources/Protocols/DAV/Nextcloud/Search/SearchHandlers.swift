@@ -1,7 +1,6 @@
 internal import Files
 internal import HTTP
 internal import Identity
-internal import XML
 
 // SEARCH and REPORT. The indexes of `Files` give the candidates, and the gateway checks the exact
 // condition. So a name is found by the beginnings of its words, as in the web page.

@@ -3,9 +3,6 @@ package import Assembly
 internal import Glibc
 internal import JSON
 internal import Platform
-internal import Raft
-internal import Replication
-internal import Schema
 internal import World
 
 /// A folder in which a node stores chunks.

@@ -210,7 +210,8 @@ extension SearchIndexer {
             let rows = try await concurrently(batch) { [files, drive = update.drive] entry in
                 do {
                     let id = ItemID(drive: drive, number: entry.item)
-                    return try await files.search.vectors(of: id, for: Caller(indexing: drive)).vectors
+                    return try await files.search.vectors(of: id, for: Caller(indexing: drive))
+                        .vectors
                 } catch let error as DriveError where [.noItem, .notAFile].contains(error.code) {
                     return VectorsRow?.none
                 }

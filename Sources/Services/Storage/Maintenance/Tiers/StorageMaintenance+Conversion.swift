@@ -1,8 +1,4 @@
-internal import Chunks
 internal import Crypto
-internal import Placement
-internal import Schema
-internal import World
 
 // Converting chunks from any form to another. A conversion keeps no state. It may stop anywhere,
 // and run beside other conversions, uploads and garbage collection. Each rule prevents a loss.

@@ -1,8 +1,4 @@
 internal import Chunks
-internal import Crypto
-internal import Placement
-internal import Schema
-internal import World
 
 // Handing off strays: pieces that the placement doesn't assign to this node. The chunk may have
 // been converted since, so a handoff is a conversion to its present form that removes only the

@@ -1,7 +1,6 @@
 internal import Chunks
 internal import Crypto
 internal import Placement
-internal import Schema
 internal import World
 
 // What the tasks for replicas need to know about the other tiers.

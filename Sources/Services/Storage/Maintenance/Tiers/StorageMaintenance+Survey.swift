@@ -1,7 +1,5 @@
 internal import Chunks
 internal import Crypto
-internal import Placement
-internal import Schema
 internal import World
 
 // Merging the holders' lists, to learn which pieces each chunk has.

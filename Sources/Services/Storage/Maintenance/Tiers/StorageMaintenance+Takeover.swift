@@ -1,8 +1,5 @@
-internal import Chunks
 internal import Crypto
 internal import Placement
-internal import Schema
-internal import World
 
 // Taking over the fragments that the next placement assigns to this node.
 //
