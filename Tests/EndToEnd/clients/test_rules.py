@@ -131,7 +131,7 @@ emptyTeamTrash               DELETE teams/$team/trash                      204 4
 emptyTrash                   DELETE trash                                  204 -      403       403    -    -      -    -
 """
 # These operations neither read nor write content: all below some paths of the REST API, and the named ones.
-OTHER_PATHS = "admin", "devices", "links", "login", "me", "notifications", "shares"
+OTHER_PATHS = "admin", "command-line", "devices", "links", "login", "me", "notifications", "shares"
 OTHERS = """
     requestAccess listActivity listAuditTrail openEvents findItem checkHash getItem listItemActivity listComments
     addComment editComment deleteComment breakLocks suggestTags listVersions updateVersion warmFile listFolder
@@ -290,7 +290,7 @@ class Scene(ExitStack):
 
         def downloads():
             entries = json.loads(self.site.admin("audit", "list", "--json", "--limit", 1000))
-            found = [(entry["user"], entry["name"]) for entry in entries if entry["action"] == "downloaded"]
+            found = [(entry["user_name"], entry["name"]) for entry in entries if entry["action"] == "downloaded"]
             return [name for _, name in found].count("mark") == len(marks) and found
 
         found = eventually(downloads)

@@ -229,7 +229,7 @@ def test_invitations_and_password_resets_mail_a_link_that_works(mailbox, anna):
     password = re.search(r"/welcome#\d+-(\S+)", mailbox.wait(user, 2)[1].get_content())[1]
     login = {"name": name, "password": password, "new_password": uuid.uuid4().hex, "client_name": "tests"}
     assert anna.api("POST", "login", login)["token"]
-    assert admin("user", "create", f"{name}-2")["mailed_to"] is None
+    assert "mailed_to" not in admin("user", "create", f"{name}-2")
 
 
 def test_uploads_through_a_link_are_one_notification(mailbox, ben):

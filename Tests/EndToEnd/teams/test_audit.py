@@ -43,7 +43,7 @@ def test_the_log_merges_the_cluster_and_the_drives(admin, anna, ben, team):
     while cursor is not None:
         page = admin.api("GET", f"admin/audit?user={anna.name}&limit=2&cursor={cursor}")
         ids, cursor = ids + [entry["entry_id"] for entry in page["items"]], page["cursor"]
-    assert ids == [entry["id"] for entry in entries]
+    assert ids == [entry["entry_id"] for entry in entries]
 
 
 def test_each_kind_of_download_is_recorded_once(anna, ben, setting):

@@ -163,5 +163,5 @@ def test_the_scim_token_takes_over_no_account_and_no_group(provider, anna, admin
     scim.patch(group, join)
     admin_command("sso", "link", anna.name, subject)
     scim("PUT", scim.path_of(anna), {"userName": anna.name, "externalId": subject})
-    assert account(anna.name)["sso_identity"]["subject"] == subject
+    assert account(anna.name)["sso_subject"] == subject
     eventually(lambda: "linked to single sign-on" in notices(anna), seconds=15)

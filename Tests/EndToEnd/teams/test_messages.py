@@ -1,5 +1,6 @@
 """Commands say what has happened, and what to do next."""
 
+from harness.cluster import cluster
 from teams.members import admin_command
 
 
@@ -24,7 +25,7 @@ def test_a_deleted_team_keeps_its_name(admin, anna, team):
 
 
 def test_unlinking_says_that_there_is_no_link(anna):
-    assert "isn't linked" in admin_command("sso", "unlink", anna.name)
+    assert "isn't linked" in cluster.attempt("sso", "unlink", anna.name).stderr
 
 
 def test_enabling_says_that_a_containment_ends(anna):

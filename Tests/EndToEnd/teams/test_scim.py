@@ -202,7 +202,7 @@ def test_teams_are_invisible(scim, team):
     name = f"team:{team['name']}"
     assert scim.find("Users", f'userName eq "{name}"') == []
     for method in ("GET", "DELETE"):
-        scim(method, f"Users/{account(name)['account']}", status=404)
+        scim(method, f"Users/{account(name)['user_id']}", status=404)
 
 
 def test_bad_requests_change_nothing(scim):

@@ -221,7 +221,7 @@ def test_another_issuer_needs_confirmation_and_accounts_can_be_linked_again(prov
     anna.api(*begin(other, anna, "me/sso"))
     admin_command("sso", "link", ben.name, ben.name)
     assert not unlinked()
-    assert account(ben.name)["sso_identity"] == {"issuer": other.issuer, "subject": ben.name}
+    assert account(ben.name).items() >= {"sso_issuer": other.issuer, "sso_subject": ben.name}.items()
     assert log_in(other, anna, sub=ben.name).api("GET", "me")["name"] == ben.name
     other.shutdown()
 

@@ -358,3 +358,41 @@ def test_the_status_names_the_sites_that_the_cluster_depends_on(cluster):
     assert re.findall("stops without (.*?),", text) == ["zone oslo", "region default"]
     assert re.search("node-2 .* oslo +eu", text) and "prefers zone rome" in text
     assert "Region eu: degraded" in text and "Region typo: unused" in text and "--region typo" not in text
+
+
+@pytest.mark.parametrize("is_lost", [pytest.param(True, marks=pytest.mark.smoke), False])
+def test_lists_do_without_a_failed_region_and_an_emptied_one_is_deleted(cluster, tmp_path, is_lost):
+    def starred():
+        response = anna.request("GET", "/api/v1/starred", headers={"Authorization": f"Bearer {anna.token}"})
+        return sorted(item["name"] for item in json.loads(response.body)["items"]), response.headers.get("Cairn-Partial")
+
+    # The control group keeps its quorum without the region's node.
+    cluster.run("add", "3")
+    eventually(lambda: len(ask(cluster, "raft", "list")[0]["voters"]) == 3)
+    anna, eva = Account(tmp_path / "anna", **cluster.variables), User("eva", **in_eu(cluster))
+    own, foreign = anna.put("root", "own report", b"a"), eva.put("root", "foreign report", b"b")
+    eva.api("POST", "shares", {"resource_id": foreign, "share_with": [anna.name]})
+    for file in own, foreign:
+        anna.api("PATCH", f"files/{file}", {"starred": True})
+    eventually(lambda: starred() == (["foreign report", "own report"], None))
+    if is_lost:
+        cluster.run("kill", 2)
+        eventually(lambda: starred() == (["own report"], "region_unavailable"))
+        assert [hit["name"] for hit in anna.api("GET", "search?q=report")["results"]] == ["own report"]
+        assert anna.api("GET", "recent")["items"] and anna.api("GET", "trash/shared")["items"] == []
+        assert [user["used"] for user in ask(cluster, "user", "list") if user["name"] == "eva"] == [None]
+
+    with refused("the drive of eva"):
+        cluster.admin("region", "delete", "eu", "--yes")
+    cluster.admin("user", "delete", "eva", "--yes")
+    advice = cluster.admin("region", "delete", "eu", "--yes")
+    cluster.admin(*advice.split("cairn admin")[1].split(), "--accept-less")
+    eventually(lambda: starred() == (["own report"], None) and ask(cluster, "status")["healthy"])
+    with refused("404"):
+        download(anna, foreign)
+    assert "No problems" in cluster.admin("check")
+    # New accounts land in the region's former slots too, and its name is free.
+    for number in range(48):
+        cluster.admin("user", "create", f"later{number}")
+    assert {user["used"] for user in ask(cluster, "user", "list") if user["name"].startswith("later")} == {0}
+    cluster.admin("region", "create", "eu", "--yes")

@@ -37,8 +37,8 @@ import World
                 return "\(refused.status) \(refused)"
             }
 
-            let made = try server.cairn(
-                "admin", "user", "create", "ada", "--web-url", url + "/", "--json")
+            _ = try server.cairn("admin", "settings", "set", "cluster.url", url + "/")
+            let made = try server.cairn("admin", "user", "create", "ada", "--json")
             let link = try value(of: "login_link", in: made.output)
             #expect(link.hasPrefix(url + "/welcome#"))
             let code = String(link.split(separator: "#")[1])

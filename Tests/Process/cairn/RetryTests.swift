@@ -47,6 +47,7 @@ import Testing
     private static let group = #"POST admin/groups {"name":"{name}"}"#
     private static let team = #"POST teams {"name":"{name}","manager":"zoe"}"#
     private static let member = "admin/groups/{group_id}/members/{user_id}"
+    private static let title = #"PUT admin/settings/{setting} {"value":"Ours"}"#
     private static let auditor = #"PATCH admin/users/{user_id} {"is_auditor":true}"#
     private static let hold = #"POST holds {"case":"case","name":"zoe"}"#
     private static let release = "POST holds/{case}/accounts/{account_id}/release {}"
@@ -137,7 +138,14 @@ import Testing
         Case(before: hold, send: release, between: hold),
         Case(before: account, send: "POST admin/users/{user_id}/purge {}"),
         Case(before: account, send: "POST admin/users/{user_id}/erase {}"),
-        Case(send: account),
+        Case(send: account), Case(before: account, send: "DELETE admin/users/{user_id}"),
+        Case(before: account, send: "DELETE admin/users/{user_id}/credentials"),
+        Case(before: account, send: "DELETE admin/users/{user_id}/two-factor"),
+        Case(
+            before: account,
+            send: #"POST admin/users/{user_id}/to-team {"team":"{name}","manager":"zoe"}"#),
+        Case(send: title, between: "DELETE admin/settings/{setting}"),
+        Case(before: title, send: "DELETE admin/settings/{setting}", between: title),
         Case(
             before: account, send: "POST admin/users/{user_id}/contain {}",
             between: #"PATCH admin/users/{user_id} {"status":"active"}"#),
@@ -185,7 +193,7 @@ import Testing
         (Case(send: "POST files/{file_id}/warm"), 200),
         (Case(send: #"POST files/fetch {"ranges":[{"id":"root","version":1,"size":1}]}"#), 200),
         (Case(send: #"POST sync/uploads {"folder":"root","size":0,"digest":"{hash}"}"#), 200),
-        (Case(send: "POST sync/folders {}"), 200),
+        (Case(send: "POST sync/folders {}"), 200), (Case(send: "POST command-line/relay {}"), 200),
         (Case(send: #"POST sync/uploads/cancel {"folder":"root"}"#), 200),
         (Case(send: #"POST files/check-hash {"checksum":"{hash}"}"#), 200),
         (Case(send: draw), 200), (Case(send: begin), 200), (Case(before: begin, send: chunk), 204),
@@ -209,6 +217,10 @@ import Testing
         "POST login/sso/logout", "POST me/sso", "POST me/confirm/sso", "POST login/passkey",
         "POST login/passkey/finish", "POST me/confirm/passkey", "POST me/passkeys/challenge",
         "POST me/confirm", "POST me/passkeys", "DELETE me/passkeys/{passkey_id}",
+        // These need a provider or a mail server, and retry as the others of `Administration` do.
+        "PUT admin/users/{user_id}/sso", "DELETE admin/users/{user_id}/sso",
+        "POST admin/scim-adoptions",
+        "PUT admin/mail", "DELETE admin/mail", "POST admin/mail/test",
     ]
 
     @Test func `a retry through another node gets the first answer, and changes nothing`() throws {
@@ -235,7 +247,8 @@ import Testing
     }
 
     private static func route(of item: Case) -> String {
-        item.request.split { $0 == " " || $0 == "?" }[...1].joined(separator: " ")
+        item.request.replacing("{setting}", with: "{name}").split { $0 == " " || $0 == "?" }[...1]
+            .joined(separator: " ")
     }
 
     private func check(_ item: Case, _ fixture: Fixture) throws {
@@ -401,7 +414,7 @@ import Testing
         func prepare(_ item: Case) throws -> String {
             caseCount += 1
             values["name"] = "n\(caseCount).example"
-            values["page"] = "0"
+            (values["page"], values["setting"]) = ("0", "cluster.title")
             values["hash"] = unsafe SHA256.digest(of: Array("text".utf8).span.bytes).hex
             let file = try send(filled("PUT folders/root/files/{name} first"))
             try learn(file)

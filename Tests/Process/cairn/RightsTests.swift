@@ -152,6 +152,21 @@ import Testing
             POST admin/users {"name":"{name}"}
             PATCH admin/users/{user_id} {}
             GET admin/users/{user_id}/credentials
+            GET admin/users/{user_id}
+            DELETE admin/users/{user_id}
+            DELETE admin/users/{user_id}/credentials
+            DELETE admin/users/{user_id}/two-factor
+            POST admin/users/{user_id}/to-team {}
+            PUT admin/users/{user_id}/sso {}
+            DELETE admin/users/{user_id}/sso
+            POST admin/scim-adoptions {}
+            GET admin/settings
+            PUT admin/settings/{name} {}
+            DELETE admin/settings/{name}
+            PUT admin/mail {}
+            DELETE admin/mail
+            POST admin/mail/test {}
+            POST command-line/relay {}
             GET admin/alerts
             GET admin/users/{user_id}/rewinds
             POST admin/users/{user_id}/contain {}
@@ -372,7 +387,9 @@ import Testing
                 return !(hasParts && answer.contains(#""error""#))
             } catch let error as APIClient.Refused {
                 #expect(error.status < 500, "\(request): \(error)")
-                if ["no_thumbnail", "no_preview", "no_passkey"].contains(error.code) {
+                if ["no_thumbnail", "no_preview", "no_passkey", "no_setting", "not_linked"]
+                    .contains(error.code)
+                {
                     return true
                 }
                 if error.code == "folder_gone" { return false }
@@ -402,7 +419,7 @@ import Testing
             ] where request.contains("{\(name)}") {
                 values[name] = try make(name, making)
             }
-            if request.contains("/contain") {
+            if request.contains("/contain") || request.hasPrefix("DELETE admin/users") {
                 let request = #"POST admin/users {"name":"contained\#(requestCount)"}"#
                 values["user_id"] = try make("user_id", request, as: .administrator)
             } else if request.contains("{user_id}") {

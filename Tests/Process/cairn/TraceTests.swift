@@ -1,6 +1,8 @@
+import Client
 import Dispatch
 import Foundation  // Threads and texts.
 import Glibc
+import JSON
 import RealNodes
 import Synchronization
 import TestSupport
@@ -23,6 +25,38 @@ import Testing
                 #expect(request.contains("\"name\":\"\(name)\""), "\(name)")
             }
             #expect(collector.first { $0.contains(#""name":"apply""#) } != nil)
+            #expect(server.stop() == 0)
+        }
+    }
+
+    @Test func `one trace follows an upload through gateway, storage and Raft`() throws {
+        try withFolder { folder in
+            let collector = try Collector()
+            let server = try RunningServer(
+                ["--otlp-endpoint", "127.0.0.1:\(collector.port)", "--trace-every", "1000000000"],
+                folder: folder)
+            let trace = "0af7651916cd43dd8448eb211c80319c"
+            _ = try TestUser("anna", of: server).client().send(
+                "PUT", "folders/root/files/large", .bytes(Array(repeating: 7, count: 100_000)),
+                ["traceparent: 00-\(trace)-b7ad6b7169203331-01"])
+            func span(_ name: String) throws -> JSONValue {
+                let request = try #require(
+                    collector.first { $0.contains(#""name":"\#(name)""#) }, "\(name)")
+                let body = Array(
+                    request[(request.firstIndex(of: "{") ?? request.startIndex)...].utf8)
+                let json = try JSONValue(
+                    parsing: body, limits: JSONLimits(byteCountMax: 1 << 20, depthMax: 16))
+                let spans = json["resourceSpans"]?.items.first?["scopeSpans"]?.items.first?["spans"]
+                let span = try #require(spans?.items.first { $0["name"]?.string == name })
+                #expect(span["traceId"]?.string == trace, "\(name)")
+                return span
+            }
+            let request = try span("uploadFile")
+            #expect(request["parentSpanId"]?.string == "b7ad6b7169203331")
+            for name in ["store chunk", "command"] {
+                #expect(try span(name)["parentSpanId"]?.string == request["spanId"]?.string)
+            }
+            _ = try span("apply")
             #expect(server.stop() == 0)
         }
     }

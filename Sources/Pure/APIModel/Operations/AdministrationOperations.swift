@@ -272,6 +272,7 @@ extension API {
         package var used: Int?
         package var requestsPerMinute: Int?
         package var region: String?
+        package var providerIssuer: String?
         package var providerSubject: String?
         package var lockedUntil: WallTime?
         package var groups: [String] = []
@@ -293,6 +294,7 @@ extension API {
             .nullable("used", \.used, "Null while the drive is unavailable."),
             .optional("requests_per_minute", \.requestsPerMinute, "Replaces the cluster's limit."),
             .optional("region", \.region, "Absent if the cluster has only the default region."),
+            .optional("sso_issuer", \.providerIssuer),
             .optional("sso_subject", \.providerSubject, "The user's ID at the identity provider."),
             .optional("locked_until", \.lockedUntil, "Set after too many failed logins."),
             .required("group_ids", \.groups),

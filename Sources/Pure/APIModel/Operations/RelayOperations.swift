@@ -3,7 +3,7 @@ extension API {
     package struct RelayAdminRequest: APIOperation {
         package typealias Output = RelayedAnswer
         package static let definition = OperationDefinition(
-            .post, "admin/relay",
+            .post, "command-line/relay",
             "Pass a request of `cairn admin` to a node. It needs the same rights as the other "
                 + "administrative operations. Its format is internal.", access: .read,
             retryWithoutKey: "The request has an idempotency key of its own.")

@@ -196,7 +196,8 @@ extension API.Account {
         status = row.status == .active ? .active : row.status == .disabled ? .disabled : .deleted
         isContained = row.isContained ? true : nil
         (isAdministrator, isAuditor) = (row.isAdministrator, row.isAuditor == true)
-        (hasTwoFactor, providerSubject) = (row.hasSecondFactor, row.identity?.subject)
+        hasTwoFactor = row.hasSecondFactor
+        (providerIssuer, providerSubject) = (row.identity?.issuer, row.identity?.subject)
         quota = row.byteCountMax.map { Int(clamping: $0) }
         effectiveQuota = Int(clamping: found.byteCountMax)
         requestsPerMinute = row.requestsPerMinute.map { Int($0) }

@@ -126,4 +126,34 @@ import Testing
         for item in active { #expect(try regions().region(ofAccount: item.account) == nil) }
         #expect(try group.problems() == [])
     }
+
+    @Test mutating func `an emptied region leaves its slots to a new shard, and nothing else`()
+        throws
+    {
+        try group.done(Self.place(on: [node], after: 0, in: 1))
+        let moving = try group.done(Self.move(slots(of: 1)[0], to: shard)).number ?? 0
+        try group.advance(moving, to: .begun)
+        func remove(heir: UInt64?) -> ControlCommandBody {
+            .removeRegion(RemoveRegion(region: 1, heir: heir))
+        }
+        #expect(try group.refused(remove(heir: nil)) == .shardBusy)
+        try group.advance(moving, to: .frozen, .copied, .switched, .done)
+        for slot in try slots(of: 1).dropFirst() {
+            let move = try group.done(Self.move(slot, to: shard)).number ?? 0
+            try group.advance(move, to: .begun, .frozen, .copied, .switched, .done)
+        }
+        let eva = try group.done(Self.user("eva", in: 1)).number ?? 0
+        let heir = try group.shard(on: [1])
+        #expect(try group.refused(remove(heir: heir)) == .regionInUse)
+        try group.done(.setAccountStatus(SetAccountStatus(account: eva, status: .deleted)))
+        #expect(try group.refused(remove(heir: 1)) == .shardNotEmpty)
+        try group.done(remove(heir: heir))
+
+        #expect(try group.shards().first { $0.shard == heir }?.row.slotCount == 256)
+        #expect(try regions().region(ofAccount: eva) == nil && slots(of: nil).count == 4096)
+        #expect(try group.apply(Self.user("late", in: 1)).refused?.code == .noRegion)
+        try group.done(.setNodeState(SetNodeState(node: node, state: .removed, isForced: true)))
+        #expect(try group.done(Self.add("eu")).number == 2)
+        #expect(try group.problems() == [])
+    }
 }

@@ -25,7 +25,7 @@ import Testing
     @discardableResult
     private func save(_ bytes: [UInt8]) throws -> SavedFile {
         try node.run { [file, anna] in
-            try await $0.upload(file, from: InMemoryByteSource(bytes), for: anna)
+            try await $0.uploads.upload(file, from: InMemoryByteSource(bytes), for: anna)
         }
     }
 
@@ -60,11 +60,11 @@ import Testing
         file.headers = [ContentHeader(name: "cache-control", value: "no-cache")]
         let id = try save(Self.hello).id
         let copy = try node.run { [anna, bob] files in
-            _ = try await files.share(id, with: ["bob"], as: .viewer, for: anna)
+            _ = try await files.sharing.share(id, with: ["bob"], as: .viewer, for: anna)
             let content = try await files.content(of: id, for: bob)
             var target = UploadRequest(.name("copy", in: .root(of: bob.drive)))
             target.headers = content.headers
-            let saved = try await files.save(copyOf: content, as: target, for: bob)
+            let saved = try await files.uploads.save(copyOf: content, as: target, for: bob)
             return try await files.content(of: saved.id, for: bob)
         }
         #expect(copy.hashes == Self.hashes && copy.headers == file.headers)
@@ -72,12 +72,12 @@ import Testing
 
     @Test func `an upload belongs to one account, one protocol and one key`() throws {
         let id = try node.run { [anna] in
-            try await $0.beginMultipartUpload(named: "b/k", in: .objects, for: anna)
+            try await $0.uploads.beginMultipartUpload(named: "b/k", in: .objects, for: anna)
         }
         let tag = try #require(Self.hashes.md5)
         func refusal(_ selection: PartSelection, _ caller: Caller) -> String? {
             node.refusal { [file] in
-                try await $0.completeMultipartUpload(id, selection, as: file, for: caller)
+                try await $0.uploads.completeMultipartUpload(id, selection, as: file, for: caller)
             }
         }
         func listing(_ numbers: UInt64..., name: String = "b/k") -> PartSelection {

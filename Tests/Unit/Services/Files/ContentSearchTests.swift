@@ -38,13 +38,15 @@ import World
         let saved = try node.run { [anna] in
             var file = UploadRequest(.name(name, in: parent ?? .root(of: anna.drive)))
             (file.byteCount, file.mediaType) = (text.utf8.count, "text/plain")
-            return try await $0.upload(file, from: InMemoryByteSource(Array(text.utf8)), for: anna)
+            return try await $0.uploads.upload(
+                file, from: InMemoryByteSource(Array(text.utf8)), for: anna)
         }
         return try #require(saved.item).id
     }
 
     private func share(_ id: ItemID, as role: Role = .viewer) throws {
-        try node.run { [anna] in try await $0.share(id, with: ["bob"], as: role, for: anna) }
+        try node.run { [anna] in try await $0.sharing.share(id, with: ["bob"], as: role, for: anna)
+        }
     }
 
     private func search(
@@ -53,7 +55,7 @@ import World
         try node.run { [anna] in
             var filter = SearchFilter()
             filter.text = text
-            return try await $0.searchNamesAndContent(filter, page, for: caller ?? anna)
+            return try await $0.search.searchNamesAndContent(filter, page, for: caller ?? anna)
         }
     }
 
@@ -131,7 +133,7 @@ import World
             var file = UploadRequest(.name("b.txt", in: team))
             (file.byteCount, file.mediaType) = (6, "text/plain")
             (file.precondition.ifMatch, file.copiesOnConflict) = (.tags([]), true)
-            return try await $0.upload(
+            return try await $0.uploads.upload(
                 file, from: InMemoryByteSource(Array("merger".utf8)), for: anna)
         }
         #expect(copy.item?.id != denied)

@@ -30,7 +30,7 @@ import World
         let anna = try node.addUser("anna")
         folder = try node.run {
             let folder = try await $0.createFolder("news", in: .root(of: anna.drive), for: anna).id
-            _ = try await $0.share(folder, with: ["group:staff"], as: .viewer, for: anna)
+            _ = try await $0.sharing.share(folder, with: ["group:staff"], as: .viewer, for: anna)
             return folder
         }
         (self.node, self.anna) = (node, anna)
@@ -58,7 +58,7 @@ import World
         }
         for _ in 0..<50 {
             _ = try node.begin { [counts, anna] in
-                var watcher = try await $0.watchChanges(
+                var watcher = try await $0.feed.watchChanges(
                     in: anna.drive, for: renewal(), renewal: renewal)
                 while (try? await watcher.next()) != nil { counts.told += 1 }
                 counts.ended += 1

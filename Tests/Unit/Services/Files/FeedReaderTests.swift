@@ -27,20 +27,20 @@ import World
     private func share(_ name: String, of user: Caller, expires: WallTime? = nil) throws -> ItemID {
         let item = try folder(name, of: user)
         try node.run {
-            try await $0.share(item, with: ["bob"], as: .viewer, until: expires, for: user)
+            try await $0.sharing.share(item, with: ["bob"], as: .viewer, until: expires, for: user)
         }
         node.simulator.run(for: .milliseconds(500))
         return item
     }
 
     private func changes(_ start: ChangesRequest.Start) throws -> ChangePage {
-        try node.run { [bob] in try await $0.changes(ChangesRequest(from: start), for: bob) }
+        try node.run { [bob] in try await $0.feed.changes(ChangesRequest(from: start), for: bob) }
     }
 
     private func wait() throws -> VirtualFiles.Call<ChangePage> {
         let request = ChangesRequest(from: .cursor(try changes(.now).cursor))
         return try node.begin { [bob] in
-            try await $0.waitForChanges(request, timeout: .seconds(30), for: bob) { bob }
+            try await $0.feed.waitForChanges(request, timeout: .seconds(30), for: bob) { bob }
         }
     }
 
@@ -55,14 +55,14 @@ import World
         for number in 1...32 {
             let item = try folder("report \(number)", of: anna)
             try node.run { [anna] in
-                try await $0.share(item, with: ["group:staff"], as: .viewer, for: anna)
+                try await $0.sharing.share(item, with: ["group:staff"], as: .viewer, for: anna)
             }
         }
         node.simulator.run(for: .seconds(5))
         var filter = SearchFilter()
         filter.text = "report"
         let found = try node.run { [member, filter] in
-            try await $0.search(filter, PageRequest(), for: member)
+            try await $0.search.find(filter, PageRequest(), for: member)
         }
         #expect(found.items.count == 32)
     }
@@ -85,7 +85,9 @@ import World
     }
 
     @Test func `a watcher reports new shares and their changes, but no private ones`() throws {
-        let first = try node.run { [bob] in try await $0.watchChanges(in: nil, for: bob) { bob } }
+        let first = try node.run { [bob] in
+            try await $0.feed.watchChanges(in: nil, for: bob) { bob }
+        }
         func next(_ watcher: ChangeWatcher) throws -> VirtualFiles.Call<ChangeWatcher> {
             try node.begin { _ in
                 var watcher = watcher
@@ -107,14 +109,14 @@ import World
     @Test func `another account can't hide its changes behind the reader's device`() throws {
         let team = try share("team", of: anna)
         let device = try node.run { [bob] in
-            try await $0.registerDevice("phone", kind: "mobile", system: nil, for: bob)
+            try await $0.feed.registerDevice("phone", kind: "mobile", system: nil, for: bob)
         }
         let request = ChangesRequest(from: .cursor(try changes(.now).cursor), device: device)
         var (phone, impostor) = (bob, anna)
         (phone.device, impostor.device) = (device, device)
         try folder("mine", of: phone)
         try folder("plans", in: team, of: impostor)
-        let page = try node.run { [bob] in try await $0.changes(request, for: bob) }
+        let page = try node.run { [bob] in try await $0.feed.changes(request, for: bob) }
         #expect(page.changes.map(\.path) == ["/team/plans"])
     }
 
@@ -143,7 +145,7 @@ import World
             let found = try node.run { [bob] in
                 var filter = SearchFilter()
                 filter.text = "two"
-                return try await $0.search(filter, request, for: bob)
+                return try await $0.search.find(filter, request, for: bob)
             }
             (count, cursor) = (found.countSoFar, found.cursor)
         } while cursor != nil

@@ -19,7 +19,7 @@ import World
         (self.anna, bob) = (anna, try node.addUser("bob"))
         team = try node.run {
             let team = try await $0.createFolder("team", in: .root(of: anna.drive), for: anna).id
-            _ = try await $0.share(team, with: ["bob"], as: .viewer, for: anna)
+            _ = try await $0.sharing.share(team, with: ["bob"], as: .viewer, for: anna)
             return team
         }
     }
@@ -71,13 +71,13 @@ import World
     @Test func `a device that waits for a shared folder shows as synced`() throws {
         var laptop = bob
         laptop.device = try node.run { [bob] in
-            try await $0.registerDevice("laptop", kind: "desktop", system: nil, for: bob)
+            try await $0.feed.registerDevice("laptop", kind: "desktop", system: nil, for: bob)
         }
         var times: [WallTime] = []
         for _ in 0..<2 {
             _ = try wait(as: laptop)
             node.simulator.run(for: .seconds(61))
-            let devices = try node.run { [bob] in try await $0.devices(for: bob) }
+            let devices = try node.run { [bob] in try await $0.feed.devices(for: bob) }
             times.append(try #require(devices.first?.lastSync?.time))
         }
         #expect(times[0] < times[1])
@@ -86,8 +86,10 @@ import World
     private func save(_ text: String) throws -> ItemID {
         try node.run { [anna] in
             let file = UploadRequest(try await $0.uploadTarget(at: ["team", "f"], for: anna))
-            return try await $0.upload(file, from: InMemoryByteSource(Array(text.utf8)), for: anna)
-                .id
+            return try await $0.uploads.upload(
+                file, from: InMemoryByteSource(Array(text.utf8)), for: anna
+            )
+            .id
         }
     }
 
@@ -148,7 +150,7 @@ import World
             try node.run {
                 let other = try await $0.createFolder("other", in: .root(of: anna.drive), for: anna)
                     .id
-                _ = try await $0.share(other, with: ["bob"], as: .viewer, for: anna)
+                _ = try await $0.sharing.share(other, with: ["bob"], as: .viewer, for: anna)
             }
         default: break
         }

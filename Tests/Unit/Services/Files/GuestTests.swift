@@ -22,7 +22,7 @@ import VirtualWorld
     {
         try node.run { [anna] in
             let folder = try await $0.createFolder("team", in: .root(of: anna.drive), for: anna).id
-            return (folder, try await $0.createLink(to: folder, settings, for: anna).code)
+            return (folder, try await $0.sharing.createLink(to: folder, settings, for: anna).code)
         }
     }
 
@@ -92,12 +92,12 @@ import VirtualWorld
             var file = UploadRequest(.name(name, in: folder))
             file.byteCount = 200
             let chunks = DeclaredChunks([hash, hash], byteCounts: [100, 100])
-            return try await files.beginUpload(of: file, chunks: chunks, for: guest).id
+            return try await files.uploads.beginUpload(of: file, chunks: chunks, for: guest).id
         }
         let id = try node.run { try await begin("a", $0) }
         // This node stores no chunks, so the request gets only as far as its reservation.
         let sending = try node.begin {
-            try await $0.receive(
+            try await $0.uploads.receive(
                 chunks: 1..<2, onPage: 0, of: id, from: InMemoryByteSource(bytes), for: guest)
         }
         for _ in 0..<600 where sending.result == nil { node.simulator.run(for: .seconds(1)) }
@@ -108,7 +108,8 @@ import VirtualWorld
         let (guest, memory) = (try admit(link().code), authenticator.admission.memory)
         let held = try node.run {
             let source = InMemoryByteSource([UInt8](repeating: 1, count: 100_000))
-            let body = try await $0.read(bodyOf: nil, atMost: 1 << 20, from: source, for: guest)
+            let body = try await $0.uploads.read(
+                bodyOf: nil, atMost: 1 << 20, from: source, for: guest)
             return withExtendedLifetime(body) { memory.usage.held }
         }
         #expect(held >= 100_000 && memory.usage.held == 0)

@@ -16,13 +16,15 @@ import Testing
         let (anna, bob) = (try node.addUser("anna"), try node.addUser("bob"))
         let source = try node.run { files in
             let team = try await files.createFolder("team", in: .root(of: anna.drive), for: anna).id
-            _ = try await files.share(team, with: ["bob"], as: .editor, for: anna)
+            _ = try await files.sharing.share(team, with: ["bob"], as: .editor, for: anna)
             return try await files.createFolder("tree", in: team, for: anna).id
         }
         // One request copies about 1,000 items.
         for number in 1_000..<2_200 {
             let file = UploadRequest(.name("\(number)", in: source))
-            try node.run { try await $0.upload(file, from: InMemoryByteSource([1]), for: anna) }
+            try node.run {
+                try await $0.uploads.upload(file, from: InMemoryByteSource([1]), for: anna)
+            }
         }
         let transfer = try node.run {
             try await $0.moveToAnotherDrive(
@@ -36,7 +38,7 @@ import Testing
         try node.run { [bob] in
             let copy = try await $0.item(.root(of: bob.drive), path: ["tree"], for: bob).id
             let file = UploadRequest(.name("2199", in: copy))
-            return try await $0.upload(file, from: InMemoryByteSource([2]), for: bob)
+            return try await $0.uploads.upload(file, from: InMemoryByteSource([2]), for: bob)
         }
         let refusal = node.refusal { [bob, token] files in
             var next: String? = token

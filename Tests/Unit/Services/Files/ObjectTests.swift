@@ -20,7 +20,7 @@ import Testing
             var file = UploadRequest(.object(ObjectKey(bucket: "b", key: key), in: anna.drive))
             file.computesMD5 = computesMD5
             let source = InMemoryByteSource(Array("hello".utf8))
-            return try await $0.upload(file, from: source, for: anna).item?.file?.objectTag
+            return try await $0.uploads.upload(file, from: source, for: anna).item?.file?.objectTag
         }
     }
 

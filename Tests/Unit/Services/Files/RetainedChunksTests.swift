@@ -47,7 +47,7 @@ import World
         node.simulator.run(for: .seconds(1))
         try node.run {
             let first = samples[0].content
-            _ = try await $0.upload(
+            _ = try await $0.uploads.upload(
                 UploadRequest(.file(first.id)), from: InMemoryByteSource([1]), for: user)
             try await $0.deleteVersion(first.version, of: first.id, for: user)
             try await $0.delete(samples[1].content.id, for: user)

@@ -56,10 +56,12 @@ import World
         let authenticator = try #require(node.authenticator)
         let soon = WallTime(stored: node.now.stored + 8_000_000_000)
         let (link, guest) = try node.run { files in
-            _ = try await files.share(sample.content.id, with: ["bob"], as: .editor, for: anna)
+            _ = try await files.sharing.share(
+                sample.content.id, with: ["bob"], as: .editor, for: anna)
             var settings = ShareSettings(downloadLimit: 1)
             if event == .expired { settings.expires = soon }
-            let (link, code) = try await files.createLink(to: sample.content.id, settings, for: bob)
+            let (link, code) = try await files.sharing.createLink(
+                to: sample.content.id, settings, for: bob)
             var credentials = Credentials(from: "192.0.2.1")
             credentials.link = (code, nil)
             let guest = try await authenticator.admit(
@@ -74,18 +76,18 @@ import World
 
         switch event {
         case .usedUp, .expired: break
-        case .revoked: try node.run { try await $0.revokeShare(link, for: anna) }
+        case .revoked: try node.run { try await $0.sharing.revokeShare(link, for: anna) }
         case .disabled, .passwordSet:
             let settings =
                 event == .disabled
                 ? ShareSettings(isDisabled: true) : ShareSettings(password: "open sesame")
-            _ = try node.run { try await $0.updateShare(link, settings, for: anna) }
+            _ = try node.run { try await $0.sharing.updateShare(link, settings, for: anna) }
         case .creatorDisabled:
             let disable = SetAccountStatus(account: bob.account.rawValue, status: .disabled)
             try node.command(.setAccountStatus(disable))
         case .creatorDemoted:
             _ = try node.run {
-                try await $0.share(sample.content.id, with: ["bob"], as: .viewer, for: anna)
+                try await $0.sharing.share(sample.content.id, with: ["bob"], as: .viewer, for: anna)
             }
         }
         node.simulator.run(for: .seconds(event == .usedUp ? 12 : 6))

@@ -11,7 +11,8 @@ import TextMerge
         let anna = try node.addUser("root")
         let id = try node.run { files in
             let file = UploadRequest(.name("a.txt", in: .root(of: anna.drive)))
-            let id = try await files.upload(file, from: InMemoryByteSource([]), for: anna).id
+            let id = try await files.uploads.upload(file, from: InMemoryByteSource([]), for: anna)
+                .id
             let start = try await files.editableText(of: id, for: anna).revision
             var request = EditRequest(base: start, client: 1)
             request.edit = (1, TextEdit(from: [], to: Array(repeating: "x", count: 20_000)))

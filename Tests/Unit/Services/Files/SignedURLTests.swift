@@ -24,7 +24,7 @@ import World
         file = try node.run { [anna] in
             var request = UploadRequest(.name("f", in: .root(of: anna.drive)))
             request.byteCount = 3
-            let saved = try await $0.upload(
+            let saved = try await $0.uploads.upload(
                 request, from: InMemoryByteSource([1, 2, 3]), for: anna)
             return try #require(saved.item).id
         }
@@ -69,7 +69,7 @@ import World
 
     private func link(_ settings: ShareSettings) throws -> (ShareID, Credentials) {
         try node.run { [anna, file, authenticator] in
-            let (share, code) = try await $0.createLink(to: file, settings, for: anna)
+            let (share, code) = try await $0.sharing.createLink(to: file, settings, for: anna)
             var credentials = Credentials(from: Self.address)
             let key = try await authenticator.openLink(
                 code, password: "open sesame", for: Caller(guestFrom: Self.address))
@@ -101,13 +101,13 @@ import World
     @Test func `a URL ends with its share, and with its session`() throws {
         _ = try node.addUser("bob")
         try node.run { [anna, file] in
-            _ = try await $0.share(file, with: ["bob"], as: .viewer, for: anna)
+            _ = try await $0.sharing.share(file, with: ["bob"], as: .viewer, for: anna)
         }
         let credentials = try logIn("bob")
         let (signature, bob) = (try sign(credentials), try admit(credentials))
         #expect(use(signature) == nil)
         try node.run { [anna, file] in
-            _ = try await $0.share(file, with: ["bob"], as: .denied, for: anna)
+            _ = try await $0.sharing.share(file, with: ["bob"], as: .denied, for: anna)
         }
         #expect(use(signature) == "no_item")
         try node.run { [authenticator] _ in try await authenticator.logOut(for: bob) }
@@ -125,7 +125,7 @@ import World
             case "link_exhausted": ShareSettings(downloadLimit: 1)
             default: ShareSettings(expires: WallTime(stored: node.now.stored + 5_000_000_000))
             }
-        try node.run { [anna] in _ = try await $0.updateShare(share, change, for: anna) }
+        try node.run { [anna] in _ = try await $0.sharing.updateShare(share, change, for: anna) }
         if code == "no_link" {
             node.simulator.run(for: .seconds(10))
             // A shard learns the time from its log.

@@ -40,7 +40,7 @@ import World
             var file = UploadRequest(.name("a", in: .root(of: anna.drive)))
             file.byteCount = 100_000
             let source = InMemoryByteSource([UInt8](repeating: 1, count: 100_000))
-            _ = try await files.upload(file, from: source, for: anna)
+            _ = try await files.uploads.upload(file, from: source, for: anna)
         }
         func isSpaceReserved() throws -> Bool {
             let call = try node.begin(upload)

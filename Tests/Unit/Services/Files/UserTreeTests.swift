@@ -11,7 +11,9 @@ extension Files {
     @discardableResult
     fileprivate func put(_ path: String, _ text: String, _ caller: Caller) async throws -> ItemID {
         let file = UploadRequest(try await uploadTarget(at: split(path), for: caller))
-        return try await upload(file, from: InMemoryByteSource(Array(text.utf8)), for: caller).id
+        return try await uploads.upload(
+            file, from: InMemoryByteSource(Array(text.utf8)), for: caller
+        ).id
     }
 
     fileprivate func text(_ path: String, _ caller: Caller) async throws -> String {
@@ -44,7 +46,8 @@ extension Files {
     }
 
     private func share(_ id: ItemID, _ role: Role) throws {
-        try node.run { [anna] in try await $0.share(id, with: ["bob"], as: role, for: anna) }
+        try node.run { [anna] in try await $0.sharing.share(id, with: ["bob"], as: role, for: anna)
+        }
         node.simulator.run(for: .seconds(3))
     }
 

@@ -83,7 +83,7 @@ extension VirtualFiles {
             let root = ItemID.root(of: caller.drive)
             var file = UploadRequest(.path(path, in: root))
             file.byteCount = bytes.count
-            _ = try await $0.upload(file, from: InMemoryByteSource(bytes), for: caller)
+            _ = try await $0.uploads.upload(file, from: InMemoryByteSource(bytes), for: caller)
             return Sample(
                 content: try await $0.content(of: root, path: path, for: caller), bytes: bytes)
         }

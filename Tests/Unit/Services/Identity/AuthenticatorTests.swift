@@ -1,4 +1,6 @@
+import APIModel
 import Accounts
+import Administration
 import ControlModel
 import Identity
 import Schema
@@ -160,8 +162,7 @@ import World
 
 extension Authenticator {
     fileprivate func resetPassword(of account: AccountID, for caller: Caller) async throws {
-        var change = AccountChange()
-        change.resetsPassword = true
-        _ = try await updateAccount(account, change, for: caller)
+        let reset = API.UpdateAccount { ($0.user, $0.resetsPassword) = ("\(account)", true) }
+        try await Administration(self) { _, _ in nil }.perform(reset, for: caller, at: "")
     }
 }

@@ -210,7 +210,7 @@ customElements.define(
                 (user.is_contained ? ", contained" : "") +
                 (user.is_administrator ? ", administrator" : "") +
                 (user.is_auditor ? ", auditor" : ""),
-                `${sizeText(user.used)} of ${sizeText(user.effective_quota)}`,
+                `${user.used === null ? "Unknown" : sizeText(user.used)} of ${sizeText(user.effective_quota)}`,
                 groups.filter(({ group_id }) => user.group_ids.includes(group_id)).map((
                     { name },
                 ) => name).join(", "),

@@ -64,6 +64,7 @@ export async function request(method, path, { body, headers = {}, access = "", s
             headers: isObject ? { "Content-Type": "application/json", ...headers } : headers,
         });
         if (response.status === 204) return null;
+        if (response.headers.has("Cairn-Partial")) dispatchEvent(new Event("partiallist"));
         const isJSON = response.headers.get("Content-Type")?.startsWith("application/json");
         const value = isJSON ? await response.json() : null;
         if (response.ok) return value;

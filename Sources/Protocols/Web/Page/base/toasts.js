@@ -110,3 +110,7 @@ export async function undoLast() {
     if (undoSteps.length === 0) showToast("Nothing to undo.");
     else undoStep(undoSteps.at(-1));
 }
+
+addEventListener("partiallist", () => {
+    showToast("A region is unavailable, so some items may be missing.");
+});

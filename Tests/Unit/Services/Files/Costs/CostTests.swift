@@ -123,7 +123,7 @@ private struct User: Sendable {
         let puts = try cluster.measure(count, at: node) { gateway, number in
             var file = UploadRequest(.name("file \(1_000 + number)", in: folder))
             file.byteCount = contents[number].count
-            return try await gateway.files.upload(
+            return try await gateway.files.uploads.upload(
                 file, from: InMemoryByteSource(contents[number]), for: admit(gateway))
         }
         let ids = try puts.results.map { try #require($0.item).id }

@@ -1,0 +1,176 @@
+"""The page and `cairn admin` share one administration, and an administrator's own login is enough for both."""
+
+import json
+import re
+import time
+
+import pytest
+
+from harness.cluster import cluster
+from harness.waiting import eventually
+from search.test_mail import Mailbox
+from teams.members import Member, admin_command, unique
+from teams.test_credentials import OPERATIONS, enable_two_factor, new_session, new_token
+from teams.test_single_sign_on import holding, log_in, provider  # noqa: F401
+
+pytestmark = pytest.mark.smoke
+
+# Each line has a command, and the request that does the same. Every way gets accounts and groups of its own.
+CHANGES = """
+user create $new --email $new@example.org --quota 1GB | POST admin/users {"name":"$new","email":"$new@example.org","quota":1000000000}
+user set $user --display-name Ann --administrator     | PATCH admin/users/$user {"display_name":"Ann","is_administrator":true}
+user set $user --no-administrator --rate-limit 9000   | PATCH admin/users/$user {"is_administrator":false,"requests_per_minute":9000}
+user set $user --disable-two-factor                   | DELETE admin/users/$user/two-factor
+user token revoke $user                               | DELETE admin/users/$user/credentials
+user disable $user                                    | PATCH admin/users/$user {"status":"disabled"}
+user enable $user                                     | PATCH admin/users/$user {"status":"active"}
+group create $group                                   | POST admin/groups {"name":"$group"}
+group member add $group $user                         | PUT admin/groups/$group/members/$user
+group member remove $group $user                      | DELETE admin/groups/$group/members/$user
+group delete $group                                   | DELETE admin/groups/$group
+domain add $group.example                             | PUT admin/domains/$group.example
+domain remove $group.example                          | DELETE admin/domains/$group.example
+settings set cluster.title Ours                       | PUT admin/settings/cluster.title {"value":"Ours"}
+settings reset cluster.title                          | DELETE admin/settings/cluster.title
+settings set trash.time 2d                            | PATCH admin/policies {"trash.time":172800}
+settings reset trash.time                             | PATCH admin/policies {"trash.time":null}
+mail set $smtp --from cairn@example.org               | PUT admin/mail {"server":"$smtp","from":"cairn@example.org"}
+mail test $user@example.org                           | POST admin/mail/test {"to":"$user@example.org"}
+mail disable                                          | DELETE admin/mail
+sso disable                                           | DELETE admin/sso
+sso set $issuer --client cairn --credentials $secret  | PUT admin/sso {"issuer":"$issuer","client_id":"cairn","client_secret":"hush"}
+sso test                                              | POST admin/sso/check
+sso link $user $user                                  | PUT admin/users/$user/sso {"subject":"$user"}
+sso unlink $user                                      | DELETE admin/users/$user/sso
+sso scim-token create                                 | POST admin/scim-token
+sso adopt $new                                        | POST admin/scim-adoptions {"name":"$new"}
+sso scim-token revoke                                 | DELETE admin/scim-token
+user purge $user --yes                                | POST admin/users/$user/purge
+user contain $user                                    | POST admin/users/$user/contain
+user contain $user --undo                             | PATCH admin/users/$user {"status":"active","reset_password":true}
+user delete $new --yes                                | DELETE admin/users/$new
+user delete $heir --to-team $group --manager $user -y | POST admin/users/$heir/to-team {"team":"$group","manager":"$user"}
+user erase $erased --yes                              | POST admin/users/$erased/erase
+user reset-password $user                             | PATCH admin/users/$user {"reset_password":true}
+"""
+LISTS = """
+user list                     | admin/users?limit=1000
+user token list $user         | admin/users/$user/credentials
+alert list --limit 2000       | admin/alerts
+settings list                 | admin/settings
+audit list --user $user       | admin/audit?user=$user&limit=50
+"""
+
+
+def rows(table, names={}):
+    text = re.sub(r"\$(\w+)", lambda match: str(names.get(match[1], "{}")), table)
+    return [(command.split(), request.split(maxsplit=2)) for command, request in (row.split(" | ") for row in text.strip().splitlines())]
+
+
+def using(user, client):
+    """Lets `cairn` use another credential of a user."""
+    client.environment = user.environment | {"CAIRN_TOKEN": client.token}
+    return client
+
+
+def tell(admin, run, **names):
+    """Makes all changes in one way. Returns what each did, and the notifications, without what must differ."""
+    tag = unique("x")
+    names |= {role: f"{role}-{tag}" for role in ("user", "new", "heir", "erased", "group")}
+    user = Member(names["user"])
+    for role in "heir", "erased":
+        admin.api("POST", "admin/users", {"name": names[role]})
+    enable_two_factor(user)
+    user.api("GET", "folders/root/contents")
+
+    def audit():
+        return admin.api("GET", f"admin/audit?user={admin.name}&cluster_only=true&limit=5")["items"]
+
+    def state():
+        kept = "name display_name email status is_contained is_administrator has_two_factor quota requests_per_minute sso_subject"
+        accounts = admin.api("GET", f"admin/users?q={tag}")["items"]
+        return {
+            "accounts": [[len(item["group_ids"]), *map(item.get, kept.split())] for item in accounts],
+            "credentials": [item["kind"] for item in admin.api("GET", f"admin/users/{user.name}/credentials")["items"]],
+            "settings": [item["value"] for item in admin.api("GET", "admin/settings")["items"] if item["name"] != "mail.from"],
+            "provider": admin.api("GET", "admin/sso"),
+            **{kind: [item["name"] for item in admin.api("GET", f"admin/{kind}?limit=1000")["items"] if tag in item["name"]]
+               for kind in ("groups", "domains")}}
+
+    story = []
+    for command, request in rows(CHANGES, names):
+        known = {entry["entry_id"] for entry in audit()}
+        output = run(command, request)
+        entries = [[entry[key] for key in ("action", "user_name", "address", "name")] for entry in audit() if entry["entry_id"] not in known]
+        assert entries or command[1] == "test", command
+        # An address may have a port, which differs.
+        story.append(re.sub(r"(127.0.0.1):\d+", r"\1", json.dumps([command[:2], entries, state()]).replace(tag, "")))
+    session = holding(user.api("POST", "login", {"name": user.name, "password": output["password"], "new_password": unique("new")})["token"], user)
+    return story, lambda: sorted(
+        item.get("text", item["type"]).replace(tag, "") for item in session.api("GET", "notifications")["items"])
+
+
+def test_each_change_has_the_same_effect_audit_entry_and_notification_in_every_way(provider, tmp_path):
+    admin, mailbox = Member(is_administrator=True), Mailbox()
+    token = json.loads(admin_command("user", "token", "create", admin.name, "--json"))["token"]
+    address = f"127.0.0.1:{cluster.port + 12}"
+    ways = [
+        lambda _, request: admin.api(*request),
+        lambda command, _: json.loads(admin.cairn("admin", *command, "--json", "--admin-token", token, "--address", address)),
+        lambda command, _: json.loads(admin.cairn("admin", *command, "--json"))]
+    names = {"smtp": f"smtp://127.0.0.1:{mailbox.port}", "issuer": provider.issuer, "secret": tmp_path / "secret"}
+    (page, notified), *others = [tell(admin, way, **names) for way in ways]
+    mailbox.stop()
+    admin_command("settings", "reset", "mail.from")
+    assert len(mailbox.attempts) == len(ways)
+    eventually(lambda: "password" in " ".join(notified()))
+    for story, notifications in others:
+        assert story == page
+        eventually(lambda: notifications() == notified())
+
+    told = {(method, re.sub(r"admin/(settings|domains)/.+", r"admin/\1/{}", path)) for _, (method, path, *_) in rows(CHANGES)}
+    routes = {(method.upper(), re.sub(r"\{.*?\}", "{}", path.removeprefix("/api/v1/")))
+              for path, methods in OPERATIONS.items() for method in methods if "/admin/" in path and method != "get"}
+    # `cairn link revoke` and `cairn team` send their requests to the REST API themselves.
+    assert routes - told == {("DELETE", "admin/links/{}")}
+
+
+def test_lists_and_health_are_the_same_in_every_way(admin, anna):
+    for command, (path,) in rows(LISTS, {"user": anna.name}):
+        eventually(lambda: json.loads(admin.cairn("admin", *command, "--json")) == admin.api("GET", path)["items"]
+                   == json.loads(admin_command(*command, "--json")))
+    admin_command("settings", "set", "cluster.read-only-reason", "moved")
+    try:
+        assert admin.api("GET", "admin/status")["healthy"] is json.loads(cluster.attempt("status", "--json").stdout)["healthy"] is False
+    finally:
+        admin_command("settings", "reset", "cluster.read-only-reason")
+
+
+def test_a_login_reaches_every_node_through_the_gateway(tmp_path):
+    admin = Member(is_administrator=True)
+    nodes = json.loads(admin.cairn("admin", "node", "list", "--json"))
+    assert len(nodes) > 1 and all(node["software"] for node in nodes)
+    assert "No problems" in admin.cairn("admin", "check")
+    assert admin.cairn("admin", "join-token", "create", "--json").count("cairn-join-") == 1
+    (entry,) = admin.api("GET", f"admin/audit?user={admin.name}&limit=1")["items"]
+    assert (entry["action"], entry["address"]) == ("tokenCreated", "127.0.0.1")
+    assert "needs an admin token" in admin.cairn("admin", "backup", "create", "--backups", tmp_path / "a", "--new", fails=True)
+
+
+def test_the_command_line_follows_the_rules_for_scopes_and_recent_logins(provider, anna):
+    admin = Member(is_administrator=True)
+    changes = [("user", "set", anna.name, "--administrator"), ("join-token", "create"), ("storage", "scrub"),
+               ("user", "token", "create", admin.name)]
+    for client in anna, using(admin, new_token(admin)):
+        assert "only administrators" in client.cairn("admin", "node", "list", fails=True)
+    old = log_in(provider, anna, sub=unique("subject"), auth_time=int(time.time()) - 3600)
+    admin_command("user", "set", old.api("GET", "me")["name"], "--administrator")
+    reader = new_token(admin, scope="administration")
+    for client, refusal in (using(admin, reader), "API token can't"), (using(admin, old), "recent login"):
+        assert anna.name in client.cairn("admin", "user", "list") and client.cairn("admin", "node", "list")
+        for words in changes:
+            assert refusal in client.cairn("admin", *words, fails=True), words
+    assert not anna.api("GET", "me")["is_administrator"]
+    session = using(admin, new_session(admin))
+    session.api("POST", "logout")
+    assert "log in" in session.cairn("admin", "node", "list", fails=True)
