@@ -100,6 +100,8 @@ extension ControlConsistencyChecker {
         guard !table.regions.isEmpty else { return }
         let slots = try rows.slotTable()
         try rows.forEach(in: .account) { (number, _: AccountRow) throws(Failure) in
+            // The accounts of a removed region have no drives.
+            if table.wasRemoved(UInt32(number >> RegionTable.accountShift)) { return }
             let slot = HashSlots.slot(of: SharedWithMeDrives.drive(ofAccount: number))
             expect(
                 try rows.shard(slots[slot]).region == table.region(ofAccount: number),

@@ -64,15 +64,29 @@ package struct AdminRelay: Sendable {
         return node.node
     }
 
+    /// The REST API shows neither the rows of tokens nor whether somebody has stored a chunk.
+    private static func showsOnlyTheCluster(_ read: ClientRead) -> Bool {
+        if read.group == StateMachineFactory.control {
+            if case .accountTokens? = decoded(ControlQuery.self, read.query)?.question {
+                return false
+            }
+            return true
+        }
+        if case .jobs? = decoded(ShardQuery.self, read.query)?.question { return true }
+        return false
+    }
+
     private func right(for body: ClientRequestBody) -> Right {
         switch body {
-        case .status, .report, .read, .locate: .look
+        case .status, .report: .look
+        case .read(let read): Self.showsOnlyTheCluster(read) ? .look : .change
         case .mark(let mark): mark.after == 0 && mark.confirmation == nil ? .look : .change
         case .searchIndexes(let asked): asked.rebuilds ? .change : .look
         case .administer(let asked):
             operations.first { $0.name == asked.operation }?.definition.method == .get
                 ? .look : .change
-        case .open, .command, .transfer, .verifyChunks, .tierRound, .check, .testBackups: .change
+        case .open, .command, .locate, .transfer, .verifyChunks, .tierRound, .check, .testBackups:
+            .change
         case .export, .page, .log, .readChunks, .recoveryReports, .recover, .skipEntry, .join,
             .renew, .standing:
             .adminToken

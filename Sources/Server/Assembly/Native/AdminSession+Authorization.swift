@@ -27,6 +27,8 @@ extension AdminSession {
                     if let failure = formatFailure(of: asked) { return .failure(failure) }
                     asked.actor = account
                     asked.origin = origin
+                    // Otherwise an account's owner might not be told of the change.
+                    asked.isSelfService = nil
                     command.operation = try asked.encoded()
                 }
                 return .success(.command(command))

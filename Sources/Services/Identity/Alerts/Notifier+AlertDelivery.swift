@@ -24,7 +24,7 @@ extension Notifier {
                 }
             }
         }
-        if let failure = failures.values.first { throw failure }
+        if let failure = failures.min(by: { $0.key < $1.key })?.value { throw failure }
         let mark = ChangeAlerts(step: .markDelivered(MarkAlertsDelivered(last: last)))
         _ = try await authenticator.command(.changeAlerts(mark), from: .cluster)
     }
