@@ -7,7 +7,7 @@ BUILD_PACKAGES = g++ libedit2 libncurses6 libxml2 tzdata \
 	libarchive-dev libargon2-dev libcurl4-openssl-dev libevent-dev libexpat1-dev libfuse3-dev libisal-dev \
 	libjemalloc-dev libmicrohttpd-dev libprotobuf-c-dev libprotobuf-dev librocksdb-dev libsqlite3-dev \
 	libseccomp-dev libssl-dev libstemmer-dev libwslay-dev libzstd-dev zlib1g-dev protobuf-c-compiler \
-	libjs-codemirror libjs-marked node-dompurify node-prismjs
+	esbuild libjs-codemirror libjs-marked node-dompurify node-prismjs
 # A server renders thumbnails and reads PDFs with these.
 RUN_PACKAGES = bubblewrap ca-certificates ffmpeg libvips-tools poppler-utils
 # The tests start a clamd of their own, so you can disable the services that Debian starts with it.

@@ -228,7 +228,8 @@ let package = Package(
             "SCIM", in: "Protocols", optimize: .none,
             uses: ["Frontend", "HTTP", "Identity", "JSON", "World"]),
         module(
-            "Web", in: "Protocols", optimize: .none, excluding: ["Page"], plugins: ["EmbedWebPage"]),
+            "Web", in: "Protocols", optimize: .none, excluding: ["Page", "bundle"],
+            plugins: ["EmbedWebPage"]),
 
         // Workers talk to outside programs and services.
         module(

@@ -77,7 +77,7 @@ actor HTTPRouter: RequestHandler {
 /// Provides the web page: the embedded one, or one from a developer's source folder.
 actor WebPageSource {
     private let folder: String?
-    private let isBundled = Atomic(false)
+    private let isCompressed = Atomic(false)
     private let lane: EventLoop
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -90,13 +90,13 @@ actor WebPageSource {
         self.lane = lane
     }
 
-    /// The web page, or nil if `read` has to make it. The embedded page is bundled and compressed at
+    /// The web page, or nil if `read` has to make it. The embedded page is compressed at
     /// its first request, and a source folder at each request.
-    nonisolated var known: WebPage? { isBundled.load(ordering: .acquiring) ? .builtIn : nil }
+    nonisolated var known: WebPage? { isCompressed.load(ordering: .acquiring) ? .builtIn : nil }
 
     func read() throws -> WebPage {
         if let folder { return try WebPage(folder: folder) }
-        defer { isBundled.store(true, ordering: .releasing) }
+        defer { isCompressed.store(true, ordering: .releasing) }
         return .builtIn
     }
 }

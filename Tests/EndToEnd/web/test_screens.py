@@ -116,14 +116,12 @@ def test_axe_finds_nothing_behind_a_link(open_page, anna, folder, tmp_path, link
 
 def test_all_files_of_the_page_take_150_kilobytes(open_page):
     request = open_page().context.request
-    sizes, waiting = {}, ["/"]
-    while waiting:
-        path = waiting.pop()
+    folder = re.search(r"/web/\w+/", request.get(url()).text())[0]
+    sizes = {}
+    for path in "/", *(folder + name for name in request.get(f"{url()}{folder}contents.txt").text().split()):
         response = request.get(url() + path, headers={"Accept-Encoding": "gzip"})
         assert response.ok, path
         sizes[path] = int(response.headers["content-length"])
-        named = set(re.findall(r"/web/[\w-]+\.(?:js|css)", response.text()))
-        waiting += named - set(sizes) - set(waiting)
     print(f"\n{len(sizes)} files without the viewer's libraries: {sum(sizes.values())} bytes (budget 150,000)")
     assert len(sizes) > 6 and sum(sizes.values()) < 150_000, sizes
 

@@ -1,4 +1,4 @@
-"""Rules for the page's sources, which the server bundles (see Bundler.swift)."""
+"""Rules for the page's sources."""
 
 import json
 import os
@@ -23,35 +23,12 @@ BROWSER_GLOBALS = set("""
     CSS ClipboardItem Element HTMLElement Highlight IntersectionObserver NodeFilter Notification ResizeObserver clients
     customElements document getSelection history indexedDB innerHeight innerWidth matchMedia
     registration requestAnimationFrame skipWaiting visualViewport""".split())
-IMPORT = re.compile(r'^import \{([\w,\s]+)\} from "(\.\.?/[\w./-]+\.js)";$', re.MULTILINE)
-EXPORT = re.compile(r"^export (?:const|class|function|async function) (\w+)", re.MULTILINE)
-
-
-def imports(path):
-    """Returns the module and the names of each import statement."""
-    found = IMPORT.findall(SOURCES[path])
-    return [((path.parent / source).resolve(), re.findall(r"\w+", names)) for names, source in found]
-
-
-def test_imports_and_exports_have_the_forms_that_the_bundler_understands():
-    for path, text in SOURCES.items():
-        for keyword, pattern in ("import", IMPORT), ("export", EXPORT):
-            assert len(re.findall(rf"^{keyword} ", text, re.MULTILINE)) == len(pattern.findall(text)), path
-
-
-def test_every_imported_name_is_exported():
-    for path in SOURCES:
-        for source, names in imports(path):
-            assert set(names) <= set(EXPORT.findall(SOURCES[source])), (path, source)
-
-
-def test_nothing_expects_exports_from_a_bundle_that_loads_on_demand():
-    for path, text in SOURCES.items():
-        assert not re.search(r"(\(|= )await import\(|import\([^)]*\)\s*\.then\(\(?[{\w]", text), path
+IMPORT = re.compile(r'from "(\.\.?/[\w./-]+\.js)";$', re.MULTILINE)
 
 
 def test_imports_have_no_cycles():
-    TopologicalSorter({path: [source for source, _ in imports(path)] for path in SOURCES}).prepare()
+    imports = {path: [(path.parent / name).resolve() for name in IMPORT.findall(text)] for path, text in SOURCES.items()}
+    TopologicalSorter(imports).prepare()
 
 
 def test_no_text_becomes_markup_or_code():

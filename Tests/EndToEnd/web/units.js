@@ -280,9 +280,10 @@ Deno.test("the latest page opens offline, and older versions are deleted", async
     const serve = (version) => {
         for (const path of Object.keys(server)) delete server[path];
         Object.assign(server, {
-            "/drive": `<script src="/web/main-${version}.js">`,
-            [`/web/main-${version}.js`]: `import("/web/viewer-${version}.js")`,
-            [`/web/viewer-${version}.js`]: "view()",
+            "/drive": `<script src="/web/${version}/main.js">`,
+            [`/web/${version}/contents.txt`]: "main.js\nviewer.js",
+            [`/web/${version}/main.js`]: "start()",
+            [`/web/${version}/viewer.js`]: "view()",
             "/metrics": "up 1",
         });
     };
@@ -330,17 +331,17 @@ Deno.test("the latest page opens offline, and older versions are deleted", async
         await dispatch("install", {});
         assertEqual(await open("/metrics"), "up 1"); // must not replace the cached page
         isConnected = false;
-        assertEqual(await open("/drive/photos"), '<script src="/kept/main-one.js">');
-        assertEqual(await open("/kept/main-one.js", "cors"), 'import("/kept/viewer-one.js")');
-        assertEqual(await open("/kept/viewer-one.js", "cors"), "view()");
+        assertEqual(await open("/drive/photos"), '<script src="/kept/one/main.js">');
+        assertEqual(await open("/kept/one/main.js", "cors"), "start()");
+        assertEqual(await open("/kept/one/viewer.js", "cors"), "view()");
         assertEqual(await open("/api/v1/files/zip?ids=1"), undefined); // bypasses the worker
 
         isConnected = true;
         serve("two");
-        assertEqual(await open("/drive"), '<script src="/web/main-two.js">');
+        assertEqual(await open("/drive"), '<script src="/web/two/main.js">');
         const store = await fakes.caches.open("cairn-page");
         const kept = (await store.keys()).map(({ url }) => new URL(url).pathname);
-        assertEqual(kept.toSorted(), ["/drive", "/kept/main-two.js", "/kept/viewer-two.js"]);
+        assertEqual(kept.toSorted(), ["/drive", "/kept/two/main.js", "/kept/two/viewer.js"]);
     } finally {
         for (const name of Object.keys(fakes)) {
             delete globalThis[name];

@@ -2,7 +2,8 @@
 import { initialListing, initialPlace, initialUser } from "./navigation/preload.js";
 import { clearSessionData, watchAccount } from "./api/offline-cache.js";
 import { request } from "./api/request.js";
-import { h, iconButton, logo, trustedScriptURL } from "./base/dom.js";
+import { h, iconButton, logo } from "./base/dom.js";
+import { workerURL } from "./assets.js";
 import { canWriteHere } from "./actions/file-commands.js";
 import { listenForShortcuts, run } from "./base/commands.js";
 import { connectionBanner, showLoadError, watchConnection } from "./api/connection.js";
@@ -154,7 +155,7 @@ async function start() {
 // Browsers reject service workers if the server's certificate isn't trusted. The page then doesn't
 // open offline.
 function registerServiceWorker() {
-    navigator.serviceWorker?.register(trustedScriptURL("./service-worker.js"), { scope: "/" })
+    navigator.serviceWorker?.register(workerURL("service-worker.js"), { scope: "/" })
         .catch(() => {});
 }
 

@@ -8,7 +8,6 @@
 // 3. The viewer's libraries are not cached, since file contents aren't available offline.
 const pageCache = "cairn-page";
 const pageURL = "/drive";
-const fileNames = /\/web\/[\w-]+\.(?:js|css)/g;
 const timeoutMilliseconds = 5000;
 // These addresses never show the page. Some serve users' files, which must not be cached as the
 // page, and whose download must not end at the timeout.
@@ -63,27 +62,28 @@ async function openPage(event) {
 }
 
 function cachedName(name) {
-    return name.replace("/web/", "/kept/");
+    return name.replaceAll("/web/", "/kept/");
 }
 
-// Caches this version of the page and all files that it refers to, and deletes other versions.
+// Caches this version of the page with its files, and deletes other versions.
 async function cachePage(response) {
     const cache = await caches.open(pageCache);
     const text = await response.text();
-    const cachedText = text.replaceAll(fileNames, cachedName);
+    const cachedText = cachedName(text);
     const isKnown = await (await cache.match(pageURL))?.text() === cachedText;
     if (!response.ok || isKnown) return;
-    const names = new Set(text.match(fileNames));
-    // The loop also visits the file names that are added to `names` while it runs.
+    const [folder] = text.match(/\/web\/\w+\//);
+    const contents = await fetch(`${folder}contents.txt`);
+    // If a file is missing, the server has another version. The next visit tries again.
+    if (!contents.ok) return;
+    const names = (await contents.text()).split("\n").map((name) => folder + name);
     for (const name of names) {
         const file = await fetch(name);
-        if (!file.ok) return; // the server has another version; the next visit tries again
-        const script = await file.text();
-        for (const other of script.match(fileNames) ?? []) names.add(other);
-        await cache.put(cachedName(name), copyOf(file, script.replaceAll(fileNames, cachedName)));
+        if (!file.ok) return;
+        await cache.put(cachedName(name), copyOf(file, await file.text()));
     }
     await cache.put(pageURL, copyOf(response, cachedText));
-    const cached = new Set([pageURL, ...[...names].map(cachedName)]);
+    const cached = new Set([pageURL, ...names.map(cachedName)]);
     for (const request of await cache.keys()) {
         if (!cached.has(new URL(request.url).pathname)) await cache.delete(request);
     }

@@ -1,10 +1,14 @@
 internal import CZlib
 internal import Coding
+internal import Crypto
 package import HTTP
 internal import Platform
 internal import Web
 
 /// The web page at `/`: one HTML, one CSS and one JavaScript file, plus bundles that load on demand.
+///
+/// The files are served below `/web/VERSION/`, where the version is a hash of them all, so browsers
+/// can cache them forever.
 package struct WebPage: Sendable {
     private struct Item {
         var type: String
@@ -19,9 +23,9 @@ package struct WebPage: Sendable {
     /// The page that was embedded when the program was built.
     package static let builtIn = WebPage(WebFiles.all)
 
-    /// Reads the page from a folder of sources, for development. Blocks.
+    /// Reads the page from a folder of sources, for development. They are not bundled. Blocks.
     package init(folder: String) throws {
-        var sources = WebFiles.all.filter { Bundler.isLibrary($0.key) }
+        var sources = WebFiles.all.filter { $0.key.hasPrefix("vendor/") }
         var prefixes = [""]
         while let prefix = prefixes.popLast() {
             for name in try SmallFile.names(in: "\(folder)/\(prefix)") {
@@ -36,14 +40,24 @@ package struct WebPage: Sendable {
         self.init(sources)
     }
 
-    private init(_ sources: [String: String]) {
-        var bundler = Bundler(sources: sources)
-        index = Self.item("text/html; charset=utf-8", bundler.html("index.html"))
-        notFound = Self.item("text/html; charset=utf-8", bundler.html("not-found.html"))
-        for (url, text) in bundler.files {
-            let type = url.hasSuffix(".css") ? "text/css" : "text/javascript"
-            items[url] = Self.item(type + "; charset=utf-8", text)
+    private init(_ files: [String: String]) {
+        let sorted = files.sorted { $0.key < $1.key }
+        let all = Array(sorted.map { $0.key + $0.value }.joined().utf8)
+        let folder = "/web/\(unsafe SHA256.digest(of: all.span.bytes).description.prefix(16))/"
+        func document(_ name: String) -> Item {
+            let parts = files[name, default: ""].split(separator: "\"./")
+            return Self.item("text/html", parts.joined(separator: "\"" + folder))
         }
+        index = document("index.html")
+        notFound = document("not-found.html")
+        let assets = sorted.filter { !$0.key.hasSuffix(".html") }
+        for (name, text) in assets {
+            let type = name.hasSuffix(".css") ? "text/css" : "text/javascript"
+            items[folder + name] = Self.item(type, text)
+        }
+        // The service worker caches these files.
+        let own = assets.map(\.key).filter { !$0.hasPrefix("vendor/") }
+        items[folder + "contents.txt"] = Self.item("text/plain", own.joined(separator: "\n"))
     }
 
     private static func item(_ type: String, _ text: String) -> Item {
@@ -53,7 +67,7 @@ package struct WebPage: Sendable {
             // zstd is smaller than gzip, and browsers accept it over TLS.
             compressed.insert(("zstd", unsafe compressor.compress(bytes.span.bytes)), at: 0)
         }
-        return Item(type: type, bytes: bytes, compressed: compressed)
+        return Item(type: type + "; charset=utf-8", bytes: bytes, compressed: compressed)
     }
 
     /// The files are compressed only once, so this uses zlib, which is slower than `Gzip` and saves

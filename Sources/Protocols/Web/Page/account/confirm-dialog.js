@@ -7,7 +7,7 @@ import { canUsePasskeys, usePasskey } from "./passkeys.js";
 import { confirmAtProvider } from "./provider-login.js";
 
 // Lets the user log in again in any of the account's ways. Throws if they close the dialog.
-async function confirmLogin(api) {
+export async function confirmLogin(api) {
     const [user, methods, options] = await Promise.all(
         ["me", "me/login-methods", "login/options"].map((source) => api("GET", source)),
     );
@@ -40,4 +40,3 @@ async function confirmLogin(api) {
 }
 
 // This bundle is loaded on demand, so it can't have exports.
-globalThis.cairnConfirmLogin = confirmLogin;

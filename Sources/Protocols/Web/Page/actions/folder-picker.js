@@ -27,7 +27,7 @@ async function contentsOf(id) {
 
 // Calls `run` with the ID and name of the highlighted folder, or else of the open one. The IDs in
 // `excluded` are not listed.
-function pickFolder(title, buttonTitle, start, excluded, run) {
+export function pickFolder(title, buttonTitle, start, excluded, run) {
     const breadcrumbs = h("p.picker-path", {});
     const list = h("div.picker", { role: "listbox", "aria-label": "Folders", tabindex: "0" });
     const button = h("button.primary", {
@@ -122,4 +122,3 @@ function pickFolder(title, buttonTitle, start, excluded, run) {
 }
 
 // This bundle is loaded on demand, so it can't have exports.
-globalThis.cairnPickFolder = pickFolder;

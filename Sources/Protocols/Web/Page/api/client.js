@@ -14,8 +14,8 @@ export async function api(method, path, body) {
         return response;
     } catch (error) {
         if (error.code === "confirmation_required") {
-            await import("../account/confirm-dialog.js");
-            await globalThis.cairnConfirmLogin(api);
+            const { confirmLogin } = await import("../account/confirm-dialog.js");
+            await confirmLogin(api);
             return api(method, path, body);
         }
         if (error.code === "unauthorized" && !state.access) update({ user: null });

@@ -1,4 +1,5 @@
 // Shows a banner while the server is unreachable or drained, and after an upgrade.
+import { assetURL } from "../assets.js";
 import { h } from "../base/dom.js";
 import { showToast } from "../base/toasts.js";
 import { loadPreference, state, update, watch } from "../base/state.js";
@@ -11,10 +12,10 @@ export function watchConnection() {
     watch(["isConnected"], () => state.isConnected && checkVersion());
 }
 
-// Detects a server upgrade: this script's URL contains its hash, so a server with another version
-// answers 404.
+// Detects a server upgrade: the addresses of the page's files contain its version, so a server with
+// another version answers 404.
 export async function checkVersion() {
-    const url = import.meta.url.replace("/kept/", "/web/");
+    const url = assetURL("contents.txt");
     const response = await fetch(url, { method: "HEAD", cache: "no-store" }).catch(() => null);
     if (response) update({ isOutdated: response.status === 404 });
 }

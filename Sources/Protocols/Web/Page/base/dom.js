@@ -1,5 +1,6 @@
 // Creates DOM elements. User input only ever becomes text nodes and attributes, so markup in a file
 // name is never interpreted.
+import { iconShapes } from "./icon-shapes.js";
 
 // Creates an element, as in `h("button.quiet", { type: "button", onclick: save }, "Save")`.
 export function h(selector, ...parts) {
@@ -34,16 +35,6 @@ export function setAttributes(element, attributes) {
     }
 }
 
-let scriptPolicy;
-
-// Trusted Types require a policy for the URL of a worker. Pass only string literals.
-export function trustedScriptURL(url) {
-    scriptPolicy ??= globalThis.trustedTypes?.createPolicy("workers", {
-        createScriptURL: (trusted) => trusted,
-    });
-    return scriptPolicy?.createScriptURL(url) ?? url;
-}
-
 const focusable = "button, a[href], input, select, textarea";
 
 // Replaces an element's children. The focus moves to the control at the same position, or to
@@ -73,7 +64,7 @@ export function icon(name) {
     svg.setAttribute("viewBox", "0 0 20 20");
     svg.setAttribute("class", `icon icon-${name}`);
     svg.setAttribute("aria-hidden", "true");
-    shape.setAttribute("d", globalThis.cairnIconShapes[name]);
+    shape.setAttribute("d", iconShapes[name]);
     svg.append(shape);
     return svg;
 }

@@ -1,7 +1,5 @@
-// The shapes of all icons. Only the main bundle contains them.
-
 // The icons are SVG paths in a 20 × 20 box, with a stroke width of 1.5.
-const iconShapes = {
+export const iconShapes = {
     folder:
         "M2.5 15V5.2A1.2 1.2 0 0 1 3.7 4h3.9l2 2.2h6.7a1.2 1.2 0 0 1 1.2 1.2V15a1.2 1.2 0 0 1-1.2 1.2H3.7A1.2 1.2 0 0 1 2.5 15z",
     file:
@@ -74,8 +72,3 @@ const iconShapes = {
     server: "M3.5 4h13v5h-13zM3.5 11h13v5h-13zM6.5 6.5h.01M6.5 13.5h.01",
     menu: "M3.5 6h13M3.5 10h13M3.5 14h13",
 };
-
-// Makes the shapes known to `icon`, also in the bundles that are loaded later.
-export function registerIcons() {
-    globalThis.cairnIconShapes = iconShapes;
-}

@@ -1,15 +1,11 @@
-// Dialogs that are loaded when they are first opened. Each bundle defines a global function.
+// Dialogs that are loaded when they are first opened.
 import { showLoadError } from "../api/connection.js";
 
 const lazy = (load, name) => async (...options) => {
-    try {
-        await load();
-    } catch {
-        return showLoadError("Couldn't load this dialog.");
-    }
-    globalThis[name](...options);
+    const module = await load().catch(() => showLoadError("Couldn't load this dialog."));
+    module?.[name](...options);
 };
 
-export const openAuditLog = lazy(() => import("../sharing/audit-log.js"), "cairnOpenAuditLog");
-export const pickFolder = lazy(() => import("../actions/folder-picker.js"), "cairnPickFolder");
-export const openRewind = lazy(() => import("../rewind/rewind-dialog.js"), "cairnOpenRewind");
+export const openAuditLog = lazy(() => import("../sharing/audit-log.js"), "openAuditLog");
+export const pickFolder = lazy(() => import("../actions/folder-picker.js"), "pickFolder");
+export const openRewind = lazy(() => import("../rewind/rewind-dialog.js"), "openRewind");

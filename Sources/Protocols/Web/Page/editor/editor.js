@@ -2,6 +2,7 @@
 //
 // Call `load(item, host)`, and then add the element and its `controls` to the page. `host` is
 // { account, api, announce(text), warn(text) }.
+import { assetURL } from "../assets.js";
 import { h, iconButton } from "../base/dom.js";
 import { extensionOf } from "../base/format.js";
 import { renderMarkdown } from "../viewer/render-text.js";
@@ -40,9 +41,9 @@ customElements.define(
         async load(item, host) {
             const [{ text, revision, can_edit: canEdit }] = await Promise.all([
                 host.api("GET", `files/${item.file_id}/editing/text`),
-                import("../vendor/codemirror.js"),
-                loadStyle("../vendor/codemirror.css"),
-                loadStyle("./editor.css"),
+                import(assetURL("vendor/codemirror.js")),
+                loadStyle(assetURL("vendor/codemirror.css")),
+                loadStyle(assetURL("editor/editor.css")),
             ]);
             const client = randomClient();
             const owner = `${host.account}/${item.file_id}`;

@@ -3,9 +3,7 @@
 import { listingOf } from "../list/folder-cache.js";
 import { isConsentScreen, isProviderReturn, placeKinds, placeOf } from "./places.js";
 import { api } from "../api/client.js";
-import { registerIcons } from "../base/icon-shapes.js";
 
-registerIcons(); // other modules create icons as they load
 
 export const initialPlace = placeOf(location);
 const needsUser = !initialPlace.code && !isConsentScreen() && !isProviderReturn();

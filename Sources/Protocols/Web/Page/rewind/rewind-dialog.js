@@ -218,7 +218,7 @@ function itemRow({ path, action, skipped, message }) {
 
 // This bundle is loaded on demand, so it can't have exports. With a `request`, the dialog skips
 // the choice of a time.
-globalThis.cairnOpenRewind = (api, id, title, request) => {
+export function openRewind(api, id, title, request) {
     const dialog = new RewindDialog(api, id, title);
     dialog.attempt(() => request ? dialog.begin(request) : dialog.chooseTime());
-};
+}

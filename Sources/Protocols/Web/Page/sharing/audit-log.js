@@ -29,7 +29,7 @@ function eventRow(event) {
     return h("li", {}, h("div", {}, h("p", {}, eventText(event)), h("p.hint", {}, notes)));
 }
 
-function openAuditLog(title, path, api) {
+export function openAuditLog(title, path, api) {
     const list = h("ul.panel-list", {});
     const status = h("p.hint", { role: "status" }, "Loading…");
     const more = h("button.command", { type: "button", onclick: load }, "Show more");
@@ -63,4 +63,3 @@ function openAuditLog(title, path, api) {
 }
 
 // This bundle is loaded on demand, so it can't have exports.
-globalThis.cairnOpenAuditLog = openAuditLog;

@@ -1,7 +1,7 @@
 // Starts and controls uploads, and tracks the progress that the worker reports.
 import { showLoadError } from "../api/connection.js";
 import { confirmAction } from "../base/dialogs.js";
-import { trustedScriptURL } from "../base/dom.js";
+import { workerURL } from "../assets.js";
 import { state } from "../base/state.js";
 import { deleteSavedUpload, interruptedUploads, openHandles, saveUpload } from "./upload-store.js";
 
@@ -21,7 +21,7 @@ export function watchUploads(onchange, onsaved) {
 
 function postToWorker(message) {
     if (!worker) {
-        worker = new Worker(trustedScriptURL("./upload-worker.js"), { type: "module" });
+        worker = new Worker(workerURL("uploads/upload-worker.js"), { type: "module" });
         worker.addEventListener("message", ({ data }) => receiveProgress(data));
         worker.addEventListener("error", cancelWithoutWorker);
     }

@@ -3,7 +3,8 @@
 // 1. The parsers run in a worker with a timeout, because crafted input can keep them busy for hours.
 // 2. DOMPurify keeps only the listed tags and attributes. Nothing runs, loads or takes the page's styles.
 // 3. Links must lead to a website or an email address, and open in a new tab.
-import { h, setAttributes, trustedScriptURL } from "../base/dom.js";
+import { assetURL, workerURL } from "../assets.js";
+import { h, setAttributes } from "../base/dom.js";
 
 const timeoutMilliseconds = 10_000;
 const highlightedLengthMax = 200_000;
@@ -36,7 +37,7 @@ async function render(text, language, signal) {
     try {
         const [html] = await Promise.all([
             convertInWorker(text, language, signal),
-            import("../vendor/purify.js"),
+            import(assetURL("vendor/purify.js")),
         ]);
         // In unsupported browsers, DOMPurify returns its input unsanitized.
         if (html === null || !globalThis.DOMPurify.isSupported) return null;
@@ -47,7 +48,7 @@ async function render(text, language, signal) {
 }
 
 function convertInWorker(text, language, signal) {
-    const worker = new Worker(trustedScriptURL("./render-worker.js"), { type: "module" });
+    const worker = new Worker(workerURL("viewer/render-worker.js"), { type: "module" });
     return new Promise((resolve) => {
         const giveUp = () => resolve(null);
         worker.addEventListener("message", ({ data }) => resolve(data));
