@@ -173,4 +173,4 @@ def test_the_command_line_follows_the_rules_for_scopes_and_recent_logins(provide
     assert not anna.api("GET", "me")["is_administrator"]
     session = using(admin, new_session(admin))
     session.api("POST", "logout")
-    assert "log in" in session.cairn("admin", "node", "list", fails=True)
+    assert "run `cairn login`" in session.cairn("admin", "node", "list", fails=True)
