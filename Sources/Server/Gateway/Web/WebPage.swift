@@ -97,7 +97,7 @@ package struct WebPage: Sendable {
         return switch (names.first ?? "", names.count) {
         case (_, 0), ("welcome", 1), ("authorize", 1), ("drive", 1), ("s", 2): true
         case ("drive", 2): views.contains(names[1])
-        case ("drive", 3): names[1] == "folder"
+        case ("drive", 3): names[1] == "folder" || names[1] == "admin"
         case ("drive", 4): names[1] == "teams" && names[3] == "trash"
         case ("login", 2): names[1] == "sso"
         case ("s", 4): names[2] == "folder"
