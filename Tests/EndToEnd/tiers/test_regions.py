@@ -382,7 +382,7 @@ def test_lists_do_without_a_failed_region_and_an_emptied_one_is_deleted(cluster,
         assert anna.api("GET", "recent")["items"] and anna.api("GET", "trash/shared")["items"] == []
         assert [user["used"] for user in ask(cluster, "user", "list") if user["name"] == "eva"] == [None]
 
-    with refused("the drive of eva"):
+    with refused("the drive of 'eva'"):
         cluster.admin("region", "delete", "eu", "--yes")
     cluster.admin("user", "delete", "eva", "--yes")
     advice = cluster.admin("region", "delete", "eu", "--yes")
