@@ -1,12 +1,13 @@
 """The page and `cairn admin` share one administration, and an administrator's own login is enough for both."""
 
+import http.client
 import json
 import re
 import time
 
 import pytest
 
-from harness.cluster import cluster
+from harness.cluster import PORT, TLS, cluster
 from harness.waiting import eventually
 from search.test_mail import Mailbox
 from teams.members import Member, admin_command, unique
@@ -174,3 +175,20 @@ def test_the_command_line_follows_the_rules_for_scopes_and_recent_logins(provide
     session = using(admin, new_session(admin))
     session.api("POST", "logout")
     assert "run `cairn login`" in session.cairn("admin", "node", "list", fails=True)
+
+
+def test_a_login_creates_no_token_for_another_administrator():
+    admin, other = Member(is_administrator=True), Member(is_administrator=True)
+    assert "needs an admin token" in admin.cairn("admin", "user", "token", "create", other.name, fails=True)
+
+
+def test_a_change_that_is_held_back_until_its_session_is_revoked_fails():
+    admin, name = Member(is_administrator=True), unique("backdoor")
+    session, body = using(admin, new_session(admin)), json.dumps({"name": name, "is_administrator": True}).encode()
+    connection = http.client.HTTPSConnection("127.0.0.1", PORT + 10, context=TLS)
+    connection.request("POST", "/api/v1/admin/users", body[:1], {"Authorization": f"Bearer {session.token}", "Content-Length": len(body)})
+    admin.api("GET", "admin/users")  # meanwhile, the node admits the request
+    session.api("POST", "logout")
+    connection.send(body[1:])
+    assert connection.getresponse().status == 401
+    assert admin.api("GET", f"admin/users?q={name}")["items"] == []

@@ -53,6 +53,9 @@ final class APICall {
                 isAnonymous: definition.access == .anonymous,
                 charging: authenticator.admission.memory)
             caller = try await authenticator.rechecked(caller)
+            if definition.needsRecentLogin {
+                try await authenticator.requireRecentLogin(of: caller)
+            }
             try input.read(body: Self.json(body), .reject)
         }
         if definition.acceptsIdempotencyKey, let text = request.header("Idempotency-Key"),

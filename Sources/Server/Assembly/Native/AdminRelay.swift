@@ -11,8 +11,8 @@ internal import World
 ///
 /// 1. The rules are those of the REST API. A request that only looks needs a session or a token for
 ///    administration, and any other needs a session with a recent login.
-/// 2. No login opens the files or the credentials of other users. So backups and the other requests
-///    that copy the cluster's data still need an admin token.
+/// 2. No answer has the files or the credentials of other users. So requests that return the
+///    cluster's data still need an admin token, which a login can create only for its own account.
 /// 3. The gateway checks each request, and other nodes take its word, as they do for commands.
 package struct AdminRelay: Sendable {
     private enum Right { case look, change, adminToken }
@@ -30,18 +30,26 @@ package struct AdminRelay: Sendable {
         guard let request = decoded(ClientRequest.self, bytes) else {
             throw ServiceError.badField("the request is not valid in this version")
         }
-        switch right(for: request.body) {
+        switch right(for: request.body, of: caller.account.rawValue) {
         case .look: break
         case .change: try await authenticator.requireRecentLogin(of: caller)
         case .adminToken:
             throw ServiceError(
                 .forbidden, "admin_token_required",
-                "this command reads all users' data, or recovers the cluster, so it needs an admin "
-                    + "token; `cairn admin user token create \(caller.name)` creates one")
+                "this command reads all users' data, acts as another administrator or recovers the "
+                    + "cluster, so it needs an admin token; `cairn admin user token create \(caller.name)` creates one"
+            )
         }
         let relayed = RelayedRequest(
             account: caller.account.rawValue, origin: String(caller.address.prefix(64)), site: site,
             request: request)
+        let answer = try await send(relayed, to: address)
+        // The caller may have lost access while a read was waiting.
+        if case .read = request.body { _ = try await authenticator.rechecked(caller) }
+        return answer
+    }
+
+    private func send(_ relayed: RelayedRequest, to address: String?) async throws -> [UInt8] {
         guard let address, case let node = try await node(at: address),
             node != native.record.node.rawValue
         else { return try await native.answer(to: relayed).encoded() }
@@ -64,19 +72,28 @@ package struct AdminRelay: Sendable {
         return node.node
     }
 
-    /// The REST API shows neither the rows of tokens nor whether somebody has stored a chunk.
+    /// The REST API shows neither rows with secrets nor whether somebody has stored a chunk.
     private static func showsOnlyTheCluster(_ read: ClientRead) -> Bool {
         if read.group == StateMachineFactory.control {
-            if case .accountTokens? = decoded(ControlQuery.self, read.query)?.question {
-                return false
+            return switch decoded(ControlQuery.self, read.query)?.question {
+            case .accountTokens, .identityProvider, .trial: false
+            default: true
             }
-            return true
         }
         if case .jobs? = decoded(ShardQuery.self, read.query)?.question { return true }
         return false
     }
 
-    private func right(for body: ClientRequestBody) -> Right {
+    private static func createsForeignToken(_ command: ClientCommand, by account: UInt64) -> Bool {
+        guard command.group == StateMachineFactory.control else { return false }
+        return switch decoded(ControlCommand.self, command.operation)?.body {
+        case .createAccountToken(let create): create.account != account
+        case .changeAccount(let change): change.token != nil
+        default: false
+        }
+    }
+
+    private func right(for body: ClientRequestBody, of account: UInt64) -> Right {
         switch body {
         case .status, .report: .look
         case .read(let read): Self.showsOnlyTheCluster(read) ? .look : .change
@@ -85,7 +102,9 @@ package struct AdminRelay: Sendable {
         case .administer(let asked):
             operations.first { $0.name == asked.operation }?.definition.method == .get
                 ? .look : .change
-        case .open, .command, .locate, .transfer, .verifyChunks, .tierRound, .check, .testBackups:
+        case .command(let command):
+            Self.createsForeignToken(command, by: account) ? .adminToken : .change
+        case .open, .locate, .transfer, .verifyChunks, .tierRound, .check, .testBackups:
             .change
         case .export, .page, .log, .readChunks, .recoveryReports, .recover, .skipEntry, .join,
             .renew, .standing:

@@ -25,6 +25,9 @@ extension AdminSession {
                 if command.group == StateMachineFactory.control {
                     var asked = try ControlCommand(decoding: command.operation)
                     if let failure = formatFailure(of: asked) { return .failure(failure) }
+                    if case .recordClockConfirmation = asked.body {
+                        return .failure(.notDone(.noAccess, "only a node records this"))
+                    }
                     asked.actor = account
                     asked.origin = origin
                     // Otherwise an account's owner might not be told of the change.

@@ -160,16 +160,25 @@ extension Authenticator {
     /// Returns a caller that tells the drives whether its login is recent.
     package func notingLogin(of caller: Caller) async -> Caller {
         var caller = caller
-        if (try? await requireRecentLogin(of: caller)) == nil { caller.actor.isUnconfirmed = true }
+        if let session = try? caller.session(), await isRecent(session) { return caller }
+        caller.actor.isUnconfirmed = true
         return caller
     }
 
     package func requireRecentLogin(of caller: Caller) async throws {
-        guard await isRecent(try caller.session()) else {
+        let session = try caller.session()
+        guard await isRecent(session) else {
             throw ServiceError(
                 .forbidden, "confirmation_required",
                 "this needs a recent login; log in again, or send your password to `me/confirm`")
         }
+        // A thief could hold back the end of a request until the session is revoked.
+        let query = AccountTokensQuery(account: caller.account.rawValue)
+        guard
+            case .accountTokens(let list) = try await directory.ask(
+                .accountTokens(query), until: deadline),
+            list.tokens.contains(where: { $0.token == session.number })
+        else { throw Self.unauthorized }
     }
 
     func check(_ attempt: Attempt, for caller: Caller) async throws -> CredentialsAnswer {
