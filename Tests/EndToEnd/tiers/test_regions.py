@@ -364,7 +364,7 @@ def test_the_status_names_the_sites_that_the_cluster_depends_on(cluster):
 def test_lists_do_without_a_failed_region_and_an_emptied_one_is_deleted(cluster, tmp_path, is_lost):
     def starred():
         response = anna.request("GET", "/api/v1/starred", headers={"Authorization": f"Bearer {anna.token}"})
-        return sorted(item["name"] for item in json.loads(response.body)["items"]), response.headers.get("Cairn-Partial")
+        return sorted(item["name"] for item in json.loads(response.body).get("items", [])), response.headers.get("Cairn-Partial")
 
     # The control group keeps its quorum without the region's node.
     cluster.run("add", "3")

@@ -84,7 +84,8 @@ extension ControlConsistencyChecker {
             expect(table[move.slot] == shard, "move \(number): its slot is elsewhere")
             expect(
                 move.state != .done && move.state != .aborted, "move \(number) is over, and there")
-            for end in [move.from, move.to] {
+            let hasSource = move.from != 0 || move.state != .switched
+            for end in hasSource ? [move.from, move.to] : [move.to] {
                 let isThere = try rows.bytes(at: ControlKeys.shard(end)) != nil
                 expect(isThere && end != 0, "move \(number): no shard \(end)")
             }

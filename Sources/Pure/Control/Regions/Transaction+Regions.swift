@@ -11,8 +11,8 @@ package import Schema
 //    hold the drive, or refer to its chunks.
 // 4. Each region has its own chunk placement and backup schedule.
 // 5. Removing a region needs no answer from its nodes, which may be lost. Its slots are empty by
-//    then, so they don't move: a new shard takes them at once. An older one might remember having
-//    given them away. The region's nodes keep its number, and so get no data until they are removed.
+//    then, so a new shard takes them at once, by moves without a source. An older one might remember
+//    having given them away. The region's nodes keep its number, and so get no data until they are removed.
 extension Transaction {
     private static let regionSlotCount: UInt32 = 256
     /// The default region keeps at least as many slots as any other.
@@ -63,7 +63,15 @@ extension Transaction {
             }
             try requireServing(number)
             try requireRegion(shard(number).region, toBe: nil)
-            for slot in orphans { slots[slot] = number }
+            for slot in orphans {
+                slots[slot] = number
+                let move = SlotMoveRow(
+                    slot: slot, from: 0, to: number, state: .switched, revision: revision)
+                replace([], with: index(of: move, cluster.moveNext))
+                try put(move, at: ControlKeys.move(cluster.moveNext))
+                cluster.moveNext += 1
+                cluster.moveActiveCount += 1
+            }
             try put(slots)
             try count(orphans.count, slotsOf: number)
         }

@@ -16,6 +16,8 @@ package import Schema
 ///    as the window grows, so the bytes in flight don't grow.
 /// 3. After a failure a move waits for the next round. So does a copy after `pieceCountMax` pieces,
 ///    so that an abort is noticed.
+/// 4. The slots of a removed region have no source, which their moves show as shard 0. These begin
+///    after the switch: take in → copy nothing → serve.
 ///
 /// Nothing is kept between rounds. A new leader queries the shards for the state of each move. If
 /// two leaders drive the same move, the later request finds its step done or is refused.
@@ -216,7 +218,7 @@ package struct SlotMover {
         case .begun: step(move, .leave, into: &effects)
         case .frozen: step(move, .takeIn, into: &effects)
         case .copied: advance(move, to: .switched, into: &effects)
-        case .switched: step(move, .serve, into: &effects)
+        case .switched: step(move, works[move]?.row.from == 0 ? .takeIn : .serve, into: &effects)
         case .aborting: step(move, .keep, into: &effects)
         case .done, .aborted, nil: end(move, hasFailed: false)
         }
@@ -236,6 +238,7 @@ package struct SlotMover {
                 return end(move, hasFailed: true)
             }
             works[move]?.position = position
+            guard work.row.from != 0 else { return step(move, .serve, into: &effects) }
             // The source shard may discard its record of the changes that the destination shard has
             // copied.
             if position.note > piece.from.note {
@@ -253,6 +256,17 @@ package struct SlotMover {
     ) {
         let isOurs = slot.move == move
         switch (step.step, slot.state) {
+        // Invariant 4.
+        case (.takeIn, .importing) where work.row.from == 0 && isOurs:
+            let all = SlotPosition(hasAllKeys: true, note: 0)
+            let nothing = ImportRows(
+                slot: step.slot, move: move, from: slot.position ?? all, to: all)
+            ask(move, .copy(nothing), of: work.row.to, into: &effects)
+        case _ where work.row.from == 0:
+            guard slot.state == .serving && isOurs || slot.move > move else {
+                return end(move, hasFailed: true)
+            }
+            advance(move, to: .done, into: &effects)
         case (.leave, .leaving) where isOurs, (.leave, .frozen) where isOurs:
             self.step(move, .takeIn, into: &effects)
         case (.leave, .serving) where slot.noteFirst < slot.noteNext:
