@@ -87,9 +87,11 @@ dist-test: cairn ## Install Cairn in every way that the guides show; needs root 
 
 SWIFT_SOURCES = Package.swift Sources Simulation Tests
 
-lint: ## Check the code's layout, the deployment files, and that mutants and coverage lists fit the code
-	@$(INSTALL) python3
+lint: ## Check the code's layout, the web page's types, the deployment files, the mutants and the coverage lists
+	@$(INSTALL) python3-venv
 	swift format lint --strict -r -p $(SWIFT_SOURCES)
+	@Tests/EndToEnd/run --install
+	Tests/EndToEnd/web/check-types
 	@cluster/check
 	@Simulation/Coverage/report --check
 	@for patch in Simulation/Mutants/*.patch Simulation/Mutants/unfound/*.patch; do \

@@ -33,6 +33,7 @@ import { savePreference, state, update, watch } from "./base/state.js";
 import { drawer, showInterrupted, showUploads } from "./uploads/upload-panel.js";
 import { isFinished, offerInterrupted, startUpload, watchUploads } from "./uploads/uploads.js";
 import { closeViewer, viewFromURL } from "./viewer/open-viewer.js";
+import { go, setNavigation } from "./navigation/go.js";
 
 const mainView = h(
     "main",
@@ -53,8 +54,7 @@ const mainView = h(
     panelView,
 );
 
-// With `isReplaced`, the current history entry is replaced, as while typing a search.
-function go(place, isReplaced = false) {
+function navigate(place, isReplaced) {
     const url = urlOf(place);
     leaveFiles();
     if (isReplaced) history.replaceState(null, "", url);
@@ -103,11 +103,12 @@ function listenToPaste() {
 
 function setUp() {
     applyTheme();
-    setUpFiles(go);
-    setUpSearch(go);
+    setNavigation(navigate);
+    setUpFiles();
+    setUpSearch();
     setUpSharing();
     setUpDetails();
-    setUpPanels(go);
+    setUpPanels();
     listenToLinks();
     listenForShortcuts();
     listenToDrops(() => canWriteHere() || state.guest?.permission === "upload");
@@ -191,29 +192,13 @@ async function showStandaloneScreen() {
     applyTheme();
     document.body.append(toastArea);
     document.body.classList.add("logged-out");
-    try {
-        await Promise.all([import("./account/login.js"), import("./account/authorize.js")]);
-    } catch {
-        return showLoadError("Couldn't load the login page.");
-    }
-    if (isProviderReturn()) return logIn();
-    const screen = h("cairn-authorize");
-    screen.host = {
-        logIn: () => {
-            clearSessionData();
-            return logIn();
-        },
-    };
-    document.body.append(screen);
-}
-
-// Shows the login form until the user has logged in.
-function logIn() {
-    return new Promise((finish) => {
-        const login = h("cairn-login");
-        login.host = { finish };
-        document.body.append(login);
-    });
+    const screens = await Promise.all([
+        import("./account/login.js"),
+        import("./account/authorize.js"),
+    ]).catch(() => showLoadError("Couldn't load the login page."));
+    if (!screens) return;
+    if (isProviderReturn()) return screens[0].logIn();
+    document.body.append(h("cairn-authorize"));
 }
 
 let isShowingLogin = false;
@@ -224,12 +209,10 @@ async function showLogin() {
     isShowingLogin = true;
     clearSessionData();
     document.body.classList.add("logged-out");
-    try {
-        await import("./account/login.js");
-    } catch {
-        return showLoadError("Couldn't load the login page.");
-    }
-    await logIn();
+    const login = await import("./account/login.js")
+        .catch(() => showLoadError("Couldn't load the login page."));
+    if (!login) return;
+    await login.logIn();
     document.body.classList.remove("logged-out");
     isShowingLogin = false;
     const user = await request("GET", "me");

@@ -4,6 +4,8 @@ import { h, logo } from "../base/dom.js";
 import { api } from "../api/client.js";
 import { errorMessage, request } from "../api/request.js";
 import { form } from "../base/dialogs.js";
+import { clearSessionData } from "../api/offline-cache.js";
+import { logIn } from "./login.js";
 
 customElements.define(
     "cairn-authorize",
@@ -39,7 +41,8 @@ customElements.define(
                 if (error.status !== 401) throw error;
             }
             this.replaceChildren();
-            await this.host.logIn();
+            clearSessionData();
+            await logIn();
             return api("GET", "me");
         }
 

@@ -1,7 +1,9 @@
 // The settings' list of blocked users. It is hidden while it is empty.
 import { h } from "../base/dom.js";
+import { api } from "../api/client.js";
+import { showError } from "../base/toasts.js";
 
-export function blockedUsersSection({ api, showError }) {
+export function blockedUsersSection() {
     const list = h("ul.panel-list", {});
     const section = h("section", { hidden: true }, h("h2", {}, "Blocked users"), list);
     const row = ({ user_id, name, display_name }) =>

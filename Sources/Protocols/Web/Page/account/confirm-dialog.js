@@ -5,9 +5,10 @@ import { h } from "../base/dom.js";
 import { codeField, loginChoices } from "./confirm.js";
 import { canUsePasskeys, usePasskey } from "./passkeys.js";
 import { confirmAtProvider } from "./provider-login.js";
+import { api } from "../api/client.js";
 
 // Lets the user log in again in any of the account's ways. Throws if they close the dialog.
-export async function confirmLogin(api) {
+export async function confirmLogin() {
     const [user, methods, options] = await Promise.all(
         ["me", "me/login-methods", "login/options"].map((source) => api("GET", source)),
     );

@@ -3,6 +3,7 @@
 import { field, form, openDialog } from "../base/dialogs.js";
 import { h, iconButton } from "../base/dom.js";
 import { drawQRCode } from "./qr-code.js";
+import { api } from "../api/client.js";
 
 const kinds = {
     nextcloud: {
@@ -26,7 +27,7 @@ const kinds = {
 };
 
 // `onCreated` is called once the credentials exist.
-export function openConnectDialog(api, onCreated) {
+export function openConnectDialog(onCreated) {
     openDialog("Connect a device", (close) =>
         form(
             [

@@ -4,17 +4,19 @@ import { h, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
 import { canUsePasskeys, createPasskey } from "./passkeys.js";
 import { goToProvider } from "./provider-login.js";
+import { api } from "../api/client.js";
+import { showError } from "../base/toasts.js";
 
 const button = (title, onclick) => h("button.command.outlined", { type: "button", onclick }, title);
 
 // Returns the sections for all ways to log in. An account without a password doesn't see
 // `passwordSections`.
-export function loginMethodSections(host, passwordSections) {
+export function loginMethodSections(passwordSections) {
     const passkeys = h("section", { hidden: true });
     const provider = h("section", { hidden: true });
     const load = async () => {
         const [options, methods] = await Promise.all(
-            ["login/options", "me/login-methods"].map((path) => host.api("GET", path)),
+            ["login/options", "me/login-methods"].map((path) => api("GET", path)),
         );
         for (const section of passwordSections) section.hidden = !methods.has_password;
         const isOffered = options.offers_passkeys &&
@@ -22,19 +24,19 @@ export function loginMethodSections(host, passwordSections) {
         passkeys.hidden = !isOffered && methods.passkeys.length === 0;
         provider.hidden = !options.sso;
         if (!passkeys.hidden) {
-            replaceKeepingFocus(passkeys, passkeyParts(host, options, methods, load));
+            replaceKeepingFocus(passkeys, passkeyParts(options, methods, load));
         }
         if (!provider.hidden) {
-            replaceKeepingFocus(provider, providerParts(host, options, methods, load));
+            replaceKeepingFocus(provider, providerParts(options, methods, load));
         }
     };
     load().catch((error) => {
-        if (error.status !== 401) host.showError("Couldn't load your passkeys.", error);
+        if (error.status !== 401) showError("Couldn't load your passkeys.", error);
     });
     return [...passwordSections, passkeys, provider];
 }
 
-function passkeyParts({ api }, options, methods, reload) {
+function passkeyParts(options, methods, reload) {
     const add = async (name) => {
         if (!name) throw { code: "name_empty" };
         const { challenge } = await api("POST", "me/passkeys/challenge");
@@ -83,7 +85,7 @@ function passkeyParts({ api }, options, methods, reload) {
     ];
 }
 
-function providerParts({ api, showError }, options, methods, reload) {
+function providerParts(options, methods, reload) {
     const link = () =>
         api("POST", "me/sso").then(
             goToProvider,
@@ -102,6 +104,7 @@ function providerParts({ api, showError }, options, methods, reload) {
     const text = methods.has_sso
         ? `Linked. You can log in with ${options.sso}.`
         : `Link your account to log in to it with ${options.sso}.`;
+    /** @type {HTMLElement[]} */
     const parts = [h("h2", {}, "Single sign-on"), h("p.hint", {}, text)];
     if (!methods.has_sso) {
         parts.push(

@@ -1,5 +1,4 @@
-// The login form, which also replaces a temporary password. It is loaded on demand, and passes the
-// account to `host.finish`.
+// The login form, which also replaces a temporary password. It is loaded on demand.
 import { h, logo } from "../base/dom.js";
 import { errorMessage, request } from "../api/request.js";
 import { field, form } from "../base/dialogs.js";
@@ -8,15 +7,20 @@ import { loginChoices } from "./confirm.js";
 import { canUsePasskeys, usePasskey } from "./passkeys.js";
 import { goToProvider, returnFromProvider } from "./provider-login.js";
 
+// Shows the login form until the user has logged in.
+export function logIn() {
+    return new Promise((onloggedin) => document.body.append(h("cairn-login", { onloggedin })));
+}
+
 customElements.define(
     "cairn-login",
     class extends HTMLElement {
         connectedCallback() {
             const view = h("main.login");
-            const finish = (response) => {
+            const finish = () => {
                 this.remove();
                 if (location.pathname === "/welcome") history.replaceState(null, "", "/drive");
-                this.host.finish(response.user);
+                this.dispatchEvent(new Event("loggedin"));
             };
             const send = (values) =>
                 request("POST", "login", {
@@ -25,7 +29,8 @@ customElements.define(
             // The error code tells which further step the server requires.
             const attempt = async (values) => {
                 try {
-                    finish(await send(values));
+                    await send(values);
+                    finish();
                 } catch (error) {
                     if (error.code === "password_expired") showNewPasswordStep(values);
                     else if (error.code === "code_required") showCodeStep(values);
@@ -190,14 +195,15 @@ async function offerOtherLogins(passwordForm, finish) {
         goToProvider(await request("POST", "login/sso"));
     }];
     const passkey = canUsePasskeys(options) && ["Use a passkey", async () => {
-        finish((await usePasskey("login/passkey", sessionFields())).session);
+        await usePasskey("login/passkey", sessionFields());
+        finish();
     }];
     if (!options.is_sso_required) return passwordForm.after(loginChoices([provider, passkey]));
     const choices = loginChoices([provider]);
     const local = h("details", {}, h("summary", {}, "Administrator login"));
     passwordForm.replaceWith(choices, local);
     local.append(passwordForm, loginChoices([passkey]));
-    choices.firstChild.focus();
+    local.parentNode.querySelector(".login-choices button").focus();
 }
 
 // The fields for a new password, with a hidden username field for password managers.

@@ -1,5 +1,7 @@
 // The section of the settings in which users choose the notifications that are sent to them.
 import { h } from "../base/dom.js";
+import { api } from "../api/client.js";
+import { showError } from "../base/toasts.js";
 
 const kindNames = {
     shared: "Items shared with me",
@@ -20,7 +22,7 @@ function mailHint({ sends_mail: sendsMail, email }) {
     return `Notifications that you haven't seen are sent to ${email}. Security alerts are always sent.`;
 }
 
-export function notificationSettingsSection({ api, showError }) {
+export function notificationSettingsSection() {
     const hint = h("p.hint", {});
     const rows = h("tbody", {});
     const titles = ["Notify me about", ...Object.values(channelNames)];

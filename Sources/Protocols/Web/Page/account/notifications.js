@@ -1,9 +1,13 @@
 // The notifications page, with shares, comments, access requests and alerts. It is loaded on demand.
-// `host` is { api, showError, openItem(id), openRewind, refreshUser }.
 import { permissionPhrases } from "../sharing/access.js";
+import { openRewind } from "../base/lazy-dialogs.js";
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
 import { timeText } from "../base/format.js";
+import { api } from "../api/client.js";
+import { refreshUser } from "../navigation/sidebar.js";
+import { openByID } from "../navigation/panels.js";
+import { showError } from "../base/toasts.js";
 
 const messagePrefixes = {
     shared: ({ user_name }) => `${user_name} shared `,
@@ -28,7 +32,7 @@ customElements.define(
         async connectedCallback() {
             this.className = "panel";
             try {
-                const { items } = await this.host.api("GET", "notifications");
+                const { items } = await api("GET", "notifications");
                 const rows = items.filter(({ type }) => type in messagePrefixes).map(this.#row);
                 this.replaceChildren(
                     rows.length > 0 ? h("ul.panel-list.notifications", {}, rows) : h(
@@ -38,10 +42,10 @@ customElements.define(
                     ),
                 );
                 if (items.every(({ is_read }) => is_read)) return;
-                await this.host.api("POST", "notifications/read", {
+                await api("POST", "notifications/read", {
                     notification_id: items[0].notification_id,
                 });
-                await this.host.refreshUser();
+                await refreshUser();
             } catch (error) {
                 this.append(h("p", { role: "alert" }, errorMessage(error)));
             }
@@ -60,7 +64,7 @@ customElements.define(
                         messagePrefixes[item.type](item),
                         item.file_id && h("button.item-link", {
                             type: "button",
-                            onclick: () => this.host.openItem(item.file_id),
+                            onclick: () => openByID(item.file_id),
                         }, item.name),
                     ),
                     h("p.hint", {}, timeText(item.time)),
@@ -74,7 +78,7 @@ customElements.define(
         // An old alert shows the changes first, because the account may have done real work since.
         #rewindButton({ item, since, time, user, user_id }) {
             const onclick = () =>
-                this.host.openRewind(item, `Undo changes by ${user ?? "guests"}`, {
+                openRewind(item, `Undo changes by ${user ?? "guests"}`, {
                     to: since,
                     by: `user:${user_id ?? 0}`,
                     dry_run: Date.now() - Date.parse(time) > 3_600_000,
@@ -89,7 +93,7 @@ customElements.define(
         #actions({ file_id, share_with: name }) {
             const share = async (permission) => {
                 try {
-                    await this.host.api("POST", "shares", {
+                    await api("POST", "shares", {
                         resource_id: file_id,
                         share_with: [name],
                         permission,
@@ -97,7 +101,7 @@ customElements.define(
                     actions.replaceChildren(`Shared. ${name} ${permissionPhrases[permission]}.`);
                     actions.focus();
                 } catch (error) {
-                    this.host.showError("Couldn't share this item.", error);
+                    showError("Couldn't share this item.", error);
                 }
             };
             const button = (title, permission) =>

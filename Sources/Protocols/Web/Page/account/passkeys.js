@@ -20,10 +20,15 @@ export function canUsePasskeys(options) {
         "PublicKeyCredential" in globalThis;
 }
 
-// For privacy, browsers give one error for a cancelled prompt and for a missing passkey.
-function explain(error) {
-    if (error.name !== "NotAllowedError") throw error;
-    throw { message: "The passkey prompt was cancelled, or this device has no suitable passkey." };
+// `method` is "create" or "get". For privacy, browsers give one error for a cancelled prompt and for a
+// missing passkey.
+function askBrowser(method, publicKey) {
+    return navigator.credentials[method]({ publicKey }).catch((error) => {
+        if (error.name !== "NotAllowedError") throw error;
+        throw {
+            message: "The passkey prompt was cancelled, or this device has no suitable passkey.",
+        };
+    });
 }
 
 // Returns the fields for `me/passkeys`.
@@ -39,7 +44,7 @@ export async function createPasskey(challenge, user) {
         pubKeyCredParams: [es256, rs256].map((alg) => ({ type: "public-key", alg })),
         authenticatorSelection: { residentKey: "required", userVerification: "required" },
     };
-    const { id, response } = await navigator.credentials.create({ publicKey }).catch(explain);
+    const { id, response } = await askBrowser("create", publicKey);
     return {
         credential_id: id,
         client_data: encode(response.clientDataJSON),
@@ -52,7 +57,7 @@ export async function createPasskey(challenge, user) {
 export async function usePasskey(path, fields = {}) {
     const { challenge } = await request("POST", path);
     const publicKey = { challenge: decode(challenge), userVerification: "required" };
-    const { id, response } = await navigator.credentials.get({ publicKey }).catch(explain);
+    const { id, response } = await askBrowser("get", publicKey);
     const body = {
         credential_id: id,
         client_data: encode(response.clientDataJSON),

@@ -5,6 +5,7 @@
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
 import { savePreference } from "../base/state.js";
+import { api } from "../api/client.js";
 
 const blockedText = "Notifications are blocked. Allow them in your browser's site settings.";
 
@@ -22,7 +23,7 @@ async function isSubscribed(manager, { endpoint }) {
     return Boolean(endpoint) && (await manager.getSubscription())?.endpoint === endpoint;
 }
 
-async function subscribe(api, manager, { public_key: applicationServerKey }) {
+async function subscribe(manager, { public_key: applicationServerKey }) {
     // The old subscription may have expired, or belong to another user.
     await (await manager.getSubscription())?.unsubscribe();
     const subscription = await manager.subscribe({ userVisibleOnly: true, applicationServerKey })
@@ -33,16 +34,16 @@ async function subscribe(api, manager, { public_key: applicationServerKey }) {
     await api("POST", "me/push", { endpoint, p256dh: keys.p256dh, auth: keys.auth });
 }
 
-export async function renewPush(api) {
+export async function renewPush() {
     const manager = await pushManager();
     if (!manager || Notification.permission !== "granted") return;
     const status = await api("GET", "me/push");
     if (status.public_key && !await isSubscribed(manager, status)) {
-        await subscribe(api, manager, status);
+        await subscribe(manager, status);
     }
 }
 
-export function pushSection({ api }) {
+export function pushSection() {
     const hint = h("p.hint", { role: "status" });
     const toggle = h("input", { type: "checkbox", role: "switch", disabled: true });
     const usualText =
@@ -50,7 +51,7 @@ export function pushSection({ api }) {
 
     async function turnOn(manager, status) {
         if (await Notification.requestPermission() !== "granted") throw { message: blockedText };
-        await subscribe(api, manager, status);
+        await subscribe(manager, status);
         savePreference("push", (await api("GET", "me")).user_id);
     }
 

@@ -1,18 +1,21 @@
-// The settings page. It is loaded on demand. `host` is { api, showToast, showError, theme,
-// setTheme(name) }.
+// The settings page. It is loaded on demand.
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
 import { openAuditLog } from "../base/lazy-dialogs.js";
 import { blockedUsersSection } from "./blocked-users.js";
 import { codeField } from "./confirm.js";
-import { openConnectDialog } from "./connect.js";
 import { loginMethodSections } from "./login-methods.js";
 import { notificationSettingsSection } from "./notification-settings.js";
-import { pushSection, renewPush } from "./push.js";
+import { pushSection } from "./push.js";
 import { drawQRCode } from "./qr-code.js";
 import { takeoutSection } from "./takeout.js";
 import { unfinishedUploadsSection } from "./unfinished-uploads.js";
+import { run } from "../base/commands.js";
+import { loadPreference, savePreference, state } from "../base/state.js";
+import { applyTheme } from "../navigation/sidebar.js";
+import { api } from "../api/client.js";
+import { showError, showToast } from "../base/toasts.js";
 
 const themeNames = { system: "System", light: "Light", dark: "Dark" };
 
@@ -27,13 +30,6 @@ function currentPasswordField() {
 customElements.define(
     "cairn-settings",
     class extends HTMLElement {
-        // The account menu calls this too, because a bundle has no exports.
-        static connectDevice(api, settings) {
-            openConnectDialog(api, () => settings?.#load());
-        }
-
-        static renewPush = renewPush;
-
         connectedCallback() {
             this.className = "panel";
             this.sessions = h("ul.panel-list", {});
@@ -42,18 +38,18 @@ customElements.define(
             this.secondFactor = h("div", {});
             this.replaceChildren(
                 this.#themeSection(),
-                notificationSettingsSection(this.host),
-                pushSection(this.host),
-                ...loginMethodSections(this.host, [
+                notificationSettingsSection(),
+                pushSection(),
+                ...loginMethodSections([
                     this.#passwordSection(),
                     h("section", {}, h("h2", {}, "Two-factor authentication"), this.secondFactor),
                 ]),
                 h("section", {}, h("h2", {}, "Active sessions"), this.sessions),
                 h("section", {}, h("h2", {}, "Linked devices"), this.devices),
-                unfinishedUploadsSection(this.host),
-                blockedUsersSection(this.host),
+                unfinishedUploadsSection(),
+                blockedUsersSection(),
                 this.#auditSection(),
-                takeoutSection(this.host),
+                takeoutSection(),
                 h(
                     "section",
                     {},
@@ -68,7 +64,7 @@ customElements.define(
                         "button.command.outlined",
                         {
                             type: "button",
-                            onclick: () => this.constructor.connectDevice(this.host.api, this),
+                            onclick: () => run("connect"),
                         },
                         icon("link"),
                         "Connect a device",
@@ -82,11 +78,15 @@ customElements.define(
                     ),
                 ),
             );
-            this.#load();
+            this.reload();
         }
 
         #themeSection() {
-            const { theme, setTheme } = this.host;
+            const theme = loadPreference("theme", "system");
+            const setTheme = (name) => {
+                savePreference("theme", name);
+                applyTheme();
+            };
             return h(
                 "section",
                 {},
@@ -113,7 +113,6 @@ customElements.define(
         }
 
         #passwordSection() {
-            const { api, showToast } = this.host;
             // The field for a one-time code is hidden at first. Only an older session of an account
             // with two-factor authentication needs it.
             const codeSlot = h("div", { hidden: true });
@@ -152,14 +151,14 @@ customElements.define(
                     codeSlot.replaceChildren();
                     codeSlot.hidden = true;
                     showToast("Password changed. Your other sessions were logged out.");
-                    this.#load();
+                    this.reload();
                 },
             );
             return h("section", {}, h("h2", {}, "Password"), part);
         }
 
         async #showSecondFactor() {
-            const { has_two_factor: isOn } = await this.host.api("GET", "me");
+            const { has_two_factor: isOn } = await api("GET", "me");
             this.secondFactor.replaceChildren(
                 h(
                     "p.hint",
@@ -176,7 +175,6 @@ customElements.define(
         }
 
         async #addSecondFactor() {
-            const { api, showError } = this.host;
             try {
                 const { secret, uri: url } = await api("POST", "me/two-factor");
                 openDialog("Set up two-factor authentication", (close) => [
@@ -222,7 +220,7 @@ customElements.define(
                     [currentPasswordField(), codeField()],
                     "Turn off",
                     async (values) => {
-                        await this.host.api("POST", "me/two-factor/remove", values);
+                        await api("POST", "me/two-factor/remove", values);
                         close();
                         this.#showSecondFactor();
                     },
@@ -230,7 +228,7 @@ customElements.define(
         }
 
         #auditSection() {
-            const onclick = () => openAuditLog("Activity log", "audit", this.host.api);
+            const onclick = () => openAuditLog("Activity log", "audit");
             return h(
                 "section",
                 {},
@@ -241,7 +239,6 @@ customElements.define(
         }
 
         async #showDevices() {
-            const { api, showError } = this.host;
             const forget = (device) =>
                 api("DELETE", `devices/${device.device_id}`).then(
                     () => this.#showDevices(),
@@ -274,10 +271,10 @@ customElements.define(
             replaceKeepingFocus(this.devices, rows.length > 0 ? rows : [none], this.parentElement);
         }
 
-        async #load() {
+        async reload() {
             try {
                 await Promise.all([this.#showSecondFactor(), this.#showDevices()]);
-                const { items } = await this.host.api("GET", "me/tokens");
+                const { items } = await api("GET", "me/tokens");
                 const rows = (isSession) =>
                     items.filter((item) => (item.kind === "session") === isSession)
                         .toSorted((a, b) =>
@@ -294,7 +291,7 @@ customElements.define(
                     this.parentElement,
                 );
             } catch (error) {
-                this.host.showError("Couldn't load your sessions.", error);
+                showError("Couldn't load your sessions.", error);
             }
         }
 
@@ -309,15 +306,13 @@ customElements.define(
                 item.is_blocked && "blocked, because it was created without a second factor",
             ];
             const revoke = async () => {
-                await this.host.api("DELETE", `me/tokens/${item.token_id}`);
-                this.host.showToast(`Access revoked for “${item.name}”.`);
-                this.#load();
+                await api("DELETE", `me/tokens/${item.token_id}`);
+                showToast(`Access revoked for “${item.name}”.`);
+                this.reload();
             };
             const confirmAndRevoke = () =>
                 isSession
-                    ? revoke().catch((error) =>
-                        this.host.showError("Couldn't save the change.", error)
-                    )
+                    ? revoke().catch((error) => showError("Couldn't save the change.", error))
                     : confirmAction(
                         `Revoke “${item.name}”?`,
                         "Apps that use this token will lose access immediately.",
@@ -342,7 +337,7 @@ customElements.define(
         }
 
         async #createToken() {
-            const user = await this.host.api("GET", "me").catch(() => ({}));
+            const user = await api("GET", "me").catch(() => state.user);
             openDialog("New token", (close) =>
                 form(
                     [
@@ -366,13 +361,13 @@ customElements.define(
                         if (!name.trim()) {
                             throw { message: "Enter a name for the token." };
                         }
-                        const { token } = await this.host.api("POST", "me/tokens", {
+                        const { token } = await api("POST", "me/tokens", {
                             name: name.trim(),
                             is_read_only: Boolean(is_read_only),
                             scope: administers ? "administration" : "files",
                         });
                         close();
-                        this.#load();
+                        this.reload();
                         openDialog("Your new token", [
                             h("p", {}, "Copy the token now. It won't be shown again."),
                             field("Token", {

@@ -1,9 +1,13 @@
 // The storage page: what takes the user's quota, and what deleting it would free. It is loaded on
-// demand. `host` is { api, showToast, showError, openItem(id), refreshUser }.
+// demand.
 import { errorMessage } from "../api/request.js";
 import { confirmAction } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
 import { countText, sizeText } from "../base/format.js";
+import { api } from "../api/client.js";
+import { openByID } from "../navigation/panels.js";
+import { refreshUser } from "../navigation/sidebar.js";
+import { showError, showToast } from "../base/toasts.js";
 
 // The server frees the quota of deleted files a moment after it has answered.
 const sweepMilliseconds = 3000;
@@ -83,7 +87,7 @@ customElements.define(
             this.#advice = null;
             this.#replace(h("p", { role: "status" }, "Examining your files…"));
             try {
-                this.#advice = await this.host.api("GET", "storage/advice");
+                this.#advice = await api("GET", "storage/advice");
                 this.#show();
             } catch (error) {
                 this.#replace(h(
@@ -180,7 +184,7 @@ customElements.define(
                     {},
                     h("button.item-link", {
                         type: "button",
-                        onclick: () => this.host.openItem(file.file_id),
+                        onclick: () => openByID(file.file_id),
                     }, file.name),
                     h("p.hint", {}, note),
                 ),
@@ -218,7 +222,7 @@ customElements.define(
         async #change(request, note) {
             const advice = this.#advice;
             await request();
-            this.host.refreshUser().catch(() => {});
+            refreshUser().catch(() => {});
             if (advice !== this.#advice) return;
             note(advice);
             this.#show();
@@ -227,7 +231,6 @@ customElements.define(
         #trashing = new Set();
 
         async #trash(file) {
-            const { api, showError, showToast } = this.host;
             const path = `files/${file.file_id}`;
             if (this.#trashing.has(path)) return;
             this.#trashing.add(path);
@@ -250,7 +253,6 @@ customElements.define(
 
         // Deletes only versions that were old when the user was shown the advice.
         #deleteOldVersions(file) {
-            const { api } = this.host;
             const path = `files/${file.file_id}/versions`;
             return this.#change(async () => {
                 let cursor = "";
@@ -274,10 +276,10 @@ customElements.define(
                     "This can't be undone.",
                 "Empty trash",
                 () =>
-                    this.#change(() => this.host.api("DELETE", "trash"), (advice) => {
+                    this.#change(() => api("DELETE", "trash"), (advice) => {
                         advice.totals.trash = { count: 0, frees: 0 };
                         setTimeout(
-                            () => this.host.refreshUser().catch(() => {}),
+                            () => refreshUser().catch(() => {}),
                             sweepMilliseconds,
                         );
                     }),

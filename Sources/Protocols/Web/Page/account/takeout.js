@@ -1,10 +1,12 @@
 // The section of the settings that downloads all of the user's data.
 import { h, icon } from "../base/dom.js";
+import { api } from "../api/client.js";
+import { showError, showToast } from "../base/toasts.js";
 
 // The server refuses an archive of more items.
 const itemCountMax = 20_000;
 
-export function takeoutSection({ api, showError, showToast }) {
+export function takeoutSection() {
     async function onclick() {
         try {
             if ((await api("GET", "me")).file_count > itemCountMax) {

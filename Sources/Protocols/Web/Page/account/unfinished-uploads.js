@@ -1,8 +1,11 @@
 // The section of the settings that lists unfinished uploads, which hold storage until they end.
 import { h, replaceKeepingFocus } from "../base/dom.js";
 import { sizeText, timeText } from "../base/format.js";
+import { api } from "../api/client.js";
+import { showError } from "../base/toasts.js";
+import { state } from "../base/state.js";
 
-export function unfinishedUploadsSection({ api, user, showError }) {
+export function unfinishedUploadsSection() {
     const list = h("ul.panel-list", {});
     const hint = h(
         "p.hint",
@@ -22,7 +25,7 @@ export function unfinishedUploadsSection({ api, user, showError }) {
         const name = upload.name ?? "Unnamed file";
         const notes = [
             sizeText(upload.reserved),
-            upload.user_name && upload.user_id !== user?.user_id && `by ${upload.user_name}`,
+            upload.user_name && upload.user_id !== state.user?.user_id && `by ${upload.user_name}`,
             `expires ${timeText(upload.expires_at)}`,
         ];
         return h(

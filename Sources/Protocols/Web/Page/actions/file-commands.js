@@ -246,7 +246,6 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
                 hasRoute("POST folders/{}/rewind"),
             run: ([item]) =>
                 openRewind(
-                    api,
                     item?.file_id ?? state.place.id,
                     `Rewind “${item?.name ?? folderName()}”`,
                 ),

@@ -120,5 +120,3 @@ export function pickFolder(title, buttonTitle, start, excluded, run) {
     open(start);
     return dialog;
 }
-
-// This bundle is loaded on demand, so it can't have exports.

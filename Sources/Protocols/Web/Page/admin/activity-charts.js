@@ -2,6 +2,7 @@
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
 import { sizeText } from "../base/format.js";
+import { api } from "../api/client.js";
 
 const minute = 60_000;
 const chartPeriods = {
@@ -32,7 +33,7 @@ const chartKinds = [
 ];
 
 // Returns the section, and a function that reloads it.
-export function activityCharts(api) {
+export function activityCharts() {
     const charts = h("div.cards", {});
     const note = h("p.hint", {});
     const picker = h(

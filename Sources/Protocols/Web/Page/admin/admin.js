@@ -1,5 +1,5 @@
 // The administration page: cluster status, users, groups, domains and public links. It is loaded on
-// demand. `host` is { api }.
+// demand.
 import { roleNames } from "../sharing/access.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
@@ -20,6 +20,7 @@ import { erasureButtons } from "./erasure.js";
 import { singleSignOnSection } from "./single-sign-on.js";
 import { table } from "./table.js";
 import { usageSections } from "./usage.js";
+import { api } from "../api/client.js";
 
 // Creates a button for a table row. `subject` completes its label for screen readers.
 function rowButton(title, subject, onclick) {
@@ -85,18 +86,15 @@ customElements.define(
             this.className = "panel wide";
             this.status = h("section", {});
             this.lists = h("div.panel-sections", {});
-            this.charts = activityCharts((...request) => this.host.api(...request));
-            this.jobs = backgroundJobs((...request) => this.host.api(...request));
+            this.charts = activityCharts();
+            this.jobs = backgroundJobs();
             this.replaceChildren(this.status, this.charts.element, this.jobs.element, this.lists);
-            this.append(usageSections((...request) => this.host.api(...request)));
-            this.lists.after(singleSignOnSection((...request) => this.host.api(...request)));
-            this.alerts = securityAlerts(
-                (...request) => this.host.api(...request),
-                (user) => this.#containButton(user),
-            );
+            this.append(usageSections());
+            this.lists.after(singleSignOnSection());
+            this.alerts = securityAlerts((user) => this.#containButton(user));
             this.status.after(this.alerts.element);
             this.#load();
-            this.append(auditSection((...request) => this.host.api(...request)));
+            this.append(auditSection());
             this.#timer = setInterval(() => {
                 if (!document.hidden) this.#loadStatus();
             }, 5000);
@@ -111,7 +109,7 @@ customElements.define(
             this.jobs.refresh();
             this.alerts.refresh();
             try {
-                const status = await this.host.api("GET", "admin/status");
+                const status = await api("GET", "admin/status");
                 const hadFocus = this.status.contains(document.activeElement);
                 this.status.replaceChildren(...renderClusterStatus(status));
                 if (hadFocus) this.status.querySelector(".table")?.focus({ preventScroll: true });
@@ -137,8 +135,8 @@ customElements.define(
                     this.#usersSection(people, groups.items),
                     this.#groupsSection(groups.items, domains.items),
                     this.#linksSection(links),
-                    policiesSection(this.host.api),
-                    provisioningSection(this.host.api),
+                    policiesSection(),
+                    provisioningSection(),
                 ]);
             } catch (error) {
                 if (error.status === 403) return; // the status section shows this error
@@ -152,7 +150,7 @@ customElements.define(
             let cursor = "";
             do {
                 const query = cursor && `?cursor=${encodeURIComponent(cursor)}`;
-                const page = await this.host.api("GET", `admin/${name}${query}`);
+                const page = await api("GET", `admin/${name}${query}`);
                 items.push(...page.items);
                 cursor = page.cursor;
             } while (cursor && items.length < this.#rowCounts[name]);
@@ -164,7 +162,7 @@ customElements.define(
         }
 
         async #change(method, path, body) {
-            await this.host.api(method, `admin/${path}`, body);
+            await api(method, `admin/${path}`, body);
             this.#load();
         }
 
@@ -183,7 +181,7 @@ customElements.define(
         }
 
         #containButton(user) {
-            const contain = () => containAccount(this.host.api, user, () => this.#load());
+            const contain = () => containAccount(user, () => this.#load());
             return user.is_contained
                 ? rowButton("Release", user.name, () => this.#release(user))
                 : rowButton("Contain", user.name, contain);
@@ -197,7 +195,7 @@ customElements.define(
                 async () => {
                     const body = { status: "active", reset_password: true };
                     const path = `admin/users/${id}`;
-                    showLoginLink(name, await this.host.api("PATCH", path, body));
+                    showLoginLink(name, await api("PATCH", path, body));
                     this.#load();
                 },
             );
@@ -210,7 +208,9 @@ customElements.define(
                 (user.is_contained ? ", contained" : "") +
                 (user.is_administrator ? ", administrator" : "") +
                 (user.is_auditor ? ", auditor" : ""),
-                `${user.used === null ? "Unknown" : sizeText(user.used)} of ${sizeText(user.effective_quota)}`,
+                `${user.used === null ? "Unknown" : sizeText(user.used)} of ${
+                    sizeText(user.effective_quota)
+                }`,
                 groups.filter(({ group_id }) => user.group_ids.includes(group_id)).map((
                     { name },
                 ) => name).join(", "),
@@ -223,7 +223,7 @@ customElements.define(
                 h(
                     "span",
                     {},
-                    rowButton("Logins", user.name, () => openCredentials(this.host, user)),
+                    rowButton("Logins", user.name, () => openCredentials(user)),
                     this.#containButton(user),
                 ),
             ]);
@@ -328,7 +328,7 @@ customElements.define(
                         memberships.has(group.group_id),
                     )
                 ),
-                erasureButtons(user, this.host, () => {
+                erasureButtons(user, () => {
                     dialog.close();
                     this.#load();
                 }),
@@ -351,7 +351,7 @@ customElements.define(
                             ...(status !== user.status && { status }),
                         });
                         if ("isAuditor" in values !== user.is_auditor) {
-                            await this.host.api("PATCH", `admin/users/${user.user_id}`, {
+                            await api("PATCH", `admin/users/${user.user_id}`, {
                                 is_auditor: !user.is_auditor,
                             });
                             this.#load();
@@ -383,7 +383,7 @@ customElements.define(
                     "Create invitation link",
                     async ({ name, display_name: displayName, email }) => {
                         if (!name.trim()) throw { message: "Enter a name." };
-                        const created = await this.host.api("POST", "admin/users", {
+                        const created = await api("POST", "admin/users", {
                             name: name.trim(),
                             ...(displayName.trim() && { display_name: displayName.trim() }),
                             ...(email && { email }),
@@ -402,7 +402,7 @@ customElements.define(
                 "Reset password",
                 async () => {
                     const path = `admin/users/${user.user_id}`;
-                    const created = await this.host.api("PATCH", path, {
+                    const created = await api("PATCH", path, {
                         reset_password: true,
                     });
                     showLoginLink(user.name, created);

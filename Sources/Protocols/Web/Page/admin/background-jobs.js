@@ -3,6 +3,7 @@ import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
 import { countText, durationText } from "../base/format.js";
 import { table } from "./table.js";
+import { api } from "../api/client.js";
 
 const kindNames = {
     scan: "Virus scan",
@@ -17,7 +18,7 @@ const kindNames = {
 };
 
 // Returns { element, refresh }. A slow response is awaited before the next request is sent.
-export function backgroundJobs(api) {
+export function backgroundJobs() {
     const element = h("div.panel-sections", {});
     let isLoading = false;
     const refresh = async () => {

@@ -4,6 +4,7 @@ import { field, form } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
 import { fullTimeText } from "../base/format.js";
 import { table } from "./table.js";
+import { api } from "../api/client.js";
 
 const columns = ["Time", "User", "Address", "Action", "Drive", "Name", "Details"];
 const actionNames = {
@@ -31,7 +32,7 @@ function cells(entry) {
     ];
 }
 
-export function auditSection(api) {
+export function auditSection() {
     const results = h("div", {});
     const status = h("p.hint", { "aria-live": "polite" });
     const more = h("button.command.outlined", { type: "button" }, "Show older entries");

@@ -2,8 +2,9 @@
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
 import { editPolicies } from "../teams/policies.js";
+import { api } from "../api/client.js";
 
-async function edit(api) {
+async function edit() {
     const { cluster: own } = await api("GET", "policies?resource_id=root");
     const save = async (changes) => {
         // A request changes one setting. After a failure, `own` shows which ones were saved.
@@ -15,11 +16,11 @@ async function edit(api) {
     editPolicies("Policies of all drives", { cluster: {}, own, effective: own }, save);
 }
 
-export function policiesSection(api) {
+export function policiesSection() {
     const problem = h("p.field-error", { role: "alert" });
     const onclick = () => {
         problem.textContent = "";
-        edit(api).catch((error) => problem.textContent = errorMessage(error));
+        edit().catch((error) => problem.textContent = errorMessage(error));
     };
     const button = h("button.command.outlined", { type: "button", onclick }, "Edit policies");
     return h(

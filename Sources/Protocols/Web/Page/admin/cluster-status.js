@@ -55,7 +55,7 @@ export function renderClusterStatus(status) {
     ];
 }
 
-function card(name, { level, title, text, fraction }) {
+function card(name, { level, title, text, fraction = undefined }) {
     return h(
         `div.card.level-${level}`,
         {},

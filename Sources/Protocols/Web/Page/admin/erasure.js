@@ -1,13 +1,15 @@
 // The buttons with which an administrator destroys an account's data before it would expire.
 import { confirmAction } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
+import { api } from "../api/client.js";
+import { showToast } from "../base/toasts.js";
 
-export function erasureButtons({ name, user_id: id }, host, finish) {
+export function erasureButtons({ name, user_id: id }, finish) {
     function button(title, route, consequence, outcome) {
         const send = async () => {
-            await host.api("POST", `admin/users/${id}/${route}`);
+            await api("POST", `admin/users/${id}/${route}`);
             finish();
-            host.showToast(outcome);
+            showToast(outcome);
         };
         const onclick = () =>
             confirmAction(

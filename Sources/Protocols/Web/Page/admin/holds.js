@@ -1,10 +1,11 @@
-// The auditors' page: legal holds, and the files of held drives. It is loaded on demand. `host` is
-// { api, showToast }.
+// The auditors' page: legal holds, and the files of held drives. It is loaded on demand.
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { fullTimeText, sizeText } from "../base/format.js";
 import { table } from "./table.js";
+import { api } from "../api/client.js";
+import { showToast } from "../base/toasts.js";
 
 function fileRow(hold, file) {
     const href = `/api/v1/holds/${hold.case}/files/${file.resource_id}/versions/${file.version}`;
@@ -16,7 +17,7 @@ function fileRow(hold, file) {
     ];
 }
 
-function showFiles(hold, api) {
+function showFiles(hold) {
     const content = h("div", {}, h("p.hint", {}, "Loading…"));
     const path = `holds/${hold.case}/accounts/${hold.account_id}/records`;
 
@@ -72,7 +73,7 @@ customElements.define(
 
         async #load() {
             try {
-                const { items } = await this.host.api("GET", "holds");
+                const { items } = await api("GET", "holds");
                 replaceKeepingFocus(this, [this.#section(items)]);
             } catch (error) {
                 const text = error.status === 403
@@ -95,7 +96,7 @@ customElements.define(
                     hold.name,
                     fullTimeText(hold.created_at),
                     hold.created_by,
-                    button("View files", () => showFiles(hold, this.host.api)),
+                    button("View files", () => showFiles(hold)),
                     button("Export", () => showExport(hold)),
                     button("Release", () => this.#release(hold)),
                 ];
@@ -129,7 +130,7 @@ customElements.define(
                 form(fields, "Put on hold", async (values) => {
                     const hold = { case: values.case.trim(), name: values.name.trim() };
                     if (!hold.case || !hold.name) throw { message: "Enter a case and a name." };
-                    await this.host.api("POST", "holds", hold);
+                    await api("POST", "holds", hold);
                     close();
                     this.#load();
                 }));
@@ -142,8 +143,8 @@ customElements.define(
                 "Release hold",
                 async () => {
                     const path = `holds/${hold.case}/accounts/${hold.account_id}/release`;
-                    await this.host.api("POST", path);
-                    this.host.showToast("Hold released.");
+                    await api("POST", path);
+                    showToast("Hold released.");
                     this.#load();
                 },
             );

@@ -4,6 +4,8 @@ import { confirmAction, field, openDialog } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
 import { countText, timeText } from "../base/format.js";
 import { table } from "./table.js";
+import { api } from "../api/client.js";
+import { showError } from "../base/toasts.js";
 
 function button(title, onclick) {
     return h("button.command.outlined", { type: "button", onclick }, title);
@@ -14,7 +16,7 @@ function copyField(label, value) {
 }
 
 // `actionFor({ user_id, name })` returns the button for the account of an alert.
-export function securityAlerts(api, actionFor) {
+export function securityAlerts(actionFor) {
     const element = h("section.alerts", { hidden: true });
     let rowCount = 5;
     let shown = "";
@@ -44,7 +46,7 @@ export function securityAlerts(api, actionFor) {
     return { element, refresh };
 }
 
-export function containAccount(api, { user_id: id, name }, onDone) {
+export function containAccount({ user_id: id, name }, onDone) {
     confirmAction(
         `Contain ${name}?`,
         `Do this if someone else may be using the account. ${name} will be logged out everywhere, and the password, tokens and public links will stop working. No files are changed. You can release the account later.`,
@@ -71,7 +73,7 @@ function rewindAdvice({ items }) {
     ];
 }
 
-export function provisioningSection(api) {
+export function provisioningSection() {
     const create = async () => {
         const { url, token } = await api("POST", "admin/scim-token", {});
         openDialog("SCIM token", [
@@ -112,7 +114,7 @@ const credentialNames = {
 };
 
 // Shows every way into an account.
-export async function openCredentials({ api, showError }, { name, user_id: id }) {
+export async function openCredentials({ name, user_id: id }) {
     const row = (item) => {
         const notes = [
             item.created_at && `Created ${timeText(item.created_at)}`,

@@ -2,10 +2,11 @@
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
+import { api } from "../api/client.js";
 
 const button = (title, onclick) => h("button.command.outlined", { type: "button", onclick }, title);
 
-export function singleSignOnSection(api) {
+export function singleSignOnSection() {
     const section = h("section", { hidden: true });
     const result = h("p.hint", { role: "status" });
     const check = async () => {
@@ -28,7 +29,7 @@ export function singleSignOnSection(api) {
             api("GET", "admin/sso"),
             api("GET", "login/options"),
         ]);
-        const edit = () => editProvider(api, provider, options.url ?? location.origin, load);
+        const edit = () => editProvider(provider, options.url ?? location.origin, load);
         const text = provider.issuer
             ? `Users ${options.is_sso_required ? "must" : "can"} log in through ${provider.issuer}.`
             : "Let users log in through your OpenID Connect provider.";
@@ -53,7 +54,7 @@ export function singleSignOnSection(api) {
     return section;
 }
 
-function editProvider(api, provider, site, reload) {
+function editProvider(provider, site, reload) {
     const text = (label, name, placeholder = "") =>
         field(label, { name, value: provider[name], placeholder, spellcheck: "false" });
     const fields = [

@@ -5,23 +5,25 @@ import { h } from "../base/dom.js";
 import { sizeText } from "../base/format.js";
 import { svgElement } from "./activity-charts.js";
 import { table } from "./table.js";
+import { api } from "../api/client.js";
 
 const dayLength = 86_400_000;
 const forecastDayCount = 90;
 const groupings = { user: "User", team: "Team drive", group: "Group" };
 
+/** @param {Intl.DateTimeFormatOptions} options */
 function dateText(date, options = { dateStyle: "medium" }) {
     return new Date(date).toLocaleDateString("en", { ...options, timeZone: "UTC" });
 }
 
-export function usageSections(api) {
+export function usageSections() {
     const element = h("div.panel-sections", {});
     const note = (text) => h("section", {}, h("h2", {}, "Usage and cost"), h("p.hint", {}, text));
     api("GET", "admin/forecast").then((forecast) => {
         if (forecast.history.length === 0) {
             return element.append(note("Nothing has been measured yet. That happens every hour."));
         }
-        element.append(forecastSection(forecast), reportSection(api, forecast.history));
+        element.append(forecastSection(forecast), reportSection(forecast.history));
     }, (error) => {
         // The status section shows that the user is no administrator.
         if (error.status !== 403) element.append(note(errorMessage(error)));
@@ -133,7 +135,7 @@ function lineChart(title, lines) {
     );
 }
 
-function reportSection(api, history) {
+function reportSection(history) {
     const picker = (label, options) =>
         h(
             "select",

@@ -5,6 +5,7 @@ import { state, update } from "../base/state.js";
 
 // Returns the response's JSON, or throws an `APIError`. While offline, listings come from the
 // cache.
+/** @type {API.Call} */
 export async function api(method, path, body) {
     try {
         if (method === "GET" && !state.access) return await read(path);
@@ -15,7 +16,7 @@ export async function api(method, path, body) {
     } catch (error) {
         if (error.code === "confirmation_required") {
             const { confirmLogin } = await import("../account/confirm-dialog.js");
-            await confirmLogin(api);
+            await confirmLogin();
             return api(method, path, body);
         }
         if (error.code === "unauthorized" && !state.access) update({ user: null });
@@ -78,7 +79,7 @@ export function downloadURL(item, version) {
 // Returns why the virus scan blocks a file, if it does. A listing's state may be outdated.
 export async function scanRefusal(item) {
     if (!["pending", "infected"].includes(item.scan)) return;
-    const { status } = await fetch(downloadURL(item), { method: "HEAD" }).catch(() => ({}));
+    const { status } = await fetch(downloadURL(item), { method: "HEAD" }).catch(Response.error);
     if (status === 403) return "This file contains a virus and is blocked.";
     if (status === 503) return "This file is being scanned for viruses. Try again in a moment.";
 }

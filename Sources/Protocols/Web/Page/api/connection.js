@@ -27,6 +27,7 @@ export async function showLoadError(summary) {
         ? "Cairn was updated. Reload the page, then try again."
         : "Check your connection, then reload the page.";
     showToast(`${summary} ${reason}`, reloading, true);
+    return null;
 }
 
 function showConnection() {

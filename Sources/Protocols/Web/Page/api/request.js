@@ -52,7 +52,8 @@ export function errorMessage(error) {
 
 // Sends one request below /api/v1/ and returns the response's JSON. A plain object as `body` is
 // sent as JSON. `access` holds the query parameters that authorize a guest of a link.
-export async function request(method, path, { body, headers = {}, access = "", signal } = {}) {
+export async function request(method, path, options = {}) {
+    const { body, headers = {}, access = "", signal } = options;
     const isObject = body?.constructor === Object;
     const url = `/api/v1/${path}${access && (path.includes("?") ? "&" : "?")}${access}`;
     let response;

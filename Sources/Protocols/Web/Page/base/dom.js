@@ -3,8 +3,10 @@
 import { iconShapes } from "./icon-shapes.js";
 
 // Creates an element, as in `h("button.quiet", { type: "button", onclick: save }, "Save")`.
+/** @type {<S extends string>(selector: S, ...parts: any[]) => ElementFor<S>} */
 export function h(selector, ...parts) {
     const [tag, ...classes] = selector.split(".");
+    /** @type {any} */
     const element = document.createElement(tag);
     if (classes.length > 0) element.className = classes.join(" ");
     for (const part of parts) {
@@ -85,7 +87,7 @@ export function logo() {
     ) {
         const stone = document.createElementNS(svgNamespace, "ellipse");
         for (const [name, value] of Object.entries({ cx: x, cy: y, rx: width, ry: height })) {
-            stone.setAttribute(name, value);
+            stone.setAttribute(name, String(value));
         }
         svg.append(stone);
     }

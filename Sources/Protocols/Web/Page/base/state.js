@@ -4,9 +4,13 @@
 export const state = {
     // The current account. It is null when a login is required, and undefined while loading and for
     // guests.
+    /** @type {API.User} */
     user: undefined,
     // The current location, as `placeOf` parses it from the URL.
     place: null,
+    // The files of the current location, and the selected ones. Both are null on other screens.
+    listing: null,
+    selection: null,
     // False while the server is unreachable or drained.
     isConnected: true,
     // True if the server runs, but an operator has drained it.
@@ -38,6 +42,7 @@ export function watch(fields, run) {
     watchers.push({ fields, run });
 }
 
+/** @param {Partial<typeof state>} changes */
 export function update(changes) {
     const changed = Object.keys(changes).filter((field) => state[field] !== changes[field]);
     Object.assign(state, changes);

@@ -1,7 +1,6 @@
 // The editor in which several people change a text at once. It is loaded on demand.
 //
-// Call `load(item, host)`, and then add the element and its `controls` to the page. `host` is
-// { account, api, announce(text), warn(text) }.
+// Call `load(item)`, and then add the element and its `controls` to the page.
 import { assetURL } from "../assets.js";
 import { h, iconButton } from "../base/dom.js";
 import { extensionOf } from "../base/format.js";
@@ -10,6 +9,9 @@ import { takeDraft } from "./draft-lock.js";
 import { deleteDraft, saveDraft } from "./drafts.js";
 import { EditingSession, randomClient } from "./session.js";
 import { colourOf, SourceView } from "./source-view.js";
+import { api } from "../api/client.js";
+import { state } from "../base/state.js";
+import { announce, showToast } from "../base/toasts.js";
 
 const draftMilliseconds = 300;
 const previewMilliseconds = 300;
@@ -38,15 +40,15 @@ customElements.define(
         #previewed = null;
         #isPreviewing = false;
 
-        async load(item, host) {
+        async load(item) {
             const [{ text, revision, can_edit: canEdit }] = await Promise.all([
-                host.api("GET", `files/${item.file_id}/editing/text`),
+                api("GET", `files/${item.file_id}/editing/text`),
                 import(assetURL("vendor/codemirror.js")),
                 loadStyle(assetURL("vendor/codemirror.css")),
                 loadStyle(assetURL("editor/editor.css")),
             ]);
             const client = randomClient();
-            const owner = `${host.account}/${item.file_id}`;
+            const owner = `${state.user.user_id}/${item.file_id}`;
             const draft = await takeDraft(
                 {
                     key: client,
@@ -60,7 +62,7 @@ customElements.define(
                 },
                 this.#closed.promise,
             );
-            Object.assign(this, { item, host });
+            this.item = item;
             this.session = new EditingSession(item.file_id, draft, canEdit, {
                 selection: () => this.source.selection,
                 onedit: (edit, before) => this.source.showRemote(edit, before),
@@ -91,7 +93,7 @@ customElements.define(
                 hidden: !isMarkdown || innerWidth < 720,
             });
             const toggle = iconButton("eye", "Show preview", () => {
-                toggle.ariaPressed = this.preview.hidden;
+                toggle.ariaPressed = String(this.preview.hidden);
                 this.preview.hidden = !this.preview.hidden;
                 this.source.mirror.refresh();
                 this.#refreshPreview();
@@ -102,7 +104,7 @@ customElements.define(
             this.addEventListener("keydown", (event) => {
                 if (event.key.toLowerCase() !== "s" || !(event.ctrlKey || event.metaKey)) return;
                 event.preventDefault();
-                this.#onsaved ??= () => this.host.announce("Saved.");
+                this.#onsaved ??= () => announce("Saved.");
                 this.session.save();
             });
         }
@@ -133,8 +135,10 @@ customElements.define(
                 await this.#storeDraft();
                 this.#closed.resolve();
                 if (!this.session.hasUnsent) return;
-                this.host.warn(
+                showToast(
                     `Your latest changes to “${this.item.name}” are only in this browser. Edit the file again to send them.`,
+                    null,
+                    true,
                 );
             });
         }

@@ -33,7 +33,10 @@ export class EditingSession {
     // `draft` is { client, counter, revision, confirmed, sent, queued }. `view` is { selection(),
     // onedit(edit, textBefore), onchange() }.
     constructor(fileID, draft, canEdit, view) {
-        Object.assign(this, { path: `files/${fileID}/editing`, draft, canEdit, view });
+        this.path = `files/${fileID}/editing`;
+        this.draft = draft;
+        this.canEdit = canEdit;
+        this.view = view;
         this.text = apply(this.#unsent, draft.confirmed);
     }
 
@@ -80,7 +83,8 @@ export class EditingSession {
         this.#disconnect();
         this.#show(difference(this.text, this.draft.confirmed));
         Object.assign(this.draft, { sent: null, queued: [] });
-        Object.assign(this, { problem: null, hasDiverged: false });
+        this.problem = null;
+        this.hasDiverged = false;
         this.#reconnect(true);
     }
 

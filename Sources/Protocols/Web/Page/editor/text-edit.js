@@ -112,6 +112,7 @@ class Reader {
     take(count = countOf(this.step)) {
         const step = this.rest.pop();
         if (step === undefined) return count;
+        /** @type {any} */
         const taken = isInsert(step)
             ? step.slice(0, indexAfter(step, count))
             : Math.sign(step) * count;

@@ -25,6 +25,7 @@ import { accessRequest } from "../sharing/share-dialog.js";
 import { state, update, watch } from "../base/state.js";
 import { view } from "../viewer/open-viewer.js";
 import { YearSlider } from "../photos/year-slider.js";
+import { go } from "../navigation/go.js";
 
 const scrollTops = new Map(); // by URL
 const cursors = new Map(); // URL → ID of the item that had the cursor
@@ -64,8 +65,7 @@ export const filesView = h(
 );
 export const breadcrumbs = h("nav.breadcrumbs", { "aria-label": "Breadcrumb" });
 
-// Sets up the file browser. `go` is the function that navigates to another location.
-export function setUpFiles(go) {
+export function setUpFiles() {
     watch(["routeCount"], () => state.listing && showToolbar());
     defineFileCommands({
         open: (item) => {
@@ -209,7 +209,7 @@ function showList(scrollTop) {
 // MARK: Breadcrumbs, empty state and toolbar
 
 function listStep(kind) {
-    return { name: placeKinds[kind].title, url: urlOf({ kind }) };
+    return { name: placeKinds[kind].title, url: urlOf({ kind }), id: null };
 }
 
 async function showBreadcrumbs(place) {

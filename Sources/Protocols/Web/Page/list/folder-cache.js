@@ -76,7 +76,7 @@ async function loadFullPage(url) {
     while (response.has_more && response[key].length < limit) {
         query.delete("page");
         query.set("cursor", response.cursor);
-        query.set("limit", limit - response[key].length);
+        query.set("limit", String(limit - response[key].length));
         const next = await api("GET", `${path}?${query}`);
         response = { ...response, ...next, [key]: [...response[key], ...next[key]] };
     }

@@ -5,7 +5,9 @@ import { monthText } from "../base/format.js";
 // All lines have the same height. A line is a list row or a row of tiles.
 export class UniformLayout {
     constructor(count, perLine, lineHeight) {
-        Object.assign(this, { count, perLine, lineHeight });
+        this.count = count;
+        this.perLine = perLine;
+        this.lineHeight = lineHeight;
         this.lineCount = Math.ceil(count / perLine);
         this.height = this.lineCount * lineHeight;
     }
@@ -22,7 +24,7 @@ export class UniformLayout {
     startOf(line) {
         return line * this.perLine;
     }
-    titleOf() {
+    titleOf(_line) {
         return null;
     }
 
@@ -45,7 +47,10 @@ export class MonthLayout {
     years = [];
 
     constructor(items, time, perLine, lineHeight, headingHeight) {
-        Object.assign(this, { count: items.length, perLine, lineHeight, headingHeight });
+        this.count = items.length;
+        this.perLine = perLine;
+        this.lineHeight = lineHeight;
+        this.headingHeight = headingHeight;
         let top = 0;
         const add = (start, height) => {
             this.#starts.push(start);

@@ -2,14 +2,12 @@
 import { defineCommands } from "../base/commands.js";
 import { showLoadError } from "../api/connection.js";
 import { h, setAttributes } from "../base/dom.js";
-import { showError, showToast } from "../base/toasts.js";
+import { showError } from "../base/toasts.js";
 import { placeKinds } from "./places.js";
-import { openRewind } from "../base/lazy-dialogs.js";
 import { api } from "../api/client.js";
-import { applyTheme, refreshUser } from "./sidebar.js";
-import { loadPreference, savePreference, state } from "../base/state.js";
-import { openSharing } from "../sharing/share-dialog.js";
+import { loadPreference, state } from "../base/state.js";
 import { view } from "../viewer/open-viewer.js";
+import { go } from "./go.js";
 
 export const panelView = h("div.panel-view", { hidden: true, role: "region", tabindex: "-1" });
 const loaders = {
@@ -20,14 +18,12 @@ const loaders = {
     notifications: () => import("../account/notifications.js"),
     storage: () => import("../account/storage.js"),
 };
-let goToPlace = null;
 
 export function isPanel(place) {
     return place.kind in loaders;
 }
 
-export function setUpPanels(go) {
-    goToPlace = go;
+export function setUpPanels() {
     defineCommands({
         settings: {
             title: "Settings",
@@ -48,27 +44,20 @@ export function setUpPanels(go) {
 // Subscribes a new session to desktop notifications, if this user has turned them on here.
 export async function renewPush() {
     if (!state.user || loadPreference("push", null) !== state.user.user_id) return;
-    await loaders.settings();
-    await customElements.get("cairn-settings").renewPush(api);
+    await (await import("../account/push.js")).renewPush();
 }
 
 async function connectDevice() {
-    try {
-        await loaders.settings();
-    } catch {
-        return showLoadError("Couldn't load this dialog.");
-    }
+    const dialog = await import("../account/connect.js")
+        .catch(() => showLoadError("Couldn't load this dialog."));
     // If the settings are open, they list the new token.
-    customElements.get("cairn-settings").connectDevice(
-        api,
-        panelView.querySelector("cairn-settings"),
-    );
+    dialog?.openConnectDialog(() => panelView.querySelector("cairn-settings")?.reload());
 }
 
-async function openByID(id) {
+export async function openByID(id) {
     try {
         const item = await api("GET", `files/${id}`);
-        if (item.type === "folder") goToPlace({ kind: "folder", id });
+        if (item.type === "folder") go({ kind: "folder", id });
         else view(item);
     } catch (error) {
         showError("Couldn't open this item.", error);
@@ -88,23 +77,7 @@ export async function showPanel(place) {
         return showLoadError("Couldn't load this page.");
     }
     if (state.place !== place) return;
-    const panel = document.createElement(`cairn-${place.kind}`);
-    panel.host = {
-        api,
-        showToast,
-        showError,
-        go: goToPlace,
-        openSharing,
-        openItem: openByID,
-        openRewind: (...options) => openRewind(api, ...options),
-        refreshUser: refreshUser,
-        theme: loadPreference("theme", "system"),
-        setTheme: (name) => {
-            savePreference("theme", name);
-            applyTheme();
-        },
-    };
-    panelView.append(panel);
+    panelView.append(h(`cairn-${place.kind}`));
     setAttributes(panelView, { "aria-label": title });
-    if ([document.body, null].includes(document.activeElement)) panelView.focus();
+    if (document.activeElement === document.body) panelView.focus();
 }

@@ -4,7 +4,6 @@ import { listingOf } from "../list/folder-cache.js";
 import { isConsentScreen, isProviderReturn, placeKinds, placeOf } from "./places.js";
 import { api } from "../api/client.js";
 
-
 export const initialPlace = placeOf(location);
 const needsUser = !initialPlace.code && !isConsentScreen() && !isProviderReturn();
 

@@ -13,6 +13,7 @@ const commonTypes = {
     audio: "Audio",
     "application/pdf": "PDFs",
 };
+/** @type {[RegExp, string][]} */
 const typeTitles = [
     [/wordprocessingml\.document$/, "Word"],
     [/spreadsheetml\.sheet$/, "Excel"],
@@ -34,9 +35,10 @@ function typeTitle(type) {
 }
 
 function typeChoices(facet) {
-    const choices = new Map(
-        Object.entries(commonTypes).map(([type, title]) => [type, { title, parameters: { type } }]),
-    );
+    const choices = new Map();
+    for (const [type, title] of Object.entries(commonTypes)) {
+        choices.set(type, { title, parameters: { type } });
+    }
     for (const { value, count } of facet) {
         const [main] = value.split("/");
         const type = choices.has(main) ? main : value;

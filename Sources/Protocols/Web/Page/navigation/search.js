@@ -5,6 +5,7 @@ import { hasRoute } from "../api/routes.js";
 import { incompleteText } from "../list/search-hits.js";
 import { searchFiltersOf } from "./search-filters.js";
 import { state } from "../base/state.js";
+import { go } from "./go.js";
 
 const throttleMilliseconds = 60; // the minimum time between searches while typing
 
@@ -29,8 +30,7 @@ let previousPlace = null; // Escape returns to this place
 let previousFolder = null; // { id, name } if that place is a folder
 let shownFilters = [];
 
-// `go(place, isReplaced)` shows the results.
-export function setUpSearch(go) {
+export function setUpSearch() {
     let timer = 0;
     let searched = 0;
     // A filter replaces the parameters in `names` by its own `parameters`.
@@ -56,8 +56,10 @@ export function setUpSearch(go) {
         if (state.place.kind === "search") go(previousPlace ?? { kind: "folder", id: "root" });
     };
     searchFilters.addEventListener("change", ({ target }) => {
-        const { names, choices } = shownFilters[[...searchFilters.children].indexOf(target)];
-        search({ names, parameters: choices[target.selectedIndex].parameters });
+        const selects = [...searchFilters.querySelectorAll("select")];
+        const index = selects.findIndex((select) => select === target);
+        const { names, choices } = shownFilters[index];
+        search({ names, parameters: choices[selects[index].selectedIndex].parameters });
     });
     searchInput.addEventListener("input", () => {
         clearTimeout(timer);
@@ -108,7 +110,7 @@ export function showSearchSummary() {
 }
 
 function showFilter({ label, choices, chosen }, index) {
-    const select = searchFilters.children[index] ??
+    const select = searchFilters.querySelectorAll("select")[index] ??
         searchFilters.appendChild(h("select", { "aria-label": label }));
     const titles = choices.map(({ title, count }) =>
         count ? `${title} (${count.toLocaleString("en")})` : title

@@ -136,10 +136,7 @@ function openAccountMenu() {
 }
 
 async function logOut() {
-    let failure = null;
-    await api("POST", "logout").catch((error) => {
-        failure = error;
-    });
+    const failure = await api("POST", "logout").then(() => null, (error) => error);
     await clearAccountData();
     if (failure && failure.status !== 401) {
         return showError(

@@ -93,8 +93,9 @@ export class PhotoListing extends Listing {
     }
 
     #keep(isKept) {
-        if (this.items.every(isKept)) return;
-        this.items = this.items.filter(isKept);
+        const kept = this.items.filter(isKept);
+        if (kept.length === this.items.length) return;
+        this.items = kept;
         this.onchange();
     }
 

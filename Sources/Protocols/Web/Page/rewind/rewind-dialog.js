@@ -3,6 +3,7 @@ import { errorMessage } from "../api/request.js";
 import { field, form, openDialog } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
 import { countText, fullTimeText } from "../base/format.js";
+import { api } from "../api/client.js";
 
 const countLabels = {
     reverted: "Reverted to an earlier version",
@@ -35,7 +36,7 @@ class RewindDialog {
     #call;
     #dialog;
 
-    constructor(api, id, title) {
+    constructor(id, title) {
         this.#call = (method, path, body) => api(method, `folders/${id}/rewind${path}`, body);
         this.#dialog = openDialog(title, [this.#status, this.#body, this.#error], "rewind");
     }
@@ -218,7 +219,7 @@ function itemRow({ path, action, skipped, message }) {
 
 // This bundle is loaded on demand, so it can't have exports. With a `request`, the dialog skips
 // the choice of a time.
-export function openRewind(api, id, title, request) {
-    const dialog = new RewindDialog(api, id, title);
+export function openRewind(id, title, request) {
+    const dialog = new RewindDialog(id, title);
     dialog.attempt(() => request ? dialog.begin(request) : dialog.chooseTime());
 }

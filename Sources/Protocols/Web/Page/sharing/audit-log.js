@@ -4,6 +4,7 @@ import { h } from "../base/dom.js";
 import { errorMessage } from "../api/request.js";
 import { openDialog } from "../base/dialogs.js";
 import { fullTimeText } from "../base/format.js";
+import { api } from "../api/client.js";
 
 function eventText(event) {
     const item = `“${event.resource_name}”`;
@@ -29,7 +30,7 @@ function eventRow(event) {
     return h("li", {}, h("div", {}, h("p", {}, eventText(event)), h("p.hint", {}, notes)));
 }
 
-export function openAuditLog(title, path, api) {
+export function openAuditLog(title, path) {
     const list = h("ul.panel-list", {});
     const status = h("p.hint", { role: "status" }, "Loading…");
     const more = h("button.command", { type: "button", onclick: load }, "Show more");

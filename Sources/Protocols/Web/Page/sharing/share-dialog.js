@@ -443,7 +443,7 @@ function shareRow(share, item, isOwnDrive, onchanged) {
         isLink && isOwnDrive && hasRoute("GET shares/{}/log") &&
         {
             title: "Download history",
-            run: () => openAuditLog("Download history", `shares/${share.share_id}/log`, api),
+            run: () => openAuditLog("Download history", `shares/${share.share_id}/log`),
         },
         isLink &&
         {

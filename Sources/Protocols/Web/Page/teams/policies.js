@@ -1,6 +1,8 @@
 // The dialog in which administrators set the cluster's policies, and managers tighten a team's.
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
+import { api } from "../api/client.js";
+import { showError } from "../base/toasts.js";
 
 const day = 86_400;
 // Each switch has a label, and the value that restricts.
@@ -84,7 +86,7 @@ export function editPolicies(title, policies, send) {
         }));
 }
 
-export async function openPolicies({ name, root_folder_id: root }, { api, showError }) {
+export async function openPolicies({ name, root_folder_id: root }) {
     let policies;
     try {
         policies = await api("GET", `policies?resource_id=${root}`);

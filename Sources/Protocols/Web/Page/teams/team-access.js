@@ -3,8 +3,10 @@ import { errorMessage } from "../api/request.js";
 import { openDialog } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
 import { nameOfShare, permissionPhrases } from "../sharing/access.js";
+import { api } from "../api/client.js";
+import { showError } from "../base/toasts.js";
 
-async function allShares(name, api) {
+async function allShares(name) {
     const rows = [];
     let cursor = "";
     do {
@@ -14,10 +16,10 @@ async function allShares(name, api) {
         cursor = page.cursor;
     } while (cursor);
     // Ended shares need a decision, so they come first. The members are on the last page.
-    return rows.reverse().sort((a, b) => Boolean(b.share.is_ended) - Boolean(a.share.is_ended));
+    return rows.reverse().sort((a, b) => Number(!a.share.is_ended) - Number(!b.share.is_ended));
 }
 
-export function openTeamAccess({ name, root_folder_id }, { api, showError }) {
+export function openTeamAccess({ name, root_folder_id }) {
     const list = h("ul.panel-list", {}, h("li.hint", {}, "Loading…"));
 
     function row({ item, share }) {
@@ -58,7 +60,7 @@ export function openTeamAccess({ name, root_folder_id }, { api, showError }) {
 
     async function load() {
         try {
-            replaceKeepingFocus(list, (await allShares(name, api)).map(row));
+            replaceKeepingFocus(list, (await allShares(name)).map(row));
         } catch (error) {
             list.replaceChildren(h("li", { role: "alert" }, errorMessage(error)));
         }

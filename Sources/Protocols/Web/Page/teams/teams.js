@@ -1,5 +1,4 @@
-// The list of team drives. Administrators see all of them. It is loaded on demand. `host` is
-// { api, showError, go(place), openSharing(item) }.
+// The list of team drives. Administrators see all of them. It is loaded on demand.
 import { roleNames } from "../sharing/access.js";
 import { openAuditLog } from "../base/lazy-dialogs.js";
 import { errorMessage } from "../api/request.js";
@@ -9,6 +8,10 @@ import { sizeText, timeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
 import { openPolicies } from "./policies.js";
 import { openTeamAccess } from "./team-access.js";
+import { api } from "../api/client.js";
+import { showError } from "../base/toasts.js";
+import { go } from "../navigation/go.js";
+import { openSharing } from "../sharing/share-dialog.js";
 
 const gigabyte = 1e9;
 
@@ -37,7 +40,6 @@ customElements.define(
         }
 
         async #load() {
-            const { api } = this.host;
             try {
                 this.#user ??= await api("GET", "me");
                 const isAdministrator = this.#user.is_administrator;
@@ -82,7 +84,6 @@ customElements.define(
         }
 
         #actions(team) {
-            const { api, go, showError } = this.host;
             const { name, permission } = team;
             if (team.deleted_at) {
                 const run = () =>
@@ -103,27 +104,27 @@ customElements.define(
                 {
                     title: "Who has access",
                     icon: "link",
-                    run: () => openTeamAccess(team, this.host),
+                    run: () => openTeamAccess(team),
                 },
                 permission === "owner" && {
                     title: "Audit log",
                     icon: "clock",
-                    run: () => openAuditLog(`Audit log of “${name}”`, `teams/${name}/audit`, api),
+                    run: () => openAuditLog(`Audit log of “${name}”`, `teams/${name}/audit`),
                 },
                 permission === "owner" &&
-                { title: "Policies", icon: "lock", run: () => openPolicies(team, this.host) },
+                { title: "Policies", icon: "lock", run: () => openPolicies(team) },
                 ...this.#user.is_administrator ? forAdministrators : [],
             ].filter(Boolean);
         }
 
         async #change(method, path, body) {
-            await this.host.api(method, path, body);
+            await api(method, path, body);
             this.#load();
         }
 
         #members({ name, root_folder_id }) {
             const root = { file_id: root_folder_id, name, type: "folder", is_team: true };
-            this.host.openSharing(root).addEventListener("close", () => this.#load());
+            openSharing(root).addEventListener("close", () => this.#load());
         }
 
         #create() {
@@ -161,7 +162,7 @@ customElements.define(
                 "",
                 "Appoint",
                 async (user) => {
-                    await this.host.api("POST", `teams/${name}/managers`, { user });
+                    await api("POST", `teams/${name}/managers`, { user });
                     this.#load();
                 },
             );

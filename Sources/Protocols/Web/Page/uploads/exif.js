@@ -36,7 +36,7 @@ export function parseCaptureTime(buffer) {
         const date = new Date(
             `${day.replaceAll(":", "-")}T${hour}${/^[+-]\d\d:\d\d$/.test(zone) ? zone : ""}`,
         );
-        return isNaN(date) ? null : date;
+        return isNaN(date.getTime()) ? null : date;
     } catch (error) {
         if (error instanceof RangeError) return null; // an offset points outside the file
         throw error;

@@ -56,7 +56,7 @@ class Upload {
     #pause = null; // { promise, resolve } while paused
     #changed = new Set(); // folders with new files
     #isReported = false;
-    choose = () => {};
+    choose = (_choice) => {};
 
     constructor(job) {
         this.#job = job;
@@ -265,7 +265,7 @@ async function isSame(item, file) {
     const time = Math.floor(Date.parse(item.modified_at) / 1000);
     if (time === changed) return true;
     const captured = await captureTime(file);
-    return captured !== null && time === Math.floor(captured / 1000);
+    return captured !== null && time === Math.floor(captured.getTime() / 1000);
 }
 
 async function isReadable(blob) {

@@ -8,8 +8,8 @@ import { deleteSavedUpload, interruptedUploads, openHandles, saveUpload } from "
 // Maps IDs to { id, title, folder, folderName, progress, speed }, in starting order.
 export const uploads = new Map();
 let worker = null;
-let changeHandler = () => {};
-let saveHandler = () => {};
+let changeHandler = (_upload) => {};
+let saveHandler = (_folders) => {};
 let uploadCount = 0;
 
 // `onchange` gets an upload whose progress has changed. `onsaved` gets the IDs of folders with new

@@ -35,7 +35,10 @@ export class DocumentPages {
     // `source` is { get(path), urlOf(path) }, with paths below the file's `pages`. `words` are
     // highlighted. `stage` is the element that scrolls, and `signal` ends all loading.
     constructor(source, words, stage, signal) {
-        Object.assign(this, { source, words, stage, signal });
+        this.source = source;
+        this.words = words;
+        this.stage = stage;
+        this.signal = signal;
     }
 
     // Resolves to the elements for the stage. Call `start` once they are in it.
@@ -118,7 +121,7 @@ export class DocumentPages {
 
     #zoomBy(step) {
         this.#zoom = Math.max(0, Math.min(zooms.length - 1, this.#zoom + step));
-        this.element.style.setProperty("--zoom", zooms[this.#zoom]);
+        this.element.style.setProperty("--zoom", String(zooms[this.#zoom]));
         this.#goTo(this.#current);
     }
 

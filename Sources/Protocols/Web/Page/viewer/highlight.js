@@ -45,7 +45,7 @@ export function highlightWords(element, words) {
     const ranges = [];
     const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
     while (ranges.length < rangeCountMax && walker.nextNode()) {
-        for (const { index, 0: word } of walker.currentNode.data.matchAll(pattern)) {
+        for (const { index, 0: word } of walker.currentNode.nodeValue.matchAll(pattern)) {
             const range = document.createRange();
             range.setStart(walker.currentNode, index);
             range.setEnd(walker.currentNode, index + word.length);

@@ -1,16 +1,18 @@
 // The full-screen file viewer and text editor. It is loaded on demand.
-//
-// `viewer.host` is { items, start, api, isConnected(), urlOf(item), pagesOf(item), canWrite(),
-// announce(text), onchange(item), onsaved(item), save(item, body, etag), download(item),
-// scanRefusal(item), remove(item) }. `remove` is null if the user may not delete. The host
-// also has `startsEditing`, `isInFolder`, and what `editor/editor.js` needs. Guests have no `account`.
-import { errorMessage, request } from "../api/request.js";
+import { errorMessage, request, requestWithRetry } from "../api/request.js";
 import { h, icon, iconButton } from "../base/dom.js";
 import { extensionOf, kindOf, sizeText } from "../base/format.js";
 import { matchedWords } from "../list/search-hits.js";
 import { DocumentPages, hasPages } from "./document-pages.js";
 import { clearHighlights, highlightWords, revealRange } from "./highlight.js";
 import { highlightCode, renderMarkdown } from "./render-text.js";
+import { state } from "../base/state.js";
+import { isEnabled } from "../base/commands.js";
+import { announce } from "../base/toasts.js";
+import { trashItems } from "../actions/operations.js";
+import { canWriteHere, download } from "../actions/file-commands.js";
+import { api, downloadURL, pagesPath, pagesURL, scanRefusal } from "../api/client.js";
+import { updateInListings } from "../list/folder-cache.js";
 
 const swipeMin = 60; // pixels
 const shownTextByteCountMax = 1 << 20;
@@ -26,375 +28,393 @@ function isShownAsText(item) {
     return isText && !otherDocuments.has(extension);
 }
 
-customElements.define(
-    "cairn-viewer",
-    class extends HTMLElement {
-        #index = 0;
-        #isDirty = false;
-        #warming;
-        #rendering = new AbortController();
+// Guests have no account.
+const hasAccount = () => !state.access && Boolean(state.user);
 
-        connectedCallback() {
-            this.#index = this.host.start;
-            this.name = h("h2", {});
-            this.position = h("span.viewer-position", {});
-            this.actions = h("div.viewer-actions", {});
-            this.stage = h("div.viewer-stage", {
-                tabindex: "0",
-                "aria-label": "Content",
-                role: "region",
+// It sends the event "step" when it shows another of its items.
+export class Viewer extends HTMLElement {
+    #items;
+    #index;
+    #startsEditing;
+    #canRemove = isEnabled("trash");
+    #isDirty = false;
+    #warming;
+    #rendering = new AbortController();
+
+    constructor(items, index, startsEditing) {
+        super();
+        this.#items = items;
+        this.#index = index;
+        this.#startsEditing = startsEditing;
+    }
+
+    connectedCallback() {
+        this.name = h("h2", {});
+        this.position = h("span.viewer-position", {});
+        this.actions = h("div.viewer-actions", {});
+        this.stage = h("div.viewer-stage", {
+            tabindex: "0",
+            "aria-label": "Content",
+            role: "region",
+        });
+        const back = iconButton("left", "Previous", () => this.#go(-1));
+        const next = iconButton("right", "Next", () => this.#go(1));
+        back.classList.add("viewer-back");
+        next.classList.add("viewer-next");
+        back.hidden = next.hidden = this.#items.length < 2;
+        this.dialog = h(
+            "dialog.viewer",
+            { "aria-label": this.item.name },
+            h(
+                "header",
+                {},
+                iconButton("close", "Close", () => this.canLeave() && this.dialog.close()),
+                this.name,
+                this.position,
+                this.actions,
+            ),
+            this.stage,
+            back,
+            next,
+        );
+        this.dialog.addEventListener("keydown", (event) => this.#handleKey(event));
+        this.#listenToSwipes();
+        this.dialog.addEventListener("cancel", (event) => {
+            if (!this.canLeave()) event.preventDefault();
+        });
+        this.dialog.addEventListener("close", () => this.remove());
+        addEventListener("beforeunload", this.#warn);
+        this.append(this.dialog);
+        this.dialog.showModal();
+        this.stage.focus();
+        this.#show();
+        this.#warm(1);
+    }
+
+    disconnectedCallback() {
+        removeEventListener("beforeunload", this.#warn);
+        clearTimeout(this.#warming);
+        this.#rendering.abort();
+        clearHighlights();
+    }
+
+    #warn = (event) => {
+        if (this.#isDirty) event.preventDefault();
+    };
+
+    #listenToSwipes() {
+        let start = null;
+        this.stage.addEventListener("touchstart", ({ touches }) => {
+            start = touches.length === 1 ? touches[0] : null;
+        }, { passive: true });
+        this.stage.addEventListener("touchend", ({ target, changedTouches: [end] }) => {
+            if (!start || visualViewport.scale > 1) return;
+            const [x, y] = [end.clientX - start.clientX, end.clientY - start.clientY];
+            start = null;
+            const isSwipe = Math.abs(x) > swipeMin && Math.abs(x) > 2 * Math.abs(y);
+            const isForStage = !target.closest("textarea, video, audio, .enlarged, cairn-editor") &&
+                this.stage.scrollWidth <= this.stage.clientWidth;
+            if (isSwipe && isForStage && this.#items.length > 1) this.#go(x < 0 ? 1 : -1);
+        });
+    }
+
+    get item() {
+        return this.#items[this.#index];
+    }
+
+    canLeave() {
+        if (!this.#isDirty) return true;
+        this.alert.textContent = "Save or discard your changes first.";
+        return false;
+    }
+
+    #go(step) {
+        const items = this.#items;
+        if (!this.canLeave()) return;
+        this.#index = (this.#index + step + items.length) % items.length;
+        this.#show();
+        this.#warm(step);
+        announce(`${this.item.name}, ${this.position.textContent}`);
+        this.dispatchEvent(new Event("step"));
+    }
+
+    // Brings the next file back from the cold store, once the user stays on this one.
+    #warm(step) {
+        const items = this.#items;
+        const next = items.at((this.#index + step) % items.length);
+        const { min, max } = warmedByteCounts;
+        clearTimeout(this.#warming);
+        if (!hasAccount() || next === this.item || !(next.size >= min && next.size <= max)) return;
+        const warm = () => request("POST", `files/${next.file_id}/warm`).catch(() => {});
+        this.#warming = setTimeout(warm, 300);
+    }
+
+    #handleKey(event) {
+        event.stopPropagation();
+        // Browsers close a dialog when Escape is pressed twice, whatever `cancel` says.
+        if (event.key === "Escape" && !this.canLeave()) event.preventDefault();
+        if (event.target.matches("textarea, video, audio, input")) return;
+        if (this.stage.querySelector("cairn-editor")) return;
+        if (event.key === "Delete" && this.#canRemove) this.#remove();
+        const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+        if (step && this.#items.length > 1) this.#go(step);
+    }
+
+    // Moves the file to the trash and shows the next one.
+    #remove() {
+        const { item } = this;
+        if (!this.canLeave()) return;
+        trashItems([item]);
+        this.#items.splice(this.#index, 1);
+        if (this.#items.length === 0) return this.dialog.close();
+        this.#index %= this.#items.length;
+        this.#show();
+        this.dispatchEvent(new Event("step"));
+    }
+
+    async #show() {
+        const { item } = this;
+        this.#isDirty = false;
+        this.#rendering.abort();
+        this.name.textContent = this.dialog.ariaLabel = item.name;
+        this.position.textContent = this.#items.length > 1
+            ? `${(this.#index + 1).toLocaleString("en")} of ${
+                this.#items.length.toLocaleString("en")
+            }`
+            : "";
+        this.alert = h("span.viewer-alert", { role: "alert" });
+        this.actions.replaceChildren(
+            this.alert,
+            iconButton("download", "Download", () => download([item])),
+            ...(this.#canRemove
+                ? [iconButton("trash", "Move to trash", () => this.#remove())]
+                : []),
+        );
+        const kind = kindOf(item);
+        const source = downloadURL(item);
+        const refusal = item.scan && await scanRefusal(item);
+        if (this.item !== item) return;
+        if (refusal) this.#fill(h("div.viewer-none", {}, icon("warning"), h("p", {}, refusal)));
+        else if (kind === "image" && item.mime_type !== "image/svg+xml") {
+            const image = h("img", {
+                src: source,
+                alt: item.name,
+                onerror: () => this.#showLoadFailure(),
+                onclick: () => this.stage.classList.toggle("enlarged"),
             });
-            const back = iconButton("left", "Previous", () => this.#go(-1));
-            const next = iconButton("right", "Next", () => this.#go(1));
-            back.classList.add("viewer-back");
-            next.classList.add("viewer-next");
-            back.hidden = next.hidden = this.host.items.length < 2;
-            this.dialog = h(
-                "dialog.viewer",
-                { "aria-label": this.item.name },
-                h(
-                    "header",
-                    {},
-                    iconButton("close", "Close", () => this.canLeave() && this.dialog.close()),
-                    this.name,
-                    this.position,
-                    this.actions,
-                ),
-                this.stage,
-                back,
-                next,
-            );
-            this.dialog.addEventListener("keydown", (event) => this.#handleKey(event));
-            this.#listenToSwipes();
-            this.dialog.addEventListener("cancel", (event) => {
-                if (!this.canLeave()) event.preventDefault();
-            });
-            this.dialog.addEventListener("close", () => this.remove());
-            addEventListener("beforeunload", this.#warn);
-            this.append(this.dialog);
-            this.dialog.showModal();
-            this.stage.focus();
-            this.#show();
-            this.#warm(1);
-        }
-
-        disconnectedCallback() {
-            removeEventListener("beforeunload", this.#warn);
-            clearTimeout(this.#warming);
-            this.#rendering.abort();
-            clearHighlights();
-        }
-
-        #warn = (event) => {
-            if (this.#isDirty) event.preventDefault();
-        };
-
-        #listenToSwipes() {
-            let start = null;
-            this.stage.addEventListener("touchstart", ({ touches }) => {
-                start = touches.length === 1 ? touches[0] : null;
-            }, { passive: true });
-            this.stage.addEventListener("touchend", ({ target, changedTouches: [end] }) => {
-                if (!start || visualViewport.scale > 1) return;
-                const [x, y] = [end.clientX - start.clientX, end.clientY - start.clientY];
-                start = null;
-                const isSwipe = Math.abs(x) > swipeMin && Math.abs(x) > 2 * Math.abs(y);
-                const isForStage =
-                    !target.closest("textarea, video, audio, .enlarged, cairn-editor") &&
-                    this.stage.scrollWidth <= this.stage.clientWidth;
-                if (isSwipe && isForStage && this.host.items.length > 1) this.#go(x < 0 ? 1 : -1);
-            });
-        }
-
-        get item() {
-            return this.host.items[this.#index];
-        }
-
-        canLeave() {
-            if (!this.#isDirty) return true;
-            this.alert.textContent = "Save or discard your changes first.";
-            return false;
-        }
-
-        #go(step) {
-            const { items } = this.host;
-            if (!this.canLeave()) return;
-            this.#index = (this.#index + step + items.length) % items.length;
-            this.#show();
-            this.#warm(step);
-            this.host.announce(`${this.item.name}, ${this.position.textContent}`);
-            this.host.onchange(this.item);
-        }
-
-        // Brings the next file back from the cold store, once the user stays on this one.
-        #warm(step) {
-            const { items, account } = this.host;
-            const next = items.at((this.#index + step) % items.length);
-            const { min, max } = warmedByteCounts;
-            clearTimeout(this.#warming);
-            if (!account || next === this.item || !(next.size >= min && next.size <= max)) return;
-            const warm = () => request("POST", `files/${next.file_id}/warm`).catch(() => {});
-            this.#warming = setTimeout(warm, 300);
-        }
-
-        #handleKey(event) {
-            event.stopPropagation();
-            // Browsers close a dialog when Escape is pressed twice, whatever `cancel` says.
-            if (event.key === "Escape" && !this.canLeave()) event.preventDefault();
-            if (event.target.matches("textarea, video, audio, input")) return;
-            if (this.stage.querySelector("cairn-editor")) return;
-            if (event.key === "Delete" && this.host.remove) this.#remove();
-            const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-            if (step && this.host.items.length > 1) this.#go(step);
-        }
-
-        // Moves the file to the trash and shows the next one.
-        #remove() {
-            const { host, item } = this;
-            if (!this.canLeave()) return;
-            host.remove(item);
-            host.items.splice(this.#index, 1);
-            if (host.items.length === 0) return this.dialog.close();
-            this.#index %= host.items.length;
-            this.#show();
-            host.onchange(this.item);
-        }
-
-        async #show() {
-            const { item, host } = this;
-            this.#isDirty = false;
-            this.#rendering.abort();
-            this.name.textContent = this.dialog.ariaLabel = item.name;
-            this.position.textContent = host.items.length > 1
-                ? `${(this.#index + 1).toLocaleString("en")} of ${
-                    host.items.length.toLocaleString("en")
-                }`
-                : "";
-            this.alert = h("span.viewer-alert", { role: "alert" });
-            this.actions.replaceChildren(
-                this.alert,
-                iconButton("download", "Download", () => host.download(item)),
-                ...(host.remove
-                    ? [iconButton("trash", "Move to trash", () => this.#remove())]
-                    : []),
-            );
-            const kind = kindOf(item);
-            const source = host.urlOf(item);
-            const refusal = item.scan && await host.scanRefusal(item);
-            if (this.item !== item) return;
-            if (refusal) this.#fill(h("div.viewer-none", {}, icon("warning"), h("p", {}, refusal)));
-            else if (kind === "image" && item.mime_type !== "image/svg+xml") {
-                const image = h("img", {
-                    src: source,
-                    alt: item.name,
-                    onerror: () => this.#showLoadFailure(),
-                    onclick: () => this.stage.classList.toggle("enlarged"),
-                });
-                this.#fill(image);
-            } else if (kind === "video") {
-                this.#fill(h("video", {
+            this.#fill(image);
+        } else if (kind === "video") {
+            this.#fill(h("video", {
+                src: source,
+                controls: true,
+                autoplay: true,
+                onerror: () => this.#showLoadFailure(),
+            }));
+        } else if (kind === "audio") {
+            this.#fill(
+                icon("audio"),
+                h("audio", {
                     src: source,
                     controls: true,
                     autoplay: true,
                     onerror: () => this.#showLoadFailure(),
-                }));
-            } else if (kind === "audio") {
-                this.#fill(
-                    icon("audio"),
-                    h("audio", {
-                        src: source,
-                        controls: true,
-                        autoplay: true,
-                        onerror: () => this.#showLoadFailure(),
-                    }),
-                );
-            } else if (hasPages(item)) await this.#showPages(item);
-            else if (isShownAsText(item)) await this.#showText(item, source);
-            else this.#showNoPreview();
-        }
-
-        #fill(...parts) {
-            this.stage.className = `viewer-stage is-${kindOf(this.item)}`;
-            this.stage.replaceChildren(...parts);
-            this.stage.scrollTo(0, 0);
-            clearHighlights();
-            // Restore the focus if the focused element was removed.
-            if (!this.contains(document.activeElement)) this.stage.focus();
-        }
-
-        // Shows why a file failed to load: its format, or the connection.
-        async #showLoadFailure() {
-            const { item } = this;
-            const isConnected = await this.host.isConnected();
-            if (this.item !== item) return;
-            this.#showNoPreview(
-                isConnected ? undefined : "This file isn't available offline.",
+                }),
             );
-        }
+        } else if (hasPages(item)) await this.#showPages(item);
+        else if (isShownAsText(item)) await this.#showText(item, source);
+        else this.#showNoPreview();
+    }
 
-        #showNoPreview(reason = "No preview available.") {
-            const { item } = this;
-            this.#fill(
+    #fill(...parts) {
+        this.stage.className = `viewer-stage is-${kindOf(this.item)}`;
+        this.stage.replaceChildren(...parts);
+        this.stage.scrollTo(0, 0);
+        clearHighlights();
+        // Restore the focus if the focused element was removed.
+        if (!this.contains(document.activeElement)) this.stage.focus();
+    }
+
+    // Shows why a file failed to load: its format, or the connection.
+    async #showLoadFailure() {
+        const { item } = this;
+        await api("GET", "me").catch(() => {}); // finds out whether the server is reachable
+        if (this.item !== item) return;
+        this.#showNoPreview(
+            state.isConnected ? undefined : "This file isn't available offline.",
+        );
+    }
+
+    #showNoPreview(reason = "No preview available.") {
+        const { item } = this;
+        this.#fill(
+            h(
+                "div.viewer-none",
+                {},
+                icon(kindOf(item)),
+                h("p", {}, reason),
                 h(
-                    "div.viewer-none",
-                    {},
-                    icon(kindOf(item)),
-                    h("p", {}, reason),
-                    h(
-                        "button.primary",
-                        { type: "button", onclick: () => this.host.download(item) },
-                        icon("download"),
-                        `Download ${sizeText(item.size)}`,
-                    ),
+                    "button.primary",
+                    { type: "button", onclick: () => download([item]) },
+                    icon("download"),
+                    `Download ${sizeText(item.size)}`,
                 ),
-            );
-        }
+            ),
+        );
+    }
 
-        // A search result opens at the page that contains its words.
-        async #showPages(item) {
-            const { signal } = this.#rendering = new AbortController();
-            const source = this.host.pagesOf(item);
-            const pages = new DocumentPages(source, matchedWords(item), this.stage, signal);
-            this.#fill(h("p.hint.delayed", { role: "status" }, "Preparing the preview…"));
-            try {
-                const parts = await pages.open(item);
-                if (signal.aborted) return;
-                this.#fill(...parts);
-                pages.start();
-            } catch (error) {
-                if (signal.aborted) return;
-                if (error.isOutage) this.#showLoadFailure();
-                else this.#showNoPreview(errorMessage(error));
-            }
-        }
-
-        async #showText(item, source) {
-            if (item.size > shownTextByteCountMax) {
-                return this.#showNoPreview(
-                    "This file is too large to preview.",
-                );
-            }
-            try {
-                const response = await fetch(source);
-                if (!response.ok) throw { message: "Couldn't load this file. Try again." };
-                const bytes = await response.arrayBuffer();
-                if (this.item !== item) return;
-                const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-                this.#fillText(item, text, response.headers.get("ETag"));
-            } catch (error) {
-                if (this.item !== item) return;
-                if (error instanceof TypeError) this.#showLoadFailure(); // not UTF-8, or a network error
-                else this.#showNoPreview(errorMessage(error));
-            }
-        }
-
-        async #fillText(item, text, etag) {
-            const plain = h("pre.text", {}, text);
-            this.#fill(plain);
-            this.#format(item, text, plain);
-            const { account, startsEditing } = this.host;
-            const { signal } = this.#rendering;
-            const canWrite = await this.host.canWrite();
-            if (signal.aborted || !account && !canWrite) return;
-            const editAlone = () => this.#edit(item, text, etag);
-            const edit = account ? () => this.#editTogether(item) : editAlone;
-            // Outside a folder, only the server knows whether the user may edit.
-            const isReader = this.host.isInFolder && !canWrite;
-            this.actions.prepend(
-                h(
-                    "button.command",
-                    { type: "button", onclick: edit },
-                    icon(isReader ? "eye" : "pencil"),
-                    h("span", {}, isReader ? "Follow live" : "Edit"),
-                ),
-            );
-            this.host.startsEditing = false;
-            if (startsEditing) edit();
-        }
-
-        async #editTogether(item) {
-            this.#rendering.abort();
-            const { signal } = this.#rendering = new AbortController();
-            try {
-                await import("../editor/editor.js");
-                const editor = document.createElement("cairn-editor");
-                await editor.load(item, this.host);
-                if (signal.aborted) return editor.finish();
-                const done = async () => {
-                    await editor.finish();
-                    this.#show();
-                };
-                this.alert.textContent = "";
-                this.actions.replaceChildren(
-                    ...editor.controls,
-                    h("button.primary", { type: "button", onclick: done }, "Done"),
-                );
-                this.#fill(editor);
-            } catch (error) {
-                if (signal.aborted) return;
-                this.alert.textContent = errorMessage(error);
-            }
-        }
-
-        // The plain text stays on the screen until the formatted text is ready.
-        async #format(item, text, plain) {
-            const { signal } = this.#rendering = new AbortController();
-            const extension = extensionOf(item.name);
-            if (["md", "markdown"].includes(extension)) {
-                plain.classList.add("delayed");
-                const article = await renderMarkdown(text, signal);
-                if (signal.aborted) return;
-                if (article) plain.replaceWith(article);
-                else this.alert.textContent = "Couldn't format this file. Showing plain text.";
-            } else if (kindOf(item) === "code") {
-                const code = await highlightCode(text, extension, signal);
-                if (code && !signal.aborted) plain.replaceChildren(code);
-            }
+    // A search result opens at the page that contains its words.
+    async #showPages(item) {
+        const { signal } = this.#rendering = new AbortController();
+        const source = {
+            get: (below) => api("GET", pagesPath(item, below)),
+            urlOf: (below) => pagesURL(item, below),
+        };
+        const pages = new DocumentPages(source, matchedWords(item), this.stage, signal);
+        this.#fill(h("p.hint.delayed", { role: "status" }, "Preparing the preview…"));
+        try {
+            const parts = await pages.open(item);
             if (signal.aborted) return;
-            revealRange(highlightWords(this.stage, matchedWords(item)), this.stage);
+            this.#fill(...parts);
+            pages.start();
+        } catch (error) {
+            if (signal.aborted) return;
+            if (error.isOutage) this.#showLoadFailure();
+            else this.#showNoPreview(errorMessage(error));
         }
+    }
 
-        // A guest's editor. The server rejects the save if another user has saved the file meanwhile.
-        #edit(item, text, etag) {
-            const editor = h("textarea.editor", {
-                value: text,
-                "aria-label": item.name,
-                spellcheck: "false",
-            });
-            this.#rendering.abort();
-            const leave = () => this.#show();
-            const save = async () => {
-                this.alert.textContent = "";
-                try {
-                    const body = new Blob([editor.value], { type: item.mime_type });
-                    const saved = await this.host.save(item, body, etag);
-                    this.host.items[this.#index] = saved;
-                    this.host.onsaved(saved);
-                    leave();
-                    this.host.announce("Saved.");
-                } catch (error) {
-                    this.alert.textContent = error.code === "changed"
-                        ? "Someone else has changed this file. Save again to overwrite their version; it stays in the version history."
-                        : errorMessage(error);
-                    if (error.code === "changed") etag = null;
-                }
+    async #showText(item, source) {
+        if (item.size > shownTextByteCountMax) {
+            return this.#showNoPreview(
+                "This file is too large to preview.",
+            );
+        }
+        try {
+            const response = await fetch(source);
+            if (!response.ok) throw { message: "Couldn't load this file. Try again." };
+            const bytes = await response.arrayBuffer();
+            if (this.item !== item) return;
+            const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+            this.#fillText(item, text, response.headers.get("ETag"));
+        } catch (error) {
+            if (this.item !== item) return;
+            if (error instanceof TypeError) this.#showLoadFailure(); // not UTF-8, or a network error
+            else this.#showNoPreview(errorMessage(error));
+        }
+    }
+
+    async #fillText(item, text, etag) {
+        const plain = h("pre.text", {}, text);
+        this.#fill(plain);
+        this.#format(item, text, plain);
+        const startsEditing = this.#startsEditing;
+        const { signal } = this.#rendering;
+        const canWrite = await state.permissionLoaded.then(canWriteHere);
+        if (signal.aborted || !hasAccount() && !canWrite) return;
+        const editAlone = () => this.#edit(item, text, etag);
+        const edit = hasAccount() ? () => this.#editTogether(item) : editAlone;
+        // Outside a folder, only the server knows whether the user may edit.
+        const isReader = state.place.kind === "folder" && !canWrite;
+        this.actions.prepend(
+            h(
+                "button.command",
+                { type: "button", onclick: edit },
+                icon(isReader ? "eye" : "pencil"),
+                h("span", {}, isReader ? "Follow live" : "Edit"),
+            ),
+        );
+        this.#startsEditing = false;
+        if (startsEditing) edit();
+    }
+
+    async #editTogether(item) {
+        this.#rendering.abort();
+        const { signal } = this.#rendering = new AbortController();
+        try {
+            await import("../editor/editor.js");
+            const editor = h("cairn-editor");
+            await editor.load(item);
+            if (signal.aborted) return editor.finish();
+            const done = async () => {
+                await editor.finish();
+                this.#show();
             };
-            editor.addEventListener("input", () => {
-                this.#isDirty = editor.value !== text;
-            });
-            editor.addEventListener("keydown", (event) => {
-                if (event.key.toLowerCase() !== "s" || !(event.ctrlKey || event.metaKey)) return;
-                event.preventDefault();
-                save();
-            });
+            this.alert.textContent = "";
             this.actions.replaceChildren(
-                this.alert,
-                h("button.command", { type: "button", onclick: leave }, "Discard"),
-                h("button.primary", { type: "button", onclick: save }, "Save"),
+                ...editor.controls,
+                h("button.primary", { type: "button", onclick: done }, "Done"),
             );
             this.#fill(editor);
-            editor.focus();
-            editor.setSelectionRange(0, 0);
+        } catch (error) {
+            if (signal.aborted) return;
+            this.alert.textContent = errorMessage(error);
         }
-    },
-);
+    }
+
+    // The plain text stays on the screen until the formatted text is ready.
+    async #format(item, text, plain) {
+        const { signal } = this.#rendering = new AbortController();
+        const extension = extensionOf(item.name);
+        if (["md", "markdown"].includes(extension)) {
+            plain.classList.add("delayed");
+            const article = await renderMarkdown(text, signal);
+            if (signal.aborted) return;
+            if (article) plain.replaceWith(article);
+            else this.alert.textContent = "Couldn't format this file. Showing plain text.";
+        } else if (kindOf(item) === "code") {
+            const code = await highlightCode(text, extension, signal);
+            if (code && !signal.aborted) plain.replaceChildren(code);
+        }
+        if (signal.aborted) return;
+        revealRange(highlightWords(this.stage, matchedWords(item)), this.stage);
+    }
+
+    // A guest's editor. The server rejects the save if another user has saved the file meanwhile.
+    #edit(item, text, etag) {
+        const editor = h("textarea.editor", {
+            value: text,
+            "aria-label": item.name,
+            spellcheck: "false",
+        });
+        this.#rendering.abort();
+        const leave = () => this.#show();
+        const save = async () => {
+            this.alert.textContent = "";
+            try {
+                const body = new Blob([editor.value], { type: item.mime_type });
+                const saved = await requestWithRetry("PUT", `files/${item.file_id}/content`, {
+                    body,
+                    access: state.access,
+                    headers: etag ? { "If-Match": etag } : {},
+                });
+                this.#items[this.#index] = saved;
+                updateInListings(saved.file_id, saved);
+                leave();
+                announce("Saved.");
+            } catch (error) {
+                this.alert.textContent = error.code === "changed"
+                    ? "Someone else has changed this file. Save again to overwrite their version; it stays in the version history."
+                    : errorMessage(error);
+                if (error.code === "changed") etag = null;
+            }
+        };
+        editor.addEventListener("input", () => {
+            this.#isDirty = editor.value !== text;
+        });
+        editor.addEventListener("keydown", (event) => {
+            if (event.key.toLowerCase() !== "s" || !(event.ctrlKey || event.metaKey)) return;
+            event.preventDefault();
+            save();
+        });
+        this.actions.replaceChildren(
+            this.alert,
+            h("button.command", { type: "button", onclick: leave }, "Discard"),
+            h("button.primary", { type: "button", onclick: save }, "Save"),
+        );
+        this.#fill(editor);
+        editor.focus();
+        editor.setSelectionRange(0, 0);
+    }
+}
+
+customElements.define("cairn-viewer", Viewer);
