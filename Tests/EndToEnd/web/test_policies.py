@@ -1,6 +1,7 @@
 """A team's policies, the audit log, and the takeout."""
 
 import uuid
+from datetime import date, timedelta
 import zipfile
 
 from axe_playwright_python.sync_playwright import Axe
@@ -30,9 +31,10 @@ def test_a_manager_tightens_policies_and_the_link_dialog_and_the_audit_log_show_
 
     page = open_page(f"/drive/folder/{root}")
     row(page, "plan.txt").click(button="right")
-    page.get_by_role("menuitem", name="Copy link").click()
+    page.get_by_role("menuitem", name="Share").click()
+    page.get_by_role("button", name="New public link").click()
     expect(page.get_by_label("Password (required)")).to_be_visible()
-    expect(page.get_by_label("Expires").locator("option")).to_contain_text(["the latest allowed", "In 1 day"])
+    expect(page.get_by_label("at the latest")).to_have_attribute("max", str(date.today() + timedelta(days=7)))
     page.get_by_role("button", name="Create and copy link").click()
     expect(page.get_by_text("A policy requires one.")).to_be_visible()
 

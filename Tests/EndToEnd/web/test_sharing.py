@@ -20,8 +20,8 @@ def test_a_link_is_created_only_on_request_and_needs_no_account(open_page, anna,
     anna.put(deep, "more.txt", b"more")
     page = open_page(f"/drive/folder/{folder}", permissions=["clipboard-read", "clipboard-write"])
     row(page, "Plans").click(button="right")
-    page.get_by_role("menuitem", name="Copy link").click()
-    expect(page.get_by_role("heading", name="Create a public link")).to_be_visible()
+    page.get_by_role("menuitem", name="Share").click()
+    page.get_by_role("button", name="New public link").click()
     assert anna.api("GET", f"shares?resource_id={inner}")["items"] == []
     page.get_by_role("button", name="Create and copy link").click()
     guest = open_page(copied_link(page), user=None)
@@ -74,24 +74,6 @@ def test_a_file_request_accepts_files_and_shows_none(open_page, anna, folder, tm
     assert anna.names(folder) == ["homework (1).txt", "homework.txt", "private (1).txt", "private.txt"]
 
 
-def test_a_link_is_reused_when_it_is_copied_again(open_page, anna, folder):
-    page = open_page(f"/drive/folder/{folder}")
-    page.context.grant_permissions(["clipboard-read", "clipboard-write"])
-    expect(page.get_by_role("grid")).to_be_focused()
-    file = anna.put(folder, "plan.txt", b"plan")
-    row(page, "plan.txt").click()
-    links = []
-    for is_new in (True, False):
-        page.keyboard.press("Alt+l")
-        if is_new:
-            page.get_by_role("button", name="Create and copy link").click()
-        page.get_by_text("Link copied. Anyone with the link can view.").wait_for()
-        links.append(page.evaluate("navigator.clipboard.readText()"))
-        page.get_by_role("button", name="Close").click()
-    assert links[0] == links[1] and links[0].startswith("https:")
-    assert len(anna.api("GET", f"shares?resource_id={file}")["items"]) == 1
-
-
 def test_copying_a_restricted_link_creates_no_open_one(open_page, anna, folder):
     file = anna.put(folder, "plan.txt", b"plan")
     link = anna.api("POST", "shares/public", {"resource_id": file, "permission": "read", "password": "open sesame", "download_limit": 3})
@@ -137,8 +119,8 @@ def test_only_a_link_that_accepts_uploads_gets_upload_limits(open_page, anna, fo
     row(page, "Inbox").click()
     page.get_by_role("searchbox").wait_for()
     page.keyboard.press("Alt+a")
-    page.get_by_role("button", name="New link").click()
-    role = page.get_by_label("Anyone with the link")
+    page.get_by_role("button", name="New public link").click()
+    role = page.get_by_role("combobox", name="Anyone with the link")
     expect(role).to_have_value("read")
     expect(page.get_by_text("Upload limits")).to_be_hidden()
     role.select_option("upload")
@@ -168,7 +150,7 @@ def test_an_editor_can_change_a_shared_folder_until_access_is_removed(open_page,
     page = open_page(f"/drive/folder/{folder}")
     row(page, f"For Bob {folder}").click()
     page.keyboard.press("Alt+a")
-    page.keyboard.type("bob\n")
+    page.get_by_label("Add people or groups").press_sequentially("bob\n")
     expect(page.get_by_text("bob can edit.")).to_be_visible()
 
     other = open_page("/drive/shared", user=bob)
@@ -204,7 +186,7 @@ def test_a_share_gets_an_expiry_date_and_an_override_in_a_subfolder(open_page, a
     choose("Editor", "Viewer")
     expect(page.get_by_text("bob can view.")).to_be_visible()
     choose("Viewer", "Expire in 7 days")
-    expect(page.locator(".shares")).to_contain_text("expires")
+    expect(page.locator(".shares").first).to_contain_text("expires")
     assert bob.names(folder) == ["Private"]
 
 

@@ -32,7 +32,7 @@ def test_a_user_logs_in_uploads_views_and_shares_and_a_guest_downloads(open_page
     expect(row(open_page("/drive/shared", user=bob), "smoke.md")).to_be_visible()
 
     page.bring_to_front()
-    page.get_by_role("button", name="Copy link").click()
+    page.get_by_role("button", name="New public link").click()
     page.get_by_role("button", name="Create and copy link").click()
     expect(page.get_by_text("Link copied.")).to_be_visible()
     guest = open_page(page.evaluate("navigator.clipboard.readText()"), user=None)

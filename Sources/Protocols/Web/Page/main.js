@@ -26,9 +26,16 @@ import {
 import { refreshRoutes } from "./api/routes.js";
 import { keepSessionAlive } from "./api/session-refresh.js";
 import { searchFilters, searchForm, setUpSearch, showSearch } from "./navigation/search.js";
-import { setUpSharing } from "./sharing/share-dialog.js";
+import { setUpSharing } from "./sharing/share-commands.js";
 import { api } from "./api/client.js";
-import { applyTheme, refreshUser, showAccount, showPlaces, sidebar } from "./navigation/sidebar.js";
+import {
+    applyTheme,
+    refreshTeams,
+    refreshUser,
+    showAccount,
+    showPlaces,
+    sidebar,
+} from "./navigation/sidebar.js";
 import { savePreference, state, update, watch } from "./base/state.js";
 import { drawer, showInterrupted, showUploads } from "./uploads/upload-panel.js";
 import { isFinished, offerInterrupted, startUpload, watchUploads } from "./uploads/uploads.js";
@@ -121,6 +128,7 @@ function setUp() {
         if (isFinished(upload)) refreshUser();
     }, refreshFolders);
     watchConnection();
+    watch(["section", "teams"], showPlaces);
     watch(["user"], () => {
         if (!state.user) return void showLogin();
         lastUserID = state.user.user_id;
@@ -164,6 +172,7 @@ function registerServiceWorker() {
 async function finishStartup() {
     registerServiceWorker();
     renewPush().catch(() => {});
+    refreshTeams().catch(() => {});
     viewFromURL();
     if (state.user) offerInterrupted(showInterrupted);
     if (await refreshRoutes().catch(() => false)) {

@@ -211,7 +211,7 @@ customElements.define(
                         confirmAction(
                             "Delete old versions?",
                             `${countText(file.count, "old version")} of “${file.name}” will be ` +
-                                "deleted forever. This can't be undone.",
+                                "deleted forever. Only a rewind can undo this, for a limited time.",
                             "Delete forever",
                             () => this.#deleteOldVersions(file),
                         ),
@@ -273,7 +273,7 @@ customElements.define(
             confirmAction(
                 "Empty trash?",
                 "Everything in the trash will be deleted forever, including all versions. " +
-                    "This can't be undone.",
+                    "Only a rewind can undo this, for a limited time.",
                 "Empty trash",
                 () =>
                     this.#change(() => api("DELETE", "trash"), (advice) => {

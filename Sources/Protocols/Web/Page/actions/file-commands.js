@@ -214,7 +214,7 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
             run: (items) =>
                 confirmAction(
                     `Delete ${itemsText(items)} forever?`,
-                    "All versions will be deleted too. This can't be undone.",
+                    "All versions will be deleted too. Only a rewind can undo this, for a limited time.",
                     "Delete forever",
                     () => deletePermanently(items),
                 ),
@@ -229,7 +229,7 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
                     "Empty trash?",
                     `${
                         countText(ownTrashCount(), "item")
-                    } will be deleted forever, including all versions. This can't be undone.`,
+                    } will be deleted forever, including all versions. Only a rewind can undo this, for a limited time.`,
                     "Empty trash",
                     async () => {
                         await api("DELETE", placeKinds.trash.path(state.place));

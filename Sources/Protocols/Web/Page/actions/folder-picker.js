@@ -5,6 +5,7 @@ import { pathTo } from "../list/folder-cache.js";
 import { errorMessage } from "../api/request.js";
 import { api } from "../api/client.js";
 import { state } from "../base/state.js";
+import { refreshTeams } from "../navigation/sidebar.js";
 
 // This entry lists the folders that others share with the user. It can't be picked itself.
 const shared = { file_id: "shared", name: "Shared with me", type: "folder" };
@@ -12,17 +13,24 @@ const shared = { file_id: "shared", name: "Shared with me", type: "folder" };
 // Returns the items in a folder, and the path to it.
 async function contentsOf(id) {
     if (id === shared.file_id) {
-        return [(await api("GET", "shared-with-me?limit=1000")).items, [shared]];
+        const { items } = await api("GET", "shared-with-me?limit=1000");
+        return [items.filter((item) => !item.is_team), [shared]];
     }
     // Sorting by type lists folders first.
     const [response, path] = await Promise.all([
         api("GET", `folders/${id}/contents?sort=type&limit=1000`),
         pathTo(id),
     ]);
-    return [
-        path.length === 0 && !state.access ? [...response.items, shared] : response.items,
-        path,
-    ];
+    if (path.length > 0 || state.access) return [response.items, path];
+    await refreshTeams();
+    const teams = state.teams.filter(({ permission }) => ["write", "owner"].includes(permission))
+        .map(({ name, root_folder_id }) => ({
+            file_id: root_folder_id,
+            name,
+            type: "folder",
+            is_team: true,
+        }));
+    return [[...response.items, ...teams, shared], path];
 }
 
 // Calls `run` with the ID and name of the highlighted folder, or else of the open one. The IDs in
@@ -72,7 +80,7 @@ export function pickFolder(title, buttonTitle, start, excluded, run) {
                         id: `folder-${index}`,
                         onclick: () => open(item.file_id),
                     },
-                    icon(item === shared ? "people" : "folder"),
+                    icon(item === shared ? "people" : item.is_team ? "team" : "folder"),
                     item.name,
                     icon("right"),
                 )

@@ -1,5 +1,6 @@
 // The registry of commands, shared by keyboard shortcuts, menus and buttons.
 import { state } from "./state.js";
+import { h, icon } from "./dom.js";
 
 const allCommands = new Map();
 const commandsByShortcut = new Map();
@@ -22,12 +23,29 @@ function selectedItems() {
 }
 
 export function isEnabled(name) {
+    return isEnabledFor(name, selectedItems());
+}
+
+function isEnabledFor(name, items) {
     const command = allCommands.get(name);
-    return Boolean(command) && (command.isEnabled?.(selectedItems()) ?? true);
+    return Boolean(command) && (command.isEnabled?.(items) ?? true);
 }
 
 export function run(name) {
     if (isEnabled(name)) allCommands.get(name).run(selectedItems());
+}
+
+// Returns a button that runs a command on one item, selected or not, or null if it doesn't apply.
+export function itemButton(name, item, selector = "button.command") {
+    if (!isEnabledFor(name, [item])) return null;
+    const command = allCommands.get(name);
+    const onclick = () => command.run([item]);
+    return h(
+        selector,
+        { type: "button", onclick },
+        icon(command.icon),
+        h("span", {}, command.title),
+    );
 }
 
 export function titleOf(name) {

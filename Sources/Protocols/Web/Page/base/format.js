@@ -84,9 +84,8 @@ const codeExtensions = new Set(
 );
 const archiveExtensions = new Set("7z bz2 deb gz rar rpm tar tgz xz zip zst".split(" "));
 const sheetExtensions = new Set("csv numbers ods tsv xls xlsx".split(" "));
-const textExtensions = new Set(
-    "doc docx epub key log markdown md odp odt pages pdf ppt pptx rtf tex txt".split(" "),
-);
+const slideExtensions = new Set("key odp ppt pptx".split(" "));
+const textExtensions = new Set("doc docx epub log markdown md odt pages rtf tex txt".split(" "));
 
 export function extensionOf(name) {
     const dot = name.lastIndexOf(".");
@@ -102,5 +101,39 @@ export function kindOf(item) {
     if (codeExtensions.has(extension)) return "code";
     if (archiveExtensions.has(extension)) return "archive";
     if (sheetExtensions.has(extension)) return "sheet";
+    if (slideExtensions.has(extension)) return "slides";
+    if (extension === "pdf") return "pdf";
     return textExtensions.has(extension) || main === "text" ? "text" : "file";
+}
+
+const kindNames = {
+    text: "document",
+    sheet: "spreadsheet",
+    slides: "presentation",
+    pdf: "document",
+    code: "source code",
+};
+const formatNames = {
+    doc: "Word",
+    docx: "Word",
+    xls: "Excel",
+    xlsx: "Excel",
+    ppt: "PowerPoint",
+    pptx: "PowerPoint",
+    odt: "OpenDocument",
+    ods: "OpenDocument",
+    odp: "OpenDocument",
+    md: "Markdown",
+    txt: "Text",
+};
+
+// Names an item's type, as in "Excel spreadsheet" or "PNG image".
+export function typeText(item) {
+    const [kind, extension] = [kindOf(item), extensionOf(item.name)];
+    if (kind === "folder") return "Folder";
+    if (!extension) return "File";
+    const format = Object.hasOwn(formatNames, extension)
+        ? formatNames[extension]
+        : extension.toUpperCase();
+    return `${format} ${kindNames[kind] ?? kind}`;
 }

@@ -9,3 +9,4 @@ const lazy = (load, name) => async (...options) => {
 export const openAuditLog = lazy(() => import("../sharing/audit-log.js"), "openAuditLog");
 export const pickFolder = lazy(() => import("../actions/folder-picker.js"), "pickFolder");
 export const openRewind = lazy(() => import("../rewind/rewind-dialog.js"), "openRewind");
+export const openSharing = lazy(() => import("../sharing/share-dialog.js"), "openSharing");

@@ -8,6 +8,11 @@ export const state = {
     user: undefined,
     // The current location, as `placeOf` parses it from the URL.
     place: null,
+    // Where the current folder is: "folder" in the user's drive, "shared", or the ID of a team's root.
+    section: "folder",
+    // The team drives that the user is a member of.
+    /** @type {API.Team[]} */
+    teams: [],
     // The files of the current location, and the selected ones. Both are null on other screens.
     listing: null,
     selection: null,

@@ -2,29 +2,20 @@
 import { accessText } from "../sharing/access.js";
 import { h, icon, iconButton, replaceKeepingFocus } from "../base/dom.js";
 import { errorMessage } from "../api/request.js";
-import { defineCommands, run } from "../base/commands.js";
-import { countText, fullTimeText, kindOf, sizeText, timeText } from "../base/format.js";
+import { defineCommands, itemButton, run } from "../base/commands.js";
+import { countText, fullTimeText, kindOf, sizeText, timeText, typeText } from "../base/format.js";
 import { isSymbolicLink } from "./rows.js";
 import { tagsSection } from "./tags.js";
 import { versionsSection } from "./versions.js";
-import { announce, showError } from "../base/toasts.js";
+import { showError } from "../base/toasts.js";
 import { hasRoute } from "../api/routes.js";
 import { api } from "../api/client.js";
 import { loadPreference, savePreference, state, update, watch } from "../base/state.js";
+import { commentsSection } from "./comments.js";
+import { isRoot, isTeamRoot } from "./folder-cache.js";
 
 const waitMilliseconds = 120; // avoids requests while the cursor moves quickly
 export const detailsPane = h("aside.details", { "aria-label": "Details", hidden: true });
-const typeNames = {
-    folder: "Folder",
-    image: "Image",
-    video: "Video",
-    audio: "Audio",
-    text: "Document",
-    sheet: "Spreadsheet",
-    code: "Code",
-    archive: "Archive",
-    file: "File",
-};
 // The verb for each type of activity. The affected item's name follows it on the screen.
 const activityNames = {
     create: "created",
@@ -65,38 +56,42 @@ export function showDetails(forceReload = false) {
     if (detailsPane.hidden) return;
     const items = state.selection.list;
     if (items.length > 1) {
-        shownID = null;
         const byteCount = items.reduce((sum, item) => sum + (item.size ?? 0), 0);
-        return fill(countText(items.length, "item"), null, [
-            h("p.hint", {}, byteCount ? `${sizeText(byteCount)} in files` : ""),
-        ]);
+        const size = byteCount ? `${sizeText(byteCount)} in files` : "";
+        return showHint(countText(items.length, "item"), size);
     }
     const id = items[0]?.file_id ?? (state.place.kind === "folder" ? state.place.id : null);
-    if (!id) {
-        shownID = null;
-        return fill("Details", null, [
-            h("p.hint", {}, "Select an item to see its details."),
-        ]);
-    }
+    if (!id) return showHint("Details", "Select an item to see its details.");
     if (id === shownID && !forceReload) return;
     shownID = id;
     clearTimeout(detailsTimer);
     detailsTimer = setTimeout(() => loadDetails(id), waitMilliseconds);
 }
 
-function fill(title, item, parts) {
+function showHint(title, text) {
+    shownID = null;
+    const hint = h("p.hint", {}, text);
+    replaceKeepingFocus(detailsPane, paneContent(title, null, () => run("details"), [hint]));
+}
+
+function paneContent(title, item, close, parts) {
     const head = h(
         "header",
         {},
         item && icon(kindOf(item)),
         h("h2", {}, title),
-        iconButton("close", "Close details", () => run("details")),
+        iconButton("close", "Close details", close),
     );
-    replaceKeepingFocus(detailsPane, [head, h("div.details-body", {}, parts)]);
+    return [head, h("div.details-body", {}, parts)];
 }
 
 async function loadDetails(id) {
-    const isStale = () => shownID !== id || detailsPane.hidden;
+    const content = await detailsOf(id, () => showDetails(true), () => run("details"));
+    if (shownID === id && !detailsPane.hidden) replaceKeepingFocus(detailsPane, content);
+}
+
+// Returns the content of a details pane. `reload` is called after a change.
+export async function detailsOf(id, reload, close) {
     const optional = (route, path) => (hasRoute(route) ? api("GET", path).catch(() => null) : null);
     try {
         const item = await api("GET", `files/${id}`);
@@ -106,24 +101,23 @@ async function loadDetails(id) {
                 : null,
             optional("GET shares", `shares?resource_id=${item.file_id}`),
             optional("GET files/{}/activity", `files/${id}/activity`),
-            optional("GET files/{}/comments", `files/${id}/comments?limit=200`),
+            commentsSection(item).catch(() => null),
         ]);
-        if (isStale()) return;
-        fill(item.parent_folder_id === null ? "Files" : item.name, item, [
-            access && accessSection(access),
+        return paneContent(isRoot(item.file_id) ? "Files" : item.name, item, close, [
+            access && accessSection(item, access),
             propertiesSection(item),
             descriptionSection(item),
             tagsSection(item),
-            versions && versionsSection(item, versions, () => showDetails(true)),
-            comments && commentsSection(item, comments.items),
+            comments,
+            versions && versionsSection(item, versions, reload),
             activity?.items.length > 0 && activitySection(item, activity.items),
         ]);
     } catch (error) {
-        if (!isStale()) fill("Details", null, [h("p.hint", {}, errorMessage(error))]);
+        return paneContent("Details", null, close, [h("p.hint", {}, errorMessage(error))]);
     }
 }
 
-function accessSection(access) {
+function accessSection(item, access) {
     return h(
         "section",
         {},
@@ -133,12 +127,7 @@ function accessSection(access) {
             icon(access.items.length > 0 ? "people" : "lock"),
             accessText(access, state.user?.display_name),
         ),
-        h(
-            "button.command.outlined",
-            { type: "button", onclick: () => run("share") },
-            icon("people"),
-            "Share",
-        ),
+        itemButton("share", { ...item, is_team: isTeamRoot(item) }, "button.command.outlined"),
     );
 }
 
@@ -154,12 +143,11 @@ const scanTexts = {
 };
 
 function propertiesSection(item) {
-    const isOwn = item.modified_by === state.user?.user_id;
+    const editor = item.modified_by === state.user?.user_id ? "you" : item.modified_by_name;
     const properties = {
-        Type: (isSymbolicLink(item) ? "Symbolic link" : typeNames[kindOf(item)]) +
-            (item.type === "file" && item.mime_type ? ` (${item.mime_type})` : ""),
+        Type: isSymbolicLink(item) ? "Symbolic link" : typeText(item),
         Size: item.type === "file" ? `${sizeText(item.size)}` : countText(item.child_count, "item"),
-        Modified: `${fullTimeText(item.modified_at)}${isOwn ? " by you" : ""}`,
+        Modified: `${fullTimeText(item.modified_at)}${editor ? ` by ${editor}` : ""}`,
         Created: fullTimeText(item.created_at),
         ...(item.text && item.scan !== "infected" && { Search: searchText(item.text) }),
         ...(item.scan && { Scan: scanTexts[item.scan] }),
@@ -189,53 +177,6 @@ function descriptionSection(item) {
         },
     });
     return h("section", {}, input);
-}
-
-function commentsSection(item, comments) {
-    const input = h("textarea", {
-        "aria-label": "Comment",
-        placeholder: "Add a comment",
-        rows: 2,
-    });
-    const send = async (event) => {
-        event.preventDefault();
-        if (!input.value.trim()) return;
-        try {
-            await api("POST", `files/${item.file_id}/comments`, { text: input.value.trim() });
-            showDetails(true);
-            announce("Comment added.");
-        } catch (error) {
-            showError("Couldn't add the comment.", error);
-        }
-    };
-    return h(
-        "section",
-        {},
-        h("h3", {}, "Comments"),
-        h(
-            "ul.comments",
-            {},
-            comments.map((comment) =>
-                h(
-                    "li",
-                    {},
-                    h(
-                        "p.hint",
-                        {},
-                        h("strong", {}, comment.user_name),
-                        ` ${timeText(comment.created_at)}`,
-                    ),
-                    h("p.comment", {}, comment.text),
-                )
-            ),
-        ),
-        h(
-            "form",
-            { onsubmit: send },
-            input,
-            h("button.command.outlined", { type: "submit" }, "Comment"),
-        ),
-    );
 }
 
 function activitySection(item, entries) {

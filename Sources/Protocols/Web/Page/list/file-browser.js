@@ -21,7 +21,7 @@ import { editName } from "../actions/rename.js";
 import { searchNotice, showSearchSummary } from "../navigation/search.js";
 import { Selection } from "./selection.js";
 import { api } from "../api/client.js";
-import { accessRequest } from "../sharing/share-dialog.js";
+import { accessRequest } from "../sharing/share-commands.js";
 import { state, update, watch } from "../base/state.js";
 import { view } from "../viewer/open-viewer.js";
 import { YearSlider } from "../photos/year-slider.js";
@@ -248,10 +248,11 @@ async function showBreadcrumbs(place) {
     update({ permission: "owner" });
     if (place.team) return show([listStep("teams"), { name: `Trash of ${place.team}` }]);
     if (place.kind !== "folder" || isRoot(place.id) || place.id === state.guest?.file_id) {
+        update({ section: "folder" });
         return show([top]);
     }
     try {
-        let path = await pathTo(place.id);
+        let [path, section] = [await pathTo(place.id), "folder"];
         if (isGuest) {
             path = path.slice(
                 path.findIndex((folder) => folder.file_id === state.guest.file_id) + 1,
@@ -259,11 +260,13 @@ async function showBreadcrumbs(place) {
         } else if (!await isOwn(place.id)) {
             const { permissions } = await api("GET", `files/${place.id}`);
             if (state.place !== place) return;
-            top = listStep(path.some(isTeamRoot) ? "teams" : "shared");
+            section = path.find(isTeamRoot)?.file_id ?? "shared";
+            top = listStep(section === "shared" ? "shared" : "teams");
             update({ permission: permissions.at(-1) });
             showToolbar();
         }
         if (state.place !== place) return;
+        update({ section });
         show([
             top,
             ...path.map((folder) => ({

@@ -61,7 +61,7 @@ function versionRow(item, version, reload) {
     const remove = () =>
         confirmAction(
             "Delete version?",
-            `The version from ${time} will be deleted forever. This can't be undone.`,
+            `The version from ${time} will be deleted forever. Only a rewind can undo this, for a limited time.`,
             "Delete forever",
             async () => {
                 await api("DELETE", path);

@@ -1,6 +1,6 @@
 // The sidebar has the navigation, the storage meter and the account menu.
 import { clearAccountData } from "../api/offline-cache.js";
-import { h, icon, logo } from "../base/dom.js";
+import { h, icon, logo, replaceKeepingFocus } from "../base/dom.js";
 import { run } from "../base/commands.js";
 import { sizeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
@@ -48,39 +48,55 @@ const listedKinds = [
     "storage",
 ];
 
+const listedTeamCountMax = 8;
 let placesKey = "";
 
+// Returns the sidebar's links. A team is listed by name, and its `key` is the ID of its root.
+function listedPlaces() {
+    return listedKinds.filter((kind) => hasRoute(placeKinds[kind].route)).flatMap((kind) => {
+        const { title, icon } = placeKinds[kind];
+        const drop = { folder: "root", trash: "trash" }[kind];
+        const teams = kind === "teams" ? state.teams.slice(0, listedTeamCountMax) : [];
+        return [
+            { key: kind, href: urlOf({ kind, id: "root" }), title, icon, drop },
+            ...teams.map(({ name, root_folder_id: id }) => ({
+                key: id,
+                href: urlOf({ kind: "folder", id }),
+                title: name,
+                icon: null,
+                drop: id,
+            })),
+        ];
+    });
+}
+
 export function showPlaces() {
-    const current = state.place.team ? "teams" : state.place.kind;
-    const key = [
-        current,
-        ...listedKinds.filter((kind) => hasRoute(placeKinds[kind].route)),
-    ].join();
+    const { place, section } = state;
+    const places = listedPlaces();
+    let current = place.team ? "teams" : place.kind === "folder" ? section : place.kind;
+    if (current.includes("-") && !places.some(({ key }) => key === current)) current = "teams";
+    const key = [current, ...places.map(({ key }) => key)].join();
     if (key === placesKey) return;
     placesKey = key;
-    placeLinks.replaceChildren(
-        ...listedKinds.filter((kind) => hasRoute(placeKinds[kind].route)).map((kind) => {
-            const place = kind === "folder" ? { kind, id: "root" } : { kind };
-            const isCurrent = current === kind;
-            const drop = { folder: "root", trash: "trash" }[kind];
-            return h(
-                "li",
-                {},
-                h(
-                    "a",
-                    {
-                        href: urlOf(place),
-                        "aria-current": isCurrent ? "true" : null,
-                        "data-drop": drop,
-                        "data-drop-name": placeKinds[kind].title,
-                    },
-                    icon(placeKinds[kind].icon),
-                    placeKinds[kind].title,
-                    kind === "notifications" && unreadBadge,
-                ),
-            );
-        }),
-    );
+    const link = (entry) =>
+        h(
+            "a",
+            {
+                href: entry.href,
+                "aria-current": current === entry.key ? "true" : null,
+                "data-drop": entry.drop,
+                "data-drop-name": entry.title,
+            },
+            entry.icon ? icon(entry.icon) : h("span.icon"),
+            h("span.place-name", {}, entry.title),
+            entry.key === "notifications" && unreadBadge,
+        );
+    replaceKeepingFocus(placeLinks, places.map((entry) => h("li", {}, link(entry))));
+}
+
+export async function refreshTeams() {
+    const { items } = await api("GET", "teams");
+    update({ teams: items.filter((team) => team.permission && !team.deleted_at) });
 }
 
 export function showAccount() {

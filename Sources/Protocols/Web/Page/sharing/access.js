@@ -15,7 +15,7 @@ export const roleNames = {
     comment: "Commenter",
     write: "Editor",
     owner: "Owner",
-    upload: "File request (upload only)",
+    upload: "File request",
     none: "No access",
 };
 const permissionsByStrength = ["owner", "write", "comment", "read", "upload"];

@@ -12,6 +12,7 @@ import { api } from "../api/client.js";
 import { showError } from "../base/toasts.js";
 import { go } from "../navigation/go.js";
 import { openSharing } from "../sharing/share-dialog.js";
+import { refreshTeams } from "../navigation/sidebar.js";
 
 const gigabyte = 1e9;
 
@@ -44,6 +45,7 @@ customElements.define(
                 this.#user ??= await api("GET", "me");
                 const isAdministrator = this.#user.is_administrator;
                 const { items } = await api("GET", isAdministrator ? "admin/teams" : "teams");
+                refreshTeams().catch(() => {});
                 const createButton = h(
                     "button.command.outlined",
                     { type: "button", onclick: () => this.#create() },

@@ -3,7 +3,7 @@ import { showLoadError } from "../api/connection.js";
 import { showError } from "../base/toasts.js";
 import { urlOf } from "../navigation/places.js";
 import { api } from "../api/client.js";
-import { accessRequest } from "../sharing/share-dialog.js";
+import { accessRequest } from "../sharing/share-commands.js";
 import { state } from "../base/state.js";
 
 let shownViewer = null;

@@ -1,25 +1,26 @@
 // The full-screen file viewer and text editor. It is loaded on demand.
 import { errorMessage, request, requestWithRetry } from "../api/request.js";
-import { h, icon, iconButton } from "../base/dom.js";
+import { h, icon, iconButton, replaceKeepingFocus } from "../base/dom.js";
 import { extensionOf, kindOf, sizeText } from "../base/format.js";
 import { matchedWords } from "../list/search-hits.js";
 import { DocumentPages, hasPages } from "./document-pages.js";
 import { clearHighlights, highlightWords, revealRange } from "./highlight.js";
 import { highlightCode, renderMarkdown } from "./render-text.js";
 import { state } from "../base/state.js";
-import { isEnabled } from "../base/commands.js";
+import { isEnabled, itemButton } from "../base/commands.js";
 import { announce } from "../base/toasts.js";
 import { trashItems } from "../actions/operations.js";
 import { canWriteHere, download } from "../actions/file-commands.js";
 import { api, downloadURL, pagesPath, pagesURL, scanRefusal } from "../api/client.js";
 import { updateInListings } from "../list/folder-cache.js";
+import { detailsOf } from "../list/details.js";
 
 const swipeMin = 60; // pixels
 const shownTextByteCountMax = 1 << 20;
 // Smaller files are never cold, and larger ones cost too much for a guess.
 const warmedByteCounts = { min: 256 << 10, max: 64 << 20 };
 const textKinds = new Set(["text", "code"]);
-const otherDocuments = new Set("doc docx epub odp odt pages pdf ppt pptx rtf key".split(" "));
+const otherDocuments = new Set("doc docx epub odt pages rtf".split(" "));
 
 function isShownAsText(item) {
     const extension = extensionOf(item.name);
@@ -57,6 +58,7 @@ export class Viewer extends HTMLElement {
             "aria-label": "Content",
             role: "region",
         });
+        this.details = h("aside.details", { "aria-label": "Details", hidden: true });
         const back = iconButton("left", "Previous", () => this.#go(-1));
         const next = iconButton("right", "Next", () => this.#go(1));
         back.classList.add("viewer-back");
@@ -73,9 +75,12 @@ export class Viewer extends HTMLElement {
                 this.position,
                 this.actions,
             ),
-            this.stage,
-            back,
-            next,
+            h(
+                "div.viewer-body",
+                {},
+                h("div.viewer-main", {}, this.stage, back, next),
+                this.details,
+            ),
         );
         this.dialog.addEventListener("keydown", (event) => this.#handleKey(event));
         this.#listenToSwipes();
@@ -153,7 +158,7 @@ export class Viewer extends HTMLElement {
         event.stopPropagation();
         // Browsers close a dialog when Escape is pressed twice, whatever `cancel` says.
         if (event.key === "Escape" && !this.canLeave()) event.preventDefault();
-        if (event.target.matches("textarea, video, audio, input")) return;
+        if (event.target.closest("textarea, video, audio, input, .details")) return;
         if (this.stage.querySelector("cairn-editor")) return;
         if (event.key === "Delete" && this.#canRemove) this.#remove();
         const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
@@ -184,12 +189,16 @@ export class Viewer extends HTMLElement {
             : "";
         this.alert = h("span.viewer-alert", { role: "alert" });
         this.actions.replaceChildren(
-            this.alert,
-            iconButton("download", "Download", () => download([item])),
-            ...(this.#canRemove
-                ? [iconButton("trash", "Move to trash", () => this.#remove())]
-                : []),
+            ...[
+                this.alert,
+                itemButton("share", item),
+                iconButton("download", "Download", () => download([item])),
+                this.#canRemove && iconButton("trash", "Move to trash", () => this.#remove()),
+                !state.guest &&
+                iconButton("info", "Details and comments", () => this.#toggleDetails()),
+            ].filter(Boolean),
         );
+        this.#showDetails();
         const kind = kindOf(item);
         const source = downloadURL(item);
         const refusal = item.scan && await scanRefusal(item);
@@ -223,6 +232,25 @@ export class Viewer extends HTMLElement {
         } else if (hasPages(item)) await this.#showPages(item);
         else if (isShownAsText(item)) await this.#showText(item, source);
         else this.#showNoPreview();
+    }
+
+    #toggleDetails() {
+        this.details.hidden = !this.details.hidden;
+        if (this.details.hidden) this.stage.focus();
+        this.#showDetails();
+    }
+
+    async #showDetails() {
+        const { item, details } = this;
+        if (details.hidden) return details.replaceChildren();
+        // Restoring a version changes the file that is shown.
+        const reload = async () => {
+            if (!this.canLeave()) return;
+            Object.assign(item, await api("GET", `files/${item.file_id}`).catch(() => null));
+            this.#show();
+        };
+        const content = await detailsOf(item.file_id, reload, () => this.#toggleDetails());
+        if (this.item === item) replaceKeepingFocus(details, content);
     }
 
     #fill(...parts) {
