@@ -98,6 +98,5 @@ def test_photos(open_page, link):
 def test_administration(open_page, link):
     page = open_page("/drive/admin", viewport={"width": 1200, "height": 900})
     expect(page.get_by_role("heading", name="Healthy")).to_be_visible(timeout=180_000)
-    expect(page.get_by_role("heading", name="Users")).to_be_visible()
     expect(page.get_by_role("heading", name="Load")).to_be_visible()
     save(page, "administration.png")

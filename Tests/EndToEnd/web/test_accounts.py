@@ -77,7 +77,7 @@ def test_two_factor_authentication_is_set_up_and_required_at_the_next_login(open
 
 def test_an_invitation_lets_a_user_choose_a_name_and_a_password_once(open_page):
     name = f"dora-{uuid.uuid4().hex[:8]}"
-    page = open_page("/drive/admin")
+    page = open_page("/drive/admin/people")
     page.get_by_role("button", name="Invite user").click()
     page.get_by_label("Username").fill(name)
     page.keyboard.press("Enter")

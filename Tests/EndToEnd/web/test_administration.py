@@ -44,7 +44,7 @@ def test_an_administrator_sets_groups_and_quotas_and_removes_links(open_page, an
     group = f"team-{user.name}"
     file = user.put("root", f"{user.name}.txt", b"x" * 2000)
     link = user.api("POST", "shares/public", {"resource_id": file})["share_link"]
-    page = open_page("/drive/admin")
+    page = open_page("/drive/admin/people")
     page.get_by_role("button", name="Add group").press("Enter")
     page.keyboard.type(f"{group}\n")
     expect(page.get_by_text(f"group:{group}")).to_be_visible()
@@ -61,12 +61,14 @@ def test_an_administrator_sets_groups_and_quotas_and_removes_links(open_page, an
     anna.api("POST", "shares", {"resource_id": folder, "share_with": [f"group:{group}"]})
     assert user.names(folder) == []
 
+    page.get_by_role("link", name="Sharing").click()
     remove = page.get_by_role("button", name=f"Remove the link to “{user.name}.txt”")
     remove.click()
     page.get_by_role("button", name="Remove", exact=True).click()
     expect(remove).to_be_hidden()
     expect(open_page(link, user=None).get_by_text("This link isn't available")).to_be_visible()
 
+    page.go_back()
     change.click()
     page.get_by_label("Account enabled").uncheck()
     page.get_by_role("button", name="Save").click()
@@ -105,7 +107,7 @@ def test_charts_show_requests_latency_and_space(open_page):
 
 
 def test_jobs_and_the_lag_of_search_indexes_are_shown(open_page):
-    page = open_page("/drive/admin")
+    page = open_page("/drive/admin/system")
     expect(page.get_by_role("region", name="Background jobs")).to_contain_text("Text extraction")
     indexes = page.get_by_role("region", name="Search indexes")
     expect(indexes.get_by_role("cell", name="Up to date")).to_have_count(3, timeout=180_000)

@@ -22,13 +22,15 @@ def test_an_administrator_contains_the_account_of_an_alert_and_releases_it(open_
     expect(page.get_by_label(f"{user.name}: 1 change")).to_have_value(re.compile(f"cairn rewind / .* --by {user.name}"))
     assert Axe().run(page).response["violations"] == []
     page.keyboard.press("Escape")
+    page.get_by_role("link", name="People", exact=True).click()
+    page.get_by_label("Search people").fill(user.name)
     page.get_by_role("button", name=f"Release {user.name}").click()
     page.get_by_role("button", name="Release account").click()
     expect(page.get_by_role("heading", name=f"Login link for {user.name}")).to_be_visible()
 
 
 def test_an_administrator_generates_a_scim_token(open_page):
-    page = open_page("/drive/admin")
+    page = open_page("/drive/admin/login")
     page.get_by_role("button", name="Generate SCIM token").click()
     page.get_by_role("button", name="Generate", exact=True).click()
     headers = {"Authorization": f"Bearer {page.get_by_label('Token', exact=True).input_value()}"}

@@ -49,7 +49,7 @@ def test_an_auditor_holds_a_drive_and_downloads_a_deleted_file(open_page):
 
 def test_an_administrator_appoints_an_auditor_and_erases_an_account(open_page):
     admin, user = new_user("--administrator"), new_user()
-    page = open_page("/drive/admin", user=admin)
+    page = open_page("/drive/admin/people", user=admin)
     users = page.locator("section", has=page.get_by_role("heading", name="Users", exact=True))
     edit = users.get_by_role("button", name=f"Edit {user.name}")
     expect(users).to_be_visible()

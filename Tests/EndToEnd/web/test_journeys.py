@@ -2,6 +2,7 @@
 
 import datetime
 import mimetypes
+import subprocess
 import uuid
 from pathlib import Path
 
@@ -9,6 +10,7 @@ import pytest
 from playwright.sync_api import expect
 
 from harness.cluster import User, cluster, create_team
+from harness.machine import require
 from web.pages import expect_sound, row, url
 
 SAMPLES = Path("/usr/share/forensics-samples/original-files")
@@ -59,7 +61,7 @@ def test_documents_and_photos_of_all_shapes_fit_the_grid(visit, anna, folder):
     expect(row(page, "a-text.pdf")).to_be_visible()
     expect_sound(page, "list")
     page.get_by_role("button", name="Grid view").click()
-    expect(row(page, "a-text.pdf").locator("img")).to_have_js_property("naturalHeight", 512)
+    expect(row(page, "a-text.pdf").locator("img")).to_have_js_property("naturalHeight", 400)
     expect_sound(page, "grid")
 
 
@@ -202,3 +204,82 @@ def test_the_sidebar_and_the_folder_picker_know_the_teams(open_page, anna, folde
     expect(current).to_have_text("Shared with me")
     page.get_by_role("link", name="Files").click()
     expect(current).to_have_text("Files")
+
+
+def test_a_heic_photo_opens_and_a_slideshow_skips_documents(visit, anna, folder, tmp_path):
+    require("vips")
+    put_samples(anna, folder, "text1/a-text.pdf", "pic1/debian_logo.png")
+    subprocess.run(["vips", "thumbnail", SAMPLES / "pic1/IMG_1054.JPG", tmp_path / "photo.heic", "640"], check=True)
+    file = anna.put(folder, "photo.heic", (tmp_path / "photo.heic").read_bytes(), "image/heic")
+    page = visit(f"/drive/folder/{folder}?view={file}")
+    expect(page.get_by_role("img", name="photo.heic")).to_have_js_property("naturalWidth", 640)
+    expect_sound(page, "heic")
+    shown = []
+    page.on("request", lambda request: shown.append(request.url))
+    page.get_by_role("button", name="Slideshow").click()
+    expect(page.get_by_role("img", name="debian_logo.png")).to_be_visible()
+    page.get_by_role("button", name="Stop slideshow").click()
+    assert not [address for address in shown if "/pages" in address]
+
+
+def test_a_csv_file_from_excel_is_a_table(visit, anna, folder):
+    text = 'Name;Straße;Betrag\r\n"Müller; Anna";"Am ""Hang"" 3";1.250,50\r\n' + ";".join(["wide"] * 25)
+    page = visit(f"/drive/folder/{folder}?view={anna.put(folder, 'Kunden.csv', text.encode('cp1252'), 'text/csv')}")
+    expect(page.locator(".sheet tr").nth(1).locator("td:not(:empty)")).to_have_text(["Müller; Anna", 'Am "Hang" 3', "1.250,50"])
+    expect_sound(page, "csv")
+    expect(page.get_by_role("button", name="Edit")).to_have_count(0)  # it would change the encoding
+
+
+def test_a_word_is_found_in_a_long_pdf_and_all_pages_are_printed(visit, open_page, anna, folder):
+    source = open_page("/nothing")
+    source.evaluate("""() => document.documentElement.replaceChildren(...Array.from({ length: 12 }, (_, index) => {
+        const part = Object.assign(document.createElement("p"), { textContent: [4, 10].includes(index) ? "An aardvark" : "Nothing" });
+        part.style.breakAfter = index < 11 ? "page" : "auto";
+        return part;
+    }))""")
+    page = visit(f"/drive/folder/{folder}?view={anna.put(folder, 'long.pdf', source.pdf(), 'application/pdf')}")
+    page.get_by_role("button", name="Find in document").click()
+    page.keyboard.type("AARD")
+    for number, position in (5, "1 of 2 pages"), (11, "2 of 2 pages"), (5, "1 of 2 pages"):
+        page.keyboard.press("Enter")
+        expect(page.get_by_text(position)).to_be_visible()
+        expect(page.get_by_role("group", name=f"Page {number}", exact=True).locator(".text-layer")).to_be_in_viewport()
+    assert page.evaluate("[...CSS.highlights.get('match')].map(String)")[0] == "aard"
+    expect_sound(page, "find")
+    if page.viewport_size["width"] > 400:
+        page.get_by_role("button", name="Print").click()
+        expect(page.locator(".printed img")).to_have_count(12)
+        assert page.pdf().count(b"/Type /Page\n") == 12
+
+
+def test_an_administrator_sets_up_address_quota_and_roles_without_a_shell(visit):
+    admin, ben = person("Admin"), person("Ben")
+    cluster.admin("user", "set", admin.name, "--administrator")
+    page = visit("/drive/admin", user=admin)
+    expect(page.locator(".status-banner")).to_be_visible()
+    expect(page.get_by_text("Turn on backups")).to_be_visible()
+    expect_sound(page, "admin-overview")
+    page.get_by_role("link", name="Set up mail").click()
+    page.get_by_role("button", name="Change Storage for each account").click()
+    page.get_by_label("Value").fill("plenty")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("plenty")
+    try:
+        page.get_by_label("Value").fill("20GB")
+        page.keyboard.press("Enter")
+        expect(page.get_by_text("Storage for each account: 20GB")).to_be_visible()
+        assert "20GB" in cluster.admin("settings", "show", "account.quota")
+    finally:
+        cluster.admin("settings", "reset", "account.quota")
+    page.get_by_label("Search settings").fill("trash")
+    expect_sound(page, "admin-settings")
+
+    page.get_by_role("link", name="People", exact=True).click()
+    page.get_by_label("Search people").fill(ben.name)
+    expect(page.get_by_role("region", name="Users").get_by_role("row")).to_have_count(2)
+    expect_sound(page, "admin-people")
+    page.get_by_role("button", name=f"Edit {ben.name}").click()
+    page.get_by_label("Administrator").check()
+    page.get_by_role("button", name="Save").click()
+    expect(page.get_by_role("row", name=ben.title)).to_contain_text("administrator")
+    assert ben.api("GET", "me")["is_administrator"]

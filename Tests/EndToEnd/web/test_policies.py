@@ -38,7 +38,7 @@ def test_a_manager_tightens_policies_and_the_link_dialog_and_the_audit_log_show_
     page.get_by_role("button", name="Create and copy link").click()
     expect(page.get_by_text("A policy requires one.")).to_be_visible()
 
-    page = open_page("/drive/admin")
+    page = open_page("/drive/admin/system")
     page.get_by_label("In the drive of").fill(f"team:{name}")
     page.get_by_label("From", exact=True).fill("2020-01-01")
     page.get_by_role("button", name="Show entries").click()
@@ -50,7 +50,7 @@ def test_an_administrator_sets_the_policies_of_all_drives(open_page):
     admin = User(f"p{uuid.uuid4().hex[:8]}")
     cluster.admin("user", "set", admin.name, "--administrator")
     wanted = {"links.need-password": True, "trash.time": 10 * 86_400}
-    page = open_page("/drive/admin", user=admin)
+    page = open_page("/drive/admin/sharing", user=admin)
     page.get_by_role("button", name="Edit policies").click()
     page.get_by_label("Require a password for links").check()
     page.get_by_label("Days that the trash keeps items").fill("")

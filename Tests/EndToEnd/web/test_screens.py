@@ -67,7 +67,8 @@ SCREENS = {
     "shared": ("/drive/shared", None, ".message, [data-index]"),
     "shared by me": ("/drive/shares", None, ".message, [data-index]"),
     "notifications": ("/drive/notifications", None, ".panel p"),
-    "administration": ("/drive/admin", None, ".table button"),
+    "administration": ("/drive/admin", None, ".status-banner"),
+    "people": ("/drive/admin/people", None, ".table button"),
 }
 
 

@@ -172,7 +172,7 @@ def test_an_administrator_sets_up_the_provider(open_page, provider, name, tmp_pa
     admin("sso", "disable")
     user = User(name)
     admin("user", "set", name, "--administrator")
-    page = log_in_with_password(open_page, user, "/drive/admin")
+    page = log_in_with_password(open_page, user, "/drive/admin/login")
     click(page, "Set up single sign-on")
     page.get_by_label("Issuer URL").fill(provider.issuer)
     page.get_by_label("Client ID").fill("cairn")

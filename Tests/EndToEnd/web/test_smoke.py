@@ -51,4 +51,5 @@ def test_administration_lists_nodes_and_users(open_page):
     expect(nodes.get_by_role("progressbar", name="Disk usage of node-3")).to_be_visible()
     expect(nodes).to_contain_text("Accounts and settings")
     expect(page.get_by_role("heading", name="Copies of files")).to_be_visible()
+    page.get_by_role("link", name="People", exact=True).click()
     expect(page.get_by_role("button", name="Edit anna")).to_be_visible()

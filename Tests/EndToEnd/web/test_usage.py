@@ -16,7 +16,7 @@ def test_usage_is_shown_and_exported(open_page, anna, folder):
         eventually(lambda: anna.api("GET", "admin/usage")["total"]["bytes"] >= 1_000_000)
     finally:
         cluster.admin("settings", "reset", "usage.interval")
-    page = open_page("/drive/admin")
+    page = open_page("/drive/admin/usage")
     report = page.get_by_role("region", name="Usage and cost")
     expect(report.get_by_role("row", name="anna")).to_contain_text("B")
     expect(page.get_by_role("img", name="Size of all drives")).to_be_visible()

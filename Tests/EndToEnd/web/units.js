@@ -29,6 +29,7 @@ import {
 import { thumbnailURL } from "../../../Sources/Protocols/Web/Page/api/client.js";
 import { batchFiles } from "../../../Sources/Protocols/Web/Page/uploads/send-files.js";
 import { uniqueName } from "../../../Sources/Protocols/Web/Page/uploads/remote-folders.js";
+import { parseCSV, separatorOf } from "../../../Sources/Protocols/Web/Page/viewer/csv.js";
 
 function assertEqual(found, wanted) {
     const [actualJSON, expectedJSON] = [JSON.stringify(found), JSON.stringify(wanted)];
@@ -521,4 +522,13 @@ Deno.test("filters sum the subtypes of images, and keep a choice that has no res
     assertEqual(chosenType("type=text/csv", { type }), ["CSV", 1]);
     assertEqual(chosenType("type=text/csv", {}), ["CSV", null]);
     assertEqual(chosenType("mime=font", {}), ["Type: custom", null]);
+});
+
+Deno.test("CSV fields can have quotes, separators and line breaks", () => {
+    assertEqual(parseCSV('a,"b,""c""\nd",\r\n\n5" disk,"x"y,"open', ","), [["a", 'b,"c"\nd', ""], [
+        "",
+    ], ['5" disk', '"x"y', '"open']]);
+    assertEqual(parseCSV("a,", ","), [["a", ""]]);
+    assertEqual(parseCSV("", ","), []);
+    assertEqual(separatorOf('"a,b,c";d\n1,5;2,5,0'), ";");
 });

@@ -1,5 +1,4 @@
-// The administration page: cluster status, users, groups, domains and public links. It is loaded on
-// demand.
+// The administration page. Each of its sections has an address. It is loaded on demand.
 import { roleNames } from "../sharing/access.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
@@ -9,7 +8,6 @@ import { activityCharts } from "./activity-charts.js";
 import { backgroundJobs } from "./background-jobs.js";
 import { auditSection } from "./cluster-audit.js";
 import { policiesSection } from "./cluster-policies.js";
-import { renderClusterStatus } from "./cluster-status.js";
 import {
     containAccount,
     openCredentials,
@@ -21,6 +19,10 @@ import { singleSignOnSection } from "./single-sign-on.js";
 import { table } from "./table.js";
 import { usageSections } from "./usage.js";
 import { api } from "../api/client.js";
+import { urlOf } from "../navigation/places.js";
+import { state } from "../base/state.js";
+import { settingsSections, setupChecklist } from "./cluster-settings.js";
+import { clusterStatus } from "./cluster-status.js";
 
 // Creates a button for a table row. `subject` completes its label for screen readers.
 function rowButton(title, subject, onclick) {
@@ -74,6 +76,29 @@ function showLoginLink(name, { login_link: link, expires_at: end, mailed_to: add
     ]);
 }
 
+const sectionTitles = {
+    "": "Overview",
+    people: "People",
+    sharing: "Sharing",
+    login: "Login",
+    usage: "Usage",
+    settings: "Settings",
+    system: "System",
+};
+
+function sectionLinks(current) {
+    return h(
+        "nav.tabs",
+        { "aria-label": "Administration" },
+        Object.entries(sectionTitles).map(([section, title]) =>
+            h("a", {
+                href: urlOf({ kind: "admin", section }),
+                "aria-current": section === current ? "page" : null,
+            }, title)
+        ),
+    );
+}
+
 customElements.define(
     "cairn-admin",
     class extends HTMLElement {
@@ -82,21 +107,30 @@ customElements.define(
         // Each table loads at least this many rows, if it has them.
         #rowCounts = { users: 100, groups: 100, domains: 100, links: 100 };
 
-        connectedCallback() {
+        #section = "";
+        // These parts refresh themselves every few seconds. Each is { element, refresh }.
+        #liveParts = [];
+        #lists = h("div.panel-sections", {});
+        #search = h("input", {
+            type: "search",
+            placeholder: "Search people",
+            "aria-label": "Search people",
+            oninput: () => this.#load(),
+        });
+
+        async connectedCallback() {
             this.className = "panel wide";
-            this.status = h("section", {});
-            this.lists = h("div.panel-sections", {});
-            this.charts = activityCharts();
-            this.jobs = backgroundJobs();
-            this.replaceChildren(this.status, this.charts.element, this.jobs.element, this.lists);
-            this.append(usageSections());
-            this.lists.after(singleSignOnSection());
-            this.alerts = securityAlerts((user) => this.#containButton(user));
-            this.status.after(this.alerts.element);
+            const { section } = state.place;
+            this.#section = Object.hasOwn(sectionTitles, section) ? section : "";
+            const user = state.user ?? await api("GET", "me").catch(() => null);
+            if (user?.is_administrator === false) {
+                return this.append(h("p", {}, "Only administrators can view this page."));
+            }
+            if (!this.isConnected) return;
+            this.append(sectionLinks(this.#section), ...this.#parts());
             this.#load();
-            this.append(auditSection());
             this.#timer = setInterval(() => {
-                if (!document.hidden) this.#loadStatus();
+                if (!document.hidden) this.#refresh();
             }, 5000);
         }
 
@@ -104,53 +138,67 @@ customElements.define(
             clearInterval(this.#timer);
         }
 
-        async #loadStatus() {
-            this.charts.refresh();
-            this.jobs.refresh();
-            this.alerts.refresh();
-            try {
-                const status = await api("GET", "admin/status");
-                const hadFocus = this.status.contains(document.activeElement);
-                this.status.replaceChildren(...renderClusterStatus(status));
-                if (hadFocus) this.status.querySelector(".table")?.focus({ preventScroll: true });
-            } catch (error) {
-                const isForbidden = error.status === 403;
-                const text = isForbidden
-                    ? "Only administrators can view this page."
-                    : errorMessage(error);
-                this.status.replaceChildren(h("p", {}, text));
-                if (isForbidden) this.replaceChildren(this.status);
-            }
+        #parts() {
+            const live = (part) => {
+                this.#liveParts.push(part);
+                return part.element;
+            };
+            const invite = addButton("Invite user", () => this.#invite());
+            const parts = {
+                "": () => [
+                    setupChecklist(),
+                    live(clusterStatus()),
+                    live(securityAlerts((user) => this.#containButton(user))),
+                    live(activityCharts()),
+                ],
+                people: () => [h("div.list-tools", {}, this.#search, invite), this.#lists],
+                sharing: () => [this.#lists, policiesSection()],
+                login: () => [singleSignOnSection(), provisioningSection()],
+                usage: () => [usageSections()],
+                settings: () => [settingsSections()],
+                system: () => [live(backgroundJobs()), auditSection()],
+            };
+            return parts[this.#section]();
+        }
+
+        #refresh() {
+            for (const part of this.#liveParts) part.refresh();
         }
 
         async #load() {
-            this.#loadStatus();
+            this.#refresh();
             const loadCount = ++this.#loadCount;
             try {
-                const [people, groups, domains, links] = await Promise.all(
-                    Object.keys(this.#rowCounts).map((name) => this.#list(name)),
-                );
-                if (loadCount !== this.#loadCount) return; // a newer request is running
-                replaceKeepingFocus(this.lists, [
-                    this.#usersSection(people, groups.items),
-                    this.#groupsSection(groups.items, domains.items),
-                    this.#linksSection(links),
-                    policiesSection(),
-                    provisioningSection(),
-                ]);
+                const sections = await this.#listSections();
+                // Otherwise a newer request is running.
+                if (loadCount === this.#loadCount) replaceKeepingFocus(this.#lists, sections);
             } catch (error) {
-                if (error.status === 403) return; // the status section shows this error
-                this.lists.replaceChildren(h("p", {}, errorMessage(error)));
+                this.#lists.replaceChildren(h("p", { role: "alert" }, errorMessage(error)));
             }
         }
 
+        async #listSections() {
+            if (this.#section === "sharing") return [this.#linksSection(await this.#list("links"))];
+            if (this.#section !== "people") return [];
+            const text = this.#search.value.trim();
+            const [people, groups, domains] = await Promise.all([
+                this.#list("users", text ? { q: text } : {}),
+                this.#list("groups"),
+                this.#list("domains"),
+            ]);
+            return [
+                this.#usersSection(people, groups.items),
+                this.#groupsSection(groups.items, domains.items),
+            ];
+        }
+
         // Returns the items, and a "Show more" button if there are more.
-        async #list(name) {
+        async #list(name, filter = {}) {
             const items = [];
             let cursor = "";
             do {
-                const query = cursor && `?cursor=${encodeURIComponent(cursor)}`;
-                const page = await api("GET", `admin/${name}${query}`);
+                const query = new URLSearchParams({ ...filter, ...cursor && { cursor } });
+                const page = await api("GET", `admin/${name}?${query}`);
                 items.push(...page.items);
                 cursor = page.cursor;
             } while (cursor && items.length < this.#rowCounts[name]);
@@ -203,7 +251,7 @@ customElements.define(
 
         #usersSection({ items, more }, groups) {
             const rows = items.map((user) => [
-                user.name,
+                [user.display_name, user.display_name !== user.name && h("p.hint", {}, user.name)],
                 user.status[0].toUpperCase() + user.status.slice(1) +
                 (user.is_contained ? ", contained" : "") +
                 (user.is_administrator ? ", administrator" : "") +
@@ -233,10 +281,10 @@ customElements.define(
                 h("h2", {}, "Users"),
                 table(
                     "Users",
-                    ["Username", "Status", "Storage", "Groups", "Account", "Password", "Security"],
+                    ["Name", "Status", "Storage", "Groups", "Account", "Password", "Security"],
                     rows,
                 ),
-                h("p.button-row", {}, addButton("Invite user", () => this.#invite()), more),
+                more,
             );
         }
 
@@ -315,7 +363,9 @@ customElements.define(
                     value: user.quota === null ? "" : user.quota / 1e9,
                 }),
                 field("Email address", { name: "email", type: "email", value: user.email ?? "" }),
+                field("Display name", { name: "displayName", value: user.display_name }),
                 checkbox("Account enabled", "isActive", user.status === "active"),
+                checkbox("Administrator", "isAdministrator", user.is_administrator),
                 checkbox(
                     "Auditor: may hold and read any drive",
                     "isAuditor",
@@ -348,7 +398,11 @@ customElements.define(
                         await this.#change("PATCH", `users/${user.user_id}`, {
                             quota,
                             email: values.email,
+                            ...(values.displayName !== user.display_name &&
+                                { display_name: values.displayName }),
                             ...(status !== user.status && { status }),
+                            ...("isAdministrator" in values !== user.is_administrator &&
+                                { is_administrator: !user.is_administrator }),
                         });
                         if ("isAuditor" in values !== user.is_auditor) {
                             await api("PATCH", `admin/users/${user.user_id}`, {

@@ -10,14 +10,27 @@ import {
 } from "./health.js";
 import { table } from "./table.js";
 import { renderTiers } from "./tiers.js";
+import { api } from "../api/client.js";
+import { errorMessage } from "../api/request.js";
 
 const levelIcons = { ok: "check", unknown: "clock", warning: "warning", error: "warning" };
 const groupNames = { control: "accounts and settings", map: "key-value store" };
 const listedGroupCountMax = 4;
 const leaderColumn = 3;
 
-// `status` is the response of `GET admin/status`.
-export function renderClusterStatus(status) {
+export function clusterStatus() {
+    const element = h("section", {});
+    const refresh = async () => {
+        const parts = await api("GET", "admin/status")
+            .then(renderClusterStatus, (error) => [h("p", {}, errorMessage(error))]);
+        const hadFocus = element.contains(document.activeElement);
+        element.replaceChildren(...parts);
+        if (hadFocus) element.querySelector(".table")?.focus({ preventScroll: true });
+    };
+    return { element, refresh };
+}
+
+function renderClusterStatus(status) {
     const { level, title, text } = overallHealth(status);
     // A single node leads all Raft groups, so its table needs no column for leaderships.
     const hasLeaders = status.nodes.length > 1;

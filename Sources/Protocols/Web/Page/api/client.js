@@ -85,8 +85,8 @@ export async function scanRefusal(item) {
 }
 
 // The items of "Shared with me" have no `version`, and get the thumbnail of the current one.
-export function thumbnailURL(item) {
-    const query = ["size=medium", item.version && `version=${item.version}`, state.access];
+export function thumbnailURL(item, size = "medium") {
+    const query = [`size=${size}`, item.version && `version=${item.version}`, state.access];
     return `/api/v1/files/${item.file_id}/thumbnail?${query.filter(Boolean).join("&")}`;
 }
 

@@ -64,6 +64,7 @@ export const iconShapes = {
     copy: "M7.2 7.2h9.3v9.3H7.2zM4.5 12.8h-1V3.5h9.3v1",
     shortcut: "M12 3.5l4.5 4.3L12 12M16.3 7.8H10a5.5 5.5 0 0 0-5.5 5.5v3.2",
     undo: "M7.5 4L3.8 7.7l3.7 3.7M4 7.7h7.6a4.4 4.4 0 0 1 0 8.8H8",
+    print: "M6 7.5V3.5h8v4M6 13.5H3.5v-6h13v6H14M6 11.5h8v5H6z",
     pause: "M7 5v10M13 5v10",
     play: "M6.5 4.5v11l9-5.5z",
     warning: "M10 3.2L18 16.8H2zM10 8.2v4M10 14.4h.01",

@@ -116,6 +116,7 @@ export function placeOf(location) {
     if (team) return { kind: "trash", team };
     const kind = path.split("/")[2];
     if (kind === "search") return { kind, query: searchQueryOf(location) };
+    if (kind === "admin") return { kind, section: path.split("/")[3] };
     if (kind in placeKinds && kind !== "folder") return { kind };
     return { kind: "folder", id: "root" };
 }
@@ -129,6 +130,7 @@ function searchQueryOf(location) {
 export function urlOf(place) {
     if (place.code) return `/s/${place.code}${place.id ? `/folder/${place.id}` : ""}`;
     if (place.team) return `/drive/teams/${place.team}/trash`;
+    if (place.section) return `/drive/admin/${place.section}`;
     if (place.kind === "search") return `/drive/search?${place.query}`;
     if (place.kind !== "folder") return `/drive/${place.kind}`;
     return place.id === "root" ? "/drive" : `/drive/folder/${place.id}`;

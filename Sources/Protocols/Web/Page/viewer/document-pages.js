@@ -4,12 +4,21 @@
 // 2. The server draws pages on demand. So only pages near the screen are requested, two at a time.
 import { errorMessage } from "../api/request.js";
 import { h, iconButton } from "../base/dom.js";
-import { extensionOf } from "../base/format.js";
-import { highlightWords, pageOfSnippet, revealRange } from "./highlight.js";
+import { countText, extensionOf } from "../base/format.js";
+import {
+    clearHighlights,
+    highlightMatches,
+    pageOfSnippet,
+    phrasePattern,
+    revealRange,
+    wordPattern,
+} from "./highlight.js";
 import { textLayer } from "./text-layer.js";
+import { showError, showToast } from "../base/toasts.js";
 
 const pagedExtensions = new Set("doc docx odg odp ods odt pdf ppt pptx rtf xls xlsx".split(" "));
 const pageCountMax = 10_000; // browsers limit an element's height
+const printedPageCountMax = 300;
 const concurrencyMax = 2;
 const pictureAttemptCount = 3;
 const zooms = [0.5, 0.75, 1, 1.25, 1.5, 2];
@@ -31,12 +40,18 @@ export class DocumentPages {
     #current = 1;
     #zoom = zooms.indexOf(1);
     #start = null; // the page that was opened: { number, text }
+    #wanted = 1; // the number of the page whose match is scrolled to
+    #pattern;
+    #foundText = "";
+    #texts = null;
+    #findBar = null;
 
     // `source` is { get(path), urlOf(path) }, with paths below the file's `pages`. `words` are
     // highlighted. `stage` is the element that scrolls, and `signal` ends all loading.
     constructor(source, words, stage, signal) {
         this.source = source;
         this.words = words;
+        this.#pattern = wordPattern(words);
         this.stage = stage;
         this.signal = signal;
     }
@@ -46,7 +61,7 @@ export class DocumentPages {
         const { count } = await this.source.get("");
         const wantedNumber = page ?? (count > 1 ? await this.#findPage(snippet) : 1);
         const shownCount = Math.min(count, pageCountMax);
-        const number = this.#current = Math.min(wantedNumber, shownCount);
+        const number = this.#wanted = this.#current = Math.min(wantedNumber, shownCount);
         this.#start = { number, text: await this.source.get(`/${number}/text`) };
         this.#pages = Array.from({ length: shownCount }, (_, index) =>
             h("div.page", {
@@ -75,10 +90,15 @@ export class DocumentPages {
         for (const page of this.#pages) observer.observe(page);
         signal.addEventListener("abort", () => observer.disconnect());
         stage.addEventListener("scroll", () => this.#follow(), { passive: true, signal });
+        stage.closest("dialog").addEventListener("keydown", (event) => {
+            if (event.key !== "f" || !(event.ctrlKey || event.metaKey)) return;
+            event.preventDefault(); // the browser would search only the pages that have loaded
+            this.#showFindBar();
+        }, { signal });
         // The browser would animate these jumps, and a busy one may drop the animation.
         stage.addEventListener("keydown", (event) => {
             const number = { Home: 1, End: this.#pages.length }[event.key];
-            if (!number || event.target === this.input || event.shiftKey) return;
+            if (!number || event.target.matches("input") || event.shiftKey) return;
             event.preventDefault();
             this.#goTo(number);
         }, { signal });
@@ -116,7 +136,109 @@ export class DocumentPages {
             iconButton("minus", "Zoom out", () => this.#zoomBy(-1)),
             iconButton("plus", "Zoom in", () => this.#zoomBy(1)),
             iconButton("text", "Text only", toggleText, { "aria-pressed": false }),
+            iconButton("search", "Find in document", () => this.#showFindBar()),
+            iconButton(
+                "print",
+                "Print",
+                () => this.#print().catch((error) => showError("Couldn't print.", error)),
+            ),
         );
+    }
+
+    #showFindBar() {
+        this.#findBar ??= this.#makeFindBar();
+        this.stage.append(this.#findBar);
+        this.#findBar.querySelector("input").select();
+    }
+
+    #makeFindBar() {
+        const status = h("span.hint", { role: "status" });
+        const find = (step) =>
+            this.#find(input.value.trim(), step).then(
+                (text) => status.textContent = text,
+                (error) => status.textContent = errorMessage(error),
+            );
+        const close = () => {
+            this.#findBar.remove();
+            this.stage.focus();
+        };
+        const input = h("input", {
+            "aria-label": "Find",
+            placeholder: "Find",
+            onkeydown: (event) => {
+                if (event.key === "Enter") find(event.shiftKey ? -1 : 1);
+                else if (event.key === "Escape") close();
+                else return;
+                event.preventDefault();
+            },
+        });
+        return h(
+            "div.find-bar",
+            { role: "search" },
+            input,
+            status,
+            iconButton("up", "Previous match", () => find(-1)),
+            iconButton("down", "Next match", () => find(1)),
+            iconButton("close", "Close the search", close),
+        );
+    }
+
+    // Goes to the next or previous page that has a text. Returns what was found, in words.
+    async #find(text, step) {
+        if (!text) return "";
+        this.#texts ??= (await this.source.get("/texts")).texts;
+        const pattern = phrasePattern(text);
+        const numbers = this.#texts.flatMap((page, index) =>
+            page.search(pattern) < 0 ? [] : [index + 1]
+        );
+        const from = text === this.#foundText ? this.#current + step : this.#current;
+        [this.#foundText, this.#pattern] = [text, pattern];
+        clearHighlights();
+        const matches = this.#pages.map((page) => page.firstChild && this.#highlight(page));
+        const isPartial = this.#texts.length < this.#pages.length;
+        const scope = isPartial ? ` in the first ${countText(this.#texts.length, "page")}` : "";
+        if (numbers.length === 0) return `Not found${scope}`;
+        const number = step > 0
+            ? numbers.find((other) => other >= from) ?? numbers[0]
+            : numbers.findLast((other) => other <= from) ?? numbers.at(-1);
+        this.#goTo(number);
+        this.#wanted = number;
+        revealRange(matches[number - 1], this.stage);
+        return `${numbers.indexOf(number) + 1} of ${countText(numbers.length, "page")}${scope}`;
+    }
+
+    // Returns the range of a page's first visible match.
+    #highlight(page) {
+        const [layer, plain] = [".text-layer", ".page-text"].map((part) =>
+            page.querySelector(part)
+        );
+        if (plain) highlightMatches(plain, this.#pattern);
+        return layer && highlightMatches(layer, this.#pattern);
+    }
+
+    // The browser prints pictures of the pages, which are all drawn first.
+    async #print() {
+        const count = this.#pages.length;
+        if (count > printedPageCountMax) {
+            throw { message: `Download the file to print more than ${printedPageCountMax} pages.` };
+        }
+        const dismiss = showToast(`Preparing ${countText(count, "page")}…`);
+        const printed = h("div.printed", {});
+        try {
+            for (let number = 1; number <= count; number += 1) {
+                await this.#loadPicture(
+                    printed.appendChild(h("img", { alt: "" })),
+                    this.source.urlOf(`/${number}`),
+                );
+            }
+        } finally {
+            dismiss();
+        }
+        if (this.signal.aborted) return;
+        document.querySelector(".printed")?.remove();
+        document.body.append(printed);
+        this.signal.addEventListener("abort", () => printed.remove());
+        globalThis.print();
     }
 
     #zoomBy(step) {
@@ -171,9 +293,8 @@ export class DocumentPages {
         const plain = h("p.page-text", {}, text.text.trim() || "No text was found on this page.");
         page.style.setProperty("--shape", shapeOf(text));
         page.replaceChildren(image, layer ?? "", plain);
-        highlightWords(plain, this.words);
-        const match = layer && highlightWords(layer, this.words);
-        if (isStart && number === this.#current) revealRange(match, this.stage);
+        const match = this.#highlight(page);
+        if (number === this.#wanted && number === this.#current) revealRange(match, this.stage);
         await this.#loadPicture(image, this.source.urlOf(`/${number}`));
     }
 

@@ -38,9 +38,13 @@ export function pageOfSnippet(texts, snippet, words) {
     return Math.max(0, scores.indexOf(Math.max(...scores))) + 1;
 }
 
+// Returns a pattern that finds a text in any case, also within words and across line breaks.
+export function phrasePattern(text) {
+    return new RegExp(text.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&").replace(/\s+/g, "\\s+"), "giu");
+}
+
 // Highlights the matches in an element, and returns the range of the first one.
-export function highlightWords(element, words) {
-    const pattern = wordPattern(words);
+export function highlightMatches(element, pattern) {
     if (!pattern) return null;
     const ranges = [];
     const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);

@@ -4,18 +4,20 @@ import { h, icon, iconButton, replaceKeepingFocus } from "../base/dom.js";
 import { extensionOf, kindOf, sizeText } from "../base/format.js";
 import { matchedWords } from "../list/search-hits.js";
 import { DocumentPages, hasPages } from "./document-pages.js";
-import { clearHighlights, highlightWords, revealRange } from "./highlight.js";
+import { clearHighlights, highlightMatches, revealRange, wordPattern } from "./highlight.js";
 import { highlightCode, renderMarkdown } from "./render-text.js";
 import { state } from "../base/state.js";
 import { isEnabled, itemButton } from "../base/commands.js";
 import { announce } from "../base/toasts.js";
 import { trashItems } from "../actions/operations.js";
 import { canWriteHere, download } from "../actions/file-commands.js";
-import { api, downloadURL, pagesPath, pagesURL, scanRefusal } from "../api/client.js";
+import { api, downloadURL, pagesPath, pagesURL, scanRefusal, thumbnailURL } from "../api/client.js";
 import { updateInListings } from "../list/folder-cache.js";
 import { detailsOf } from "../list/details.js";
+import { sheet } from "./sheet.js";
 
 const swipeMin = 60; // pixels
+const slideMilliseconds = 4000;
 const shownTextByteCountMax = 1 << 20;
 // Smaller files are never cold, and larger ones cost too much for a guess.
 const warmedByteCounts = { min: 256 << 10, max: 64 << 20 };
@@ -29,6 +31,15 @@ function isShownAsText(item) {
     return isText && !otherDocuments.has(extension);
 }
 
+const isPhoto = (item) => kindOf(item) === "image";
+
+// Decodes a text file that isn't UTF-8. Returns null for binary data.
+function decodeLegacyText(bytes) {
+    const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.slice(0, 2).join()];
+    if (!encoding && bytes.includes(0)) return null;
+    return new TextDecoder(encoding ?? "windows-1252").decode(bytes);
+}
+
 // Guests have no account.
 const hasAccount = () => !state.access && Boolean(state.user);
 
@@ -40,6 +51,7 @@ export class Viewer extends HTMLElement {
     #canRemove = isEnabled("trash");
     #isDirty = false;
     #warming;
+    #slideshow = 0; // its timer
     #rendering = new AbortController();
 
     constructor(items, index, startsEditing) {
@@ -99,6 +111,7 @@ export class Viewer extends HTMLElement {
     disconnectedCallback() {
         removeEventListener("beforeunload", this.#warn);
         clearTimeout(this.#warming);
+        clearInterval(this.#slideshow);
         this.#rendering.abort();
         clearHighlights();
     }
@@ -133,9 +146,10 @@ export class Viewer extends HTMLElement {
         return false;
     }
 
-    #go(step) {
+    #go(step, isSlide = false) {
         const items = this.#items;
         if (!this.canLeave()) return;
+        if (!isSlide) this.#stopSlideshow();
         this.#index = (this.#index + step + items.length) % items.length;
         this.#show();
         this.#warm(step);
@@ -169,6 +183,7 @@ export class Viewer extends HTMLElement {
     #remove() {
         const { item } = this;
         if (!this.canLeave()) return;
+        this.#stopSlideshow();
         trashItems([item]);
         this.#items.splice(this.#index, 1);
         if (this.#items.length === 0) return this.dialog.close();
@@ -191,6 +206,7 @@ export class Viewer extends HTMLElement {
         this.actions.replaceChildren(
             ...[
                 this.alert,
+                isPhoto(item) && this.#items.filter(isPhoto).length > 1 && this.#slideshowButton(),
                 itemButton("share", item),
                 iconButton("download", "Download", () => download([item])),
                 this.#canRemove && iconButton("trash", "Move to trash", () => this.#remove()),
@@ -205,10 +221,18 @@ export class Viewer extends HTMLElement {
         if (this.item !== item) return;
         if (refusal) this.#fill(h("div.viewer-none", {}, icon("warning"), h("p", {}, refusal)));
         else if (kind === "image" && item.mime_type !== "image/svg+xml") {
+            // The server converts the formats that this browser can't show.
+            const converted = thumbnailURL(item, "large");
+            const sources = /hei[cf]|tiff/.test(item.mime_type)
+                ? [converted, source]
+                : [source, converted];
             const image = h("img", {
-                src: source,
+                src: sources.shift(),
                 alt: item.name,
-                onerror: () => this.#showLoadFailure(),
+                onerror: () => {
+                    if (sources.length > 0) image.src = sources.shift();
+                    else if (this.item === item) this.#showLoadFailure();
+                },
                 onclick: () => this.stage.classList.toggle("enlarged"),
             });
             this.#fill(image);
@@ -234,7 +258,34 @@ export class Viewer extends HTMLElement {
         else this.#showNoPreview();
     }
 
+    #slideshowButton() {
+        const [name, title] = this.#slideshow ? ["pause", "Stop slideshow"] : ["play", "Slideshow"];
+        const button = iconButton(name, title, () => {
+            if (this.#slideshow) this.#stopSlideshow();
+            else {
+                this.#slideshow = setInterval(() => this.#nextSlide(), slideMilliseconds);
+                button.replaceWith(this.#slideshowButton());
+            }
+            this.stage.focus();
+        }, { "data-slideshow": true });
+        return button;
+    }
+
+    #nextSlide() {
+        let step = 1;
+        const count = this.#items.length;
+        while (step < count && !isPhoto(this.#items[(this.#index + step) % count])) step += 1;
+        this.#go(step, true);
+    }
+
+    #stopSlideshow() {
+        clearInterval(this.#slideshow);
+        this.#slideshow = 0;
+        this.actions.querySelector("[data-slideshow]")?.replaceWith(this.#slideshowButton());
+    }
+
     #toggleDetails() {
+        this.#stopSlideshow();
         this.details.hidden = !this.details.hidden;
         if (this.details.hidden) this.stage.focus();
         this.#showDetails();
@@ -320,21 +371,32 @@ export class Viewer extends HTMLElement {
         try {
             const response = await fetch(source);
             if (!response.ok) throw { message: "Couldn't load this file. Try again." };
-            const bytes = await response.arrayBuffer();
+            const bytes = new Uint8Array(await response.arrayBuffer());
             if (this.item !== item) return;
-            const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-            this.#fillText(item, text, response.headers.get("ETag"));
+            try {
+                const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+                return void this.#fillText(item, text, response.headers.get("ETag"));
+            } catch {
+                // Such a text can't be edited, because saving would change its encoding.
+                const text = decodeLegacyText(bytes);
+                if (text === null) this.#showNoPreview();
+                else this.#fillReadOnly(item, text);
+            }
         } catch (error) {
             if (this.item !== item) return;
-            if (error instanceof TypeError) this.#showLoadFailure(); // not UTF-8, or a network error
+            if (error instanceof TypeError) this.#showLoadFailure(); // a network error
             else this.#showNoPreview(errorMessage(error));
         }
     }
 
-    async #fillText(item, text, etag) {
+    #fillReadOnly(item, text) {
         const plain = h("pre.text", {}, text);
         this.#fill(plain);
         this.#format(item, text, plain);
+    }
+
+    async #fillText(item, text, etag) {
+        this.#fillReadOnly(item, text);
         const startsEditing = this.#startsEditing;
         const { signal } = this.#rendering;
         const canWrite = await state.permissionLoaded.then(canWriteHere);
@@ -389,12 +451,13 @@ export class Viewer extends HTMLElement {
             if (signal.aborted) return;
             if (article) plain.replaceWith(article);
             else this.alert.textContent = "Couldn't format this file. Showing plain text.";
-        } else if (kindOf(item) === "code") {
+        } else if (["csv", "tsv"].includes(extension)) plain.replaceWith(sheet(text, extension));
+        else if (kindOf(item) === "code") {
             const code = await highlightCode(text, extension, signal);
             if (code && !signal.aborted) plain.replaceChildren(code);
         }
         if (signal.aborted) return;
-        revealRange(highlightWords(this.stage, matchedWords(item)), this.stage);
+        revealRange(highlightMatches(this.stage, wordPattern(matchedWords(item))), this.stage);
     }
 
     // A guest's editor. The server rejects the save if another user has saved the file meanwhile.
