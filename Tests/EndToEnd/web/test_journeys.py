@@ -70,7 +70,7 @@ def test_five_colleagues_are_found_by_the_names_that_one_knows(visit, anna, fold
     group = f"staff{uuid.uuid4().hex[:6]}"
     cluster.admin("user", "set", eve.name, "--email", f"{eve.name}@example.org")
     cluster.admin("group", "create", group)
-    cluster.admin("group", "add", group, fay.name)
+    cluster.admin("group", "member", "add", group, fay.name)
     [file] = put_samples(anna, folder, "text1/a-text.docx")
     page = visit(f"/drive/folder/{folder}")
     choose(page, "a-text.docx", "Share")
