@@ -91,7 +91,7 @@ actor WebPageSource {
     }
 
     /// The web page, or nil if `read` has to make it. The embedded page is compressed at
-    /// its first request, and a source folder at each request.
+    /// its first request, and a source folder is read at each request.
     nonisolated var known: WebPage? { isCompressed.load(ordering: .acquiring) ? .builtIn : nil }
 
     func read() throws -> WebPage {

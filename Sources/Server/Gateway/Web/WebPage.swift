@@ -21,7 +21,7 @@ package struct WebPage: Sendable {
     private let notFound: Item
 
     /// The page that was embedded when the program was built.
-    package static let builtIn = WebPage(WebFiles.all)
+    package static let builtIn = WebPage(WebFiles.all, compresses: true)
 
     /// Reads the page from a folder of sources, for development. They are not bundled. Blocks.
     package init(folder: String) throws {
@@ -37,37 +37,42 @@ package struct WebPage: Sendable {
                 }
             }
         }
-        self.init(sources)
+        self.init(sources, compresses: false)
     }
 
-    private init(_ files: [String: String]) {
+    private init(_ files: [String: String], compresses: Bool) {
         let sorted = files.sorted { $0.key < $1.key }
         let all = Array(sorted.map { $0.key + $0.value }.joined().utf8)
         let folder = "/web/\(unsafe SHA256.digest(of: all.span.bytes).description.prefix(16))/"
+        func item(_ type: String, _ text: String) -> Item {
+            let bytes = Array(text.utf8)
+            return Item(
+                type: type + "; charset=utf-8", bytes: bytes,
+                compressed: compresses ? Self.compress(bytes) : [])
+        }
         func document(_ name: String) -> Item {
             let parts = files[name, default: ""].split(separator: "\"./")
-            return Self.item("text/html", parts.joined(separator: "\"" + folder))
+            return item("text/html", parts.joined(separator: "\"" + folder))
         }
         index = document("index.html")
         notFound = document("not-found.html")
         let assets = sorted.filter { !$0.key.hasSuffix(".html") }
         for (name, text) in assets {
             let type = name.hasSuffix(".css") ? "text/css" : "text/javascript"
-            items[folder + name] = Self.item(type, text)
+            items[folder + name] = item(type, text)
         }
         // The service worker caches these files.
         let own = assets.map(\.key).filter { !$0.hasPrefix("vendor/") }
-        items[folder + "contents.txt"] = Self.item("text/plain", own.joined(separator: "\n"))
+        items[folder + "contents.txt"] = item("text/plain", own.joined(separator: "\n"))
     }
 
-    private static func item(_ type: String, _ text: String) -> Item {
-        let bytes = Array(text.utf8)
+    private static func compress(_ bytes: [UInt8]) -> [(encoding: String, bytes: [UInt8])] {
         var compressed = gzip(bytes).map { [(encoding: "gzip", bytes: $0)] } ?? []
         if var compressor = try? Compressor(level: 19) {
             // zstd is smaller than gzip, and browsers accept it over TLS.
             compressed.insert(("zstd", unsafe compressor.compress(bytes.span.bytes)), at: 0)
         }
-        return Item(type: type + "; charset=utf-8", bytes: bytes, compressed: compressed)
+        return compressed
     }
 
     /// The files are compressed only once, so this uses zlib, which is slower than `Gzip` and saves

@@ -144,15 +144,13 @@ export function listRow(item, index, isSelected, time) {
 
 function thumbnail(item) {
     const kind = kindOf(item);
-    if (!["image", "video"].includes(kind) && extensionOf(item.name) !== "pdf") {
-        return fileIcon(item);
-    }
+    if (!["image", "video", "pdf"].includes(kind)) return fileIcon(item);
     if (item.blur_hash) import("../photos/placeholder.js").catch(() => {});
     const placeholder = item.blur_hash
         ? h("cairn-blur", { hash: item.blur_hash, "aria-hidden": true })
         : fileIcon(item);
     if (!item.blur_hash) placeholder.classList.add("delayed"); // appears only if the thumbnail is slow
-    const image = h("img", {
+    const image = h(kind === "pdf" ? "img.document" : "img", {
         alt: "",
         decoding: "async",
         draggable: "false",
