@@ -1,5 +1,6 @@
 """The page and `cairn admin` share one administration, and an administrator's own login is enough for both."""
 
+import base64
 import http.client
 import json
 import re
@@ -192,3 +193,23 @@ def test_a_change_that_is_held_back_until_its_session_is_revoked_fails():
     connection.send(body[1:])
     assert connection.getresponse().status == 401
     assert admin.api("GET", f"admin/users?q={name}")["items"] == []
+
+
+def test_a_token_rebuilds_no_index_and_a_login_reads_no_chunk():
+    admin = Member(is_administrator=True)
+    reader = using(admin, new_token(admin, scope="administration"))
+    assert "API token can't" in reader.cairn("admin", "search", "rebuild", fails=True)
+    # ClientRequest { ticket: 1, read_chunks { chunks: 32 zero bytes, offset: 0 } }
+    request = base64.b64encode(bytes.fromhex("0801 e201 24 0a20" + "00" * 32 + "1000")).decode()
+    with pytest.raises(AssertionError, match="admin_token_required"):
+        admin.api("POST", "command-line/relay", {"request": request})
+
+
+def test_the_settings_hide_secrets_in_every_way(admin):
+    admin.api("PUT", "admin/mail", {"server": "smtps://127.0.0.1:1", "from": "cairn@example.org", "credentials": "user:hush"})
+    try:
+        for items in admin.api("GET", "admin/settings")["items"], json.loads(admin_command("settings", "list", "--json")):
+            assert [item["value"] for item in items if item["name"] == "mail.credentials"] == ["(hidden)"]
+    finally:
+        admin.api("DELETE", "admin/mail")
+        admin_command("settings", "reset", "mail.from")

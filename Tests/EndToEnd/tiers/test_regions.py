@@ -2,6 +2,7 @@
 
 import contextlib
 import hashlib
+import gzip
 import json
 import random
 import re
@@ -363,8 +364,9 @@ def test_the_status_names_the_sites_that_the_cluster_depends_on(cluster):
 @pytest.mark.parametrize("is_lost", [pytest.param(True, marks=pytest.mark.smoke), False])
 def test_lists_do_without_a_failed_region_and_an_emptied_one_is_deleted(cluster, tmp_path, is_lost):
     def starred():
-        response = anna.request("GET", "/api/v1/starred", headers={"Authorization": f"Bearer {anna.token}"})
-        return sorted(item["name"] for item in json.loads(response.body).get("items", [])), response.headers.get("Cairn-Partial")
+        response = anna.request("GET", "/api/v1/starred", headers={"Authorization": f"Bearer {anna.token}", "Accept-Encoding": "gzip"})
+        body = gzip.decompress(response.body) if response.headers.get("Content-Encoding") else response.body
+        return sorted(item["name"] for item in json.loads(body).get("items", [])), response.headers.get("Cairn-Partial")
 
     # The control group keeps its quorum without the region's node.
     cluster.run("add", "3")
@@ -385,6 +387,9 @@ def test_lists_do_without_a_failed_region_and_an_emptied_one_is_deleted(cluster,
     with refused("the drive of 'eva'"):
         cluster.admin("region", "delete", "eu", "--yes")
     cluster.admin("user", "delete", "eva", "--yes")
+    shards = [shard["shard"] for shard in ask(cluster, "shard", "list")]
+    cluster.admin("region", "delete", "eu", "--dry-run")
+    assert [shard["shard"] for shard in ask(cluster, "shard", "list")] == shards
     advice = cluster.admin("region", "delete", "eu", "--yes")
     cluster.admin(*advice.split("cairn admin")[1].split(), "--accept-less")
     eventually(lambda: starred() == (["own report"], None) and ask(cluster, "status")["healthy"])
