@@ -162,6 +162,7 @@ def test_a_file_moves_into_a_folder_of_another_user(open_page, anna, bob, folder
     dialog.get_by_role("option", name="Shared with me").click()
     dialog.get_by_role("option", name="Inbox of Bob").click()
     dialog.get_by_role("button", name="“Inbox of Bob”").click()
+    page.get_by_role("button", name="Move", exact=True).click()
     expect(page.get_by_text("“report.txt” moved to Inbox of Bob.")).to_be_visible()
     assert (bob.names(inbox), anna.names(folder)) == (["report.txt"], [])
     bob.api("DELETE", f"files/{inbox}?permanent=true")

@@ -195,6 +195,8 @@ def test_the_sidebar_and_the_folder_picker_know_the_teams(open_page, anna, folde
     choose(page, "draft.txt", "Move to…")
     page.get_by_role("option", name=name).click()
     page.get_by_role("button", name=f"Move to “{name}”").click()
+    expect(page.get_by_text("Old versions, comments, shares and links stay")).to_be_visible()
+    page.get_by_role("button", name="Move", exact=True).click()
     expect(row(page, "draft.txt")).to_have_count(0)
     page.locator(".sidebar").get_by_role("link", name=name).click()
     expect(row(page, "draft.txt")).to_be_visible()

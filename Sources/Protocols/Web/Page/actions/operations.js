@@ -1,5 +1,6 @@
 // Operations on files and folders. The page shows them optimistically, and rolls back with an error
 // message if the server rejects them.
+import { confirmAction } from "../base/dialogs.js";
 import { countText, itemsText } from "../base/format.js";
 import {
     insertItems,
@@ -85,7 +86,12 @@ export async function moveItems(items, folder, folderName) {
     );
     if (moving.length === 0) return;
     if (!moving.every((item) => isInSameDrive(item, folder))) {
-        return moveToAnotherDrive(moving, folder, folderName);
+        return confirmAction(
+            `Move ${itemsText(moving)} to another drive?`,
+            "Old versions, comments, shares and links stay with the original, which goes to its owner's trash.",
+            "Move",
+            () => void moveToAnotherDrive(moving, folder, folderName),
+        );
     }
     const done = await sendMoves(moving, () => folder);
     if (done.length === 0) return;
@@ -111,10 +117,7 @@ async function moveToAnotherDrive(items, folder, folderName) {
     refreshFolders([folder]);
     reportFailures(failed, "move");
     if (moved.length === 0) return;
-    showToast(
-        `${itemsText(moved)} moved to ${folderName}. ` +
-            "Old versions and comments stay with the original, in its owner's trash.",
-    );
+    showToast(`${itemsText(moved)} moved to ${folderName}.`);
 }
 
 async function sendMoves(items, folderOf) {
