@@ -95,7 +95,7 @@ import Testing
         let rare: Set<ControlErrorCode> = [
             .isTeam,  // `TeamTests` covers it.
             .onHold, .noHold, .tooManyHolds,  // `HoldTests` covers them.
-            .noRegion, .otherRegion, .regionNotReady, .noEmptySlots,  // See `RegionTests`.
+            .noRegion, .otherRegion, .regionNotReady, .noEmptySlots, .regionInUse,  // See `RegionTests`.
             .noColdStore, .coldStoreExists,  // See `ColdStoreTests`.
             .accountContained, .administratorProtected, .notProvisioned, .identityFixed,
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
