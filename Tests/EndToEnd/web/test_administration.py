@@ -118,7 +118,7 @@ def test_jobs_and_the_lag_of_search_indexes_are_shown(open_page):
     late = {"node": 1, "name": "node-1", "behind": 4, "lag_milliseconds": 180_000}
     page = open_page("/drive/settings", service_workers="block")
     page.route("**/admin/jobs", lambda route: route.fulfill(json={"jobs": [stuck], "search_indexes": [late]}))
-    page.goto(page.url.replace("settings", "admin"))
+    page.goto(page.url.replace("settings", "admin/system"))
     expect(page.get_by_role("row", name="Text recognition 0 7 2")).to_contain_text("hoursnode 1: install tesseract-ocr")
     expect(page.get_by_role("region", name="Search indexes")).to_contain_text("about 3 minutes")
     assert Axe().run(page).response["violations"] == []

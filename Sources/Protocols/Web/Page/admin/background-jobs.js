@@ -31,10 +31,7 @@ export function backgroundJobs() {
             element.replaceChildren(jobsSection(jobs), indexesSection(search_indexes));
             tables()[focused]?.focus({ preventScroll: true });
         } catch (error) {
-            // The status section shows that the user is no administrator.
-            if (error.status !== 403) {
-                element.replaceChildren(jobsSection(null, errorMessage(error)));
-            }
+            element.replaceChildren(jobsSection(null, errorMessage(error)));
         }
         isLoading = false;
     };

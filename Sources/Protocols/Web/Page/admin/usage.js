@@ -26,7 +26,7 @@ export function usageSections() {
         element.append(forecastSection(forecast), reportSection(forecast.history));
     }, (error) => {
         // The status section shows that the user is no administrator.
-        if (error.status !== 403) element.append(note(errorMessage(error)));
+        element.append(note(errorMessage(error)));
     });
     return element;
 }
