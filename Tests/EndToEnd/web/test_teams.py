@@ -31,7 +31,7 @@ def test_an_administrator_creates_a_team_and_adds_members(open_page):
     assert Axe().run(page).response["violations"] == []
     choose(page, name, "Delete")
     page.get_by_role("button", name="Delete", exact=True).click()
-    expect(page.get_by_role("listitem").filter(has_text=name)).to_contain_text("Deleted")
+    expect(page.get_by_role("main").get_by_role("listitem").filter(has_text=name)).to_contain_text("Deleted")
     choose(page, name, "Restore")
     page.get_by_role("main").get_by_role("link", name=name).click()
     expect(page.get_by_role("navigation", name="Breadcrumb")).to_have_text(f"Team drives{name}")

@@ -37,7 +37,7 @@ def test_the_forecast_has_dates_a_chart_and_a_table(open_page):
     forecast = {"bytes_per_day": 3 * 10**9, "thresholds": thresholds, "history": history}
     page = open_page("/drive/settings", service_workers="block", timezone_id="America/Los_Angeles")
     page.route("**/admin/forecast", lambda route: route.fulfill(json=forecast))
-    page.goto(page.url.replace("settings", "admin"))
+    page.goto(page.url.replace("settings", "admin/usage"))
     expect(page.locator(".card", has_text="70% full")).to_contain_text("Mar 22, 2027Add disk space")
     expect(page.locator(".card", has_text="90% full")).not_to_contain_text("Add disk space")
     expect(page.get_by_role("img", name="from 460 GB on Jan 1, 2027 to 640 GB on Mar 2, 2027")).to_be_visible()

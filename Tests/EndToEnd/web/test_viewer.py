@@ -51,7 +51,7 @@ def view(open_page, anna, folder):
 
 
 def libraries(requests):
-    return sorted({url.split("/vendor/")[1].split("-")[0] for url in requests if "/vendor/" in url})
+    return sorted({url.split("/vendor/")[1].split(".")[0] for url in requests if "/vendor/" in url})
 
 
 def test_markdown_is_rendered(view):
