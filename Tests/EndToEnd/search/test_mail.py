@@ -251,8 +251,8 @@ def test_a_server_elsewhere_needs_tls_and_bad_settings_are_refused(mailbox):
     use(f"smtp://mail.localhost:{mailbox.port}")
     assert "SSL" in refusal("mail", "test", "plain@example.org")
     assert "plain@example.org" not in [address for address, _, _ in mailbox.attempts]
-    assert "--credentials" in refusal("mail", "set", "smtp://a:b@example.org", "--from", "a@example.org")
-    assert "--from" in refusal("mail", "set", "smtp://example.org", "--from", "a@example.org\nBcc: b")
+    assert "credentials" in refusal("mail", "set", "smtp://a:b@example.org", "--from", "a@example.org")
+    assert "sender" in refusal("mail", "set", "smtp://example.org", "--from", "a@example.org\nBcc: b")
     admin("mail", "disable")
     assert "mail set" in refusal("mail", "test", "operator@example.org")
     admin("settings", "reset", "cluster.url")

@@ -205,7 +205,8 @@ def test_a_token_rebuilds_no_index_and_a_login_reads_no_chunk():
         admin.api("POST", "command-line/relay", {"request": request})
 
 
-def test_the_settings_hide_secrets_in_every_way(admin):
+def test_the_settings_hide_secrets_in_every_way(admin, setting):
+    setting("cluster.url", f"https://127.0.0.1:{PORT + 10}")
     admin.api("PUT", "admin/mail", {"server": "smtps://127.0.0.1:1", "from": "cairn@example.org", "credentials": "user:hush"})
     try:
         for items in admin.api("GET", "admin/settings")["items"], json.loads(admin_command("settings", "list", "--json")):

@@ -172,10 +172,10 @@ def test_a_user_without_groups_logs_in_if_the_profile_is_refused_but_not_if_it_i
     name = log_in(provider, anna, groups=[unique("staff")]).api("GET", "me")["name"]
     provider.statuses["/userinfo_endpoint"] = 503
     assert anna.refusal(*begin(provider, anna)) == (409, "provider_failed")
-    assert account(name)["groups"]
+    assert account(name)["group_ids"]
     provider.statuses["/userinfo_endpoint"] = 401
     log_in(provider, anna)
-    assert not account(name)["groups"]
+    assert not account(name)["group_ids"]
     eventually(lambda: "userinfo_endpoint (status 503)" in cluster.run("logs", "1"))
 
 

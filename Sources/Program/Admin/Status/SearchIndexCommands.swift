@@ -2,6 +2,7 @@ internal import Cluster
 internal import CommandLine
 internal import Control
 internal import JSON
+internal import NativeClient
 internal import Schema
 
 /// Commands that show and rebuild the gateways' search indexes.
@@ -101,12 +102,16 @@ struct SearchIndexCommands: ConnectedCommands {
         let nodes = try await admin.cluster.nodes()
         var reports: [(node: ClusterNodeInfo, report: SearchIndexReport?)] = []
         for node in nodes where node.row.state == .active && node.row.roles.gateway {
-            guard let address = node.row.addressForClients,
-                case .searchIndexes(let report) = try? await admin.cluster.ask(
-                    address, .searchIndexes(request))
-            else {
-                reports.append((node, nil))
-                continue
+            var report: SearchIndexReport?
+            do {
+                if let address = node.row.addressForClients,
+                    case .searchIndexes(let found) = try await admin.cluster.ask(
+                        address, .searchIndexes(request))
+                {
+                    report = found
+                }
+            } catch {
+                if request.rebuilds, case ClientError.refused = error { throw error }
             }
             reports.append((node, report))
         }
