@@ -95,7 +95,8 @@ import Testing
         let rare: Set<ControlErrorCode> = [
             .isTeam,  // `TeamTests` covers it.
             .onHold, .noHold, .tooManyHolds,  // `HoldTests` covers them.
-            .noRegion, .otherRegion, .regionNotReady, .noEmptySlots, .regionInUse,  // See `RegionTests`.
+            // See `RegionTests`.
+            .noRegion, .otherRegion, .regionNotReady, .noEmptySlots, .regionInUse,
             .noColdStore, .coldStoreExists,  // See `ColdStoreTests`.
             .accountContained, .administratorProtected, .notProvisioned, .identityFixed,
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
