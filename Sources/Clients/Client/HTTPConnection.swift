@@ -130,7 +130,7 @@ package final class HTTPConnection: @unchecked Sendable {
                 guard silence < supervision.silenceMax, !seemsDead, !isInterrupted else {
                     return nil
                 }
-                // Finding that out takes time, so the request gets another turn before it is aborted.
+                // The check is slow, so the request gets one more turn before it is aborted.
                 seemsDead = isDead(silence)
                 return seemsDead ? .zero : min(supervision.silenceMax - silence, .seconds(1))
             }

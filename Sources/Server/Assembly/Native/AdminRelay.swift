@@ -72,7 +72,7 @@ package struct AdminRelay: Sendable {
         return node.node
     }
 
-    /// The REST API shows neither rows with secrets nor whether somebody has stored a chunk.
+    /// The REST API shows neither rows with secrets nor whether a chunk is stored.
     private static func showsOnlyTheCluster(_ read: ClientRead) -> Bool {
         if read.group == StateMachineFactory.control {
             return switch decoded(ControlQuery.self, read.query)?.question {

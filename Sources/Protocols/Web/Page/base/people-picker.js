@@ -1,5 +1,5 @@
-// A field for choosing users and groups. It suggests them while one types, and shows those that were
-// chosen as chips. A person is { recipient, title, detail }, where `recipient` is the API's name.
+// A field for choosing users and groups, with suggestions. Chosen people appear as chips.
+// A person is { recipient, title, detail }, where `recipient` is the API's name.
 import { h, iconButton, setAttributes } from "./dom.js";
 import { api } from "../api/client.js";
 import { announce } from "./toasts.js";

@@ -2,6 +2,7 @@
 //
 // 1. Every page has a placeholder. Until it has loaded, it has the shape of the page that was opened.
 // 2. The server draws pages on demand. So only pages near the screen are requested, two at a time.
+import { api, pagesPath, pagesURL } from "../api/client.js";
 import { errorMessage } from "../api/request.js";
 import { h, iconButton } from "../base/dom.js";
 import { countText, extensionOf } from "../base/format.js";
@@ -46,23 +47,27 @@ export class DocumentPages {
     #texts = null;
     #findBar = null;
 
-    // `source` is { get(path), urlOf(path) }, with paths below the file's `pages`. `words` are
-    // highlighted. `stage` is the element that scrolls, and `signal` ends all loading.
-    constructor(source, words, stage, signal) {
-        this.source = source;
+    // `words` are highlighted. `stage` is the element that scrolls, and `signal` ends all loading.
+    constructor(item, words, stage, signal) {
+        this.item = item;
         this.words = words;
         this.#pattern = wordPattern(words);
         this.stage = stage;
         this.signal = signal;
     }
 
+    #get(below) {
+        return api("GET", pagesPath(this.item, below));
+    }
+
     // Resolves to the elements for the stage. Call `start` once they are in it.
-    async open({ page, snippet }) {
-        const { count } = await this.source.get("");
+    async open() {
+        const { page, snippet } = this.item;
+        const { count } = await this.#get("");
         const wantedNumber = page ?? (count > 1 ? await this.#findPage(snippet) : 1);
         const shownCount = Math.min(count, pageCountMax);
         const number = this.#wanted = this.#current = Math.min(wantedNumber, shownCount);
-        this.#start = { number, text: await this.source.get(`/${number}/text`) };
+        this.#start = { number, text: await this.#get(`/${number}/text`) };
         this.#pages = Array.from({ length: shownCount }, (_, index) =>
             h("div.page", {
                 role: "group",
@@ -107,7 +112,7 @@ export class DocumentPages {
     // A search result in a text document or a spreadsheet has no page, since only its preview has.
     async #findPage(snippet) {
         if (this.words.length === 0) return 1;
-        const { texts } = await this.source.get("/texts").catch(() => ({ texts: [] }));
+        const { texts } = await this.#get("/texts").catch(() => ({ texts: [] }));
         return pageOfSnippet(texts, snippet, this.words);
     }
 
@@ -186,7 +191,7 @@ export class DocumentPages {
     // Goes to the next or previous page that has a text. Returns what was found, in words.
     async #find(text, step) {
         if (!text) return "";
-        this.#texts ??= (await this.source.get("/texts")).texts;
+        this.#texts ??= (await this.#get("/texts")).texts;
         const pattern = phrasePattern(text);
         const numbers = this.#texts.flatMap((page, index) =>
             page.search(pattern) < 0 ? [] : [index + 1]
@@ -228,7 +233,7 @@ export class DocumentPages {
             for (let number = 1; number <= count; number += 1) {
                 await this.#loadPicture(
                     printed.appendChild(h("img", { alt: "" })),
-                    this.source.urlOf(`/${number}`),
+                    pagesURL(this.item, `/${number}`),
                 );
             }
         } finally {
@@ -286,7 +291,7 @@ export class DocumentPages {
     async #load(number) {
         const page = this.#pages[number - 1];
         const isStart = number === this.#start.number;
-        const text = isStart ? this.#start.text : await this.source.get(`/${number}/text`);
+        const text = isStart ? this.#start.text : await this.#get(`/${number}/text`);
         if (this.signal.aborted) return;
         const image = h("img", { alt: "", draggable: "false" });
         const layer = textLayer(text);
@@ -295,7 +300,7 @@ export class DocumentPages {
         page.replaceChildren(image, layer ?? "", plain);
         const match = this.#highlight(page);
         if (number === this.#wanted && number === this.#current) revealRange(match, this.stage);
-        await this.#loadPicture(image, this.source.urlOf(`/${number}`));
+        await this.#loadPicture(image, pagesURL(this.item, `/${number}`));
     }
 
     // An image doesn't tell why it has failed. Usually the server is busy.

@@ -11,7 +11,7 @@ import { isEnabled, itemButton } from "../base/commands.js";
 import { announce } from "../base/toasts.js";
 import { trashItems } from "../actions/operations.js";
 import { canWriteHere, download } from "../actions/file-commands.js";
-import { api, downloadURL, pagesPath, pagesURL, scanRefusal, thumbnailURL } from "../api/client.js";
+import { api, downloadURL, scanRefusal, thumbnailURL } from "../api/client.js";
 import { updateInListings } from "../list/folder-cache.js";
 import { detailsOf } from "../list/details.js";
 import { sheet } from "./sheet.js";
@@ -43,7 +43,7 @@ function decodeLegacyText(bytes) {
 // Guests have no account.
 const hasAccount = () => !state.access && Boolean(state.user);
 
-// It sends the event "step" when it shows another of its items.
+// The viewer sends the event "step" whenever it shows another file.
 export class Viewer extends HTMLElement {
     #items;
     #index;
@@ -206,7 +206,8 @@ export class Viewer extends HTMLElement {
         this.actions.replaceChildren(
             ...[
                 this.alert,
-                isPhoto(item) && this.#items.filter(isPhoto).length > 1 && this.#slideshowButton(),
+                isPhoto(item) && this.#items.some((other) => other !== item && isPhoto(other)) &&
+                this.#slideshowButton(),
                 itemButton("share", item),
                 iconButton("download", "Download", () => download([item])),
                 this.#canRemove && iconButton("trash", "Move to trash", () => this.#remove()),
@@ -344,14 +345,10 @@ export class Viewer extends HTMLElement {
     // A search result opens at the page that contains its words.
     async #showPages(item) {
         const { signal } = this.#rendering = new AbortController();
-        const source = {
-            get: (below) => api("GET", pagesPath(item, below)),
-            urlOf: (below) => pagesURL(item, below),
-        };
-        const pages = new DocumentPages(source, matchedWords(item), this.stage, signal);
+        const pages = new DocumentPages(item, matchedWords(item), this.stage, signal);
         this.#fill(h("p.hint.delayed", { role: "status" }, "Preparing the preview…"));
         try {
-            const parts = await pages.open(item);
+            const parts = await pages.open();
             if (signal.aborted) return;
             this.#fill(...parts);
             pages.start();
