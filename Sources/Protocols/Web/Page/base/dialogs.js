@@ -1,5 +1,5 @@
 // Modal dialogs. Escape or a click on the backdrop closes a dialog and restores the focus.
-import { h, iconButton } from "./dom.js";
+import { h, iconButton, restoreFocus } from "./dom.js";
 import { errorMessage } from "../api/request.js";
 
 // `parts` is the content, or a function that takes `close` and returns it. Returns the dialog
@@ -25,7 +25,12 @@ export function openDialog(title, parts, className = "") {
     dialog.addEventListener("click", (event) => {
         if (isOutside && event.target === dialog) close();
     });
-    dialog.addEventListener("close", () => dialog.remove());
+    const opener = document.activeElement;
+    dialog.addEventListener("close", () => {
+        dialog.remove();
+        // The browser can't return the focus to a control that was redrawn behind the dialog.
+        if (!opener.isConnected && document.activeElement === document.body) restoreFocus(opener);
+    });
     dialog.addEventListener("keydown", (event) => event.stopPropagation());
     document.body.append(dialog);
     dialog.showModal();

@@ -39,14 +39,32 @@ export function setAttributes(element, attributes) {
 
 const focusable = "button, a[href], input, select, textarea";
 
-// Replaces an element's children. The focus moves to the control at the same position, or to
-// `fallback`.
+// The control that has taken the place of each control that `replaceKeepingFocus` has removed.
+const successors = new WeakMap();
+
+const nameOf = (control) => control.ariaLabel ?? control.textContent;
+
+// Replaces an element's children. The focus moves to the control with the same name, or else to the
+// one at the same position, or to `fallback`.
 export function replaceKeepingFocus(element, children, fallback = null) {
-    const index = [...element.querySelectorAll(focusable)].indexOf(document.activeElement);
+    const before = [...element.querySelectorAll(focusable)];
+    const focused = document.activeElement;
     element.replaceChildren(...children);
-    if (index < 0) return;
-    const remaining = [...element.querySelectorAll(focusable)];
-    (remaining[Math.min(index, remaining.length - 1)] ?? fallback ?? defaultFocusTarget()).focus();
+    const after = [...element.querySelectorAll(focusable)];
+    const named = Map.groupBy(after, nameOf);
+    before.forEach((control, index) => {
+        const namesakes = named.get(nameOf(control));
+        const samePosition = after[Math.min(index, after.length - 1)];
+        const successor = namesakes?.length === 1 ? namesakes[0] : samePosition ?? fallback;
+        if (!control.isConnected) successors.set(control, successor);
+    });
+    if (before.includes(focused)) restoreFocus(focused);
+}
+
+// Focuses a control, or the one that has replaced it.
+export function restoreFocus(control) {
+    while (control && !control.isConnected) control = successors.get(control);
+    (control ?? defaultFocusTarget()).focus();
 }
 
 export function topDialog() {
