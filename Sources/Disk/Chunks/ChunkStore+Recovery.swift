@@ -66,6 +66,12 @@ extension ChunkStore {
             }
             return true
         }
+        // Invariant 3: an unfinished chunk holds the recovery position back, so rows may point into
+        // lost volumes after it.
+        try index.forEachDeleted {
+            if $0.place.volume >= volumeNext { incomplete[$0.place.volume] = 0 }
+        }
+        volumeNext = incomplete.keys.reduce(volumeNext) { max($0, $1 + 1) }
         try index.drop(dropped, incompleteVolumes: incomplete)
         missingVolumes = incomplete.keys.filter { byteCounts[$0] == nil }.sorted().map(Volume.name)
     }
