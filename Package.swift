@@ -329,7 +329,8 @@ let package = Package(
         module("Chunks", in: "Disk", uses: ["Coding", "Crypto", "KeyValue", "Placement", "World"]),
         module("Journal", in: "Disk", uses: ["Coding", "World"]),
         module(
-            "TextIndex", in: "Disk", uses: ["Coding", "CSQLite", "CStemmer", "SQLite", "World"]),
+            "TextIndex", in: "Disk",
+            uses: ["Coding", "CSQLite", "CStemmer", "Names", "SQLite", "World"]),
 
         // Pure modules have no I/O, clock or thread.
         module("APIModel", in: "Pure", uses: ["Coding", "Crypto", "JSON", "World"]),
@@ -432,7 +433,7 @@ let package = Package(
             uses: ["Control", "RandomDraws", "Schema"]),
         support(
             "DriveModel", at: "Simulation/Models/DriveModel",
-            uses: ["Crypto", "Drive", "KeyValue", "RandomDraws", "Schema"]),
+            uses: ["Crypto", "Drive", "KeyValue", "Names", "RandomDraws", "Schema"]),
         support(
             "DriveShards", at: "Simulation/Hunts/DriveShards",
             uses: ["Drive", "DriveModel", "HuntRunner", "KeyValue", "RandomDraws", "Schema"]),
@@ -640,7 +641,7 @@ let package = Package(
         tests(of: "Telemetry", in: "Unit/System", uses: ["World"]),
         tests(of: "TextIndex", in: "Unit/Disk", uses: ["VirtualWorld", "World"]),
         tests(of: "TextMerge", in: "Unit/Pure"),
-        tests(of: "Thumbnails", in: "Unit/Workers"),
+        tests(of: "Thumbnails", in: "Unit/Workers", uses: ["Schema"]),
         tests(of: "Timeline", in: "Unit/Simulation"),
         tests(of: "Vault", in: "Unit/Pure", uses: ["Coding"]),
         tests(of: "VirtualWorld", in: "Unit/Simulation", uses: ["World"]),

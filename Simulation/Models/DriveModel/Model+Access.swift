@@ -361,6 +361,7 @@ extension Model {
 
     mutating func take(_ delivery: DeliveryRow, from source: UInt64, time: UInt64) {
         guard delivery.principal == Principal(kind: .user, number: owner) else { return }
+        if let notice = delivery.notice { return notices.append(notice) }
         let place = ForeignItemID(drive: source, item: delivery.item)
         if let row = delivery.shared, shared[place] == nil {
             guard shared.count < limits.sharedCountMax else { return }
@@ -532,14 +533,13 @@ extension Model.PreCreationDeliveries {
         let result = heard.hear(delivery)
         if result.isNew {
             let place = Model.ForeignItemID(drive: delivery.source, item: delivery.delivery.item)
-            if delivery.delivery.shared != nil, told[place] == nil,
-                told.count >= limits.earlyCountMax
-            {
+            let isKept = delivery.delivery.shared != nil || delivery.delivery.notice != nil
+            if isKept, told[place] == nil, told.count >= limits.earlyCountMax {
                 let live = told.filter { $0.value.shared?.expires ?? .max > time }
                 guard live.count < limits.earlyCountMax else { return nil }
                 told = live
             }
-            told[place] = delivery.delivery.shared == nil ? nil : delivery.delivery
+            told[place] = isKept ? delivery.delivery : nil
         }
         return result.refused
     }

@@ -14,6 +14,11 @@ extension Model {
         var comments = items[number]?.comments ?? [:]
         let comment: UInt64
         if let changed = put.comment {
+            guard comments[changed] != nil else { throw Refusal(code: .noComment) }
+            if let isResolved = put.isResolved {
+                comments[changed]?.resolvedBy = isResolved ? actor.user : nil
+                return commented(number, comments, changed)
+            }
             guard comments[changed]?.user == actor.user else { throw Refusal(code: .noComment) }
             comment = changed
             comments[comment]?.text = put.text
@@ -26,6 +31,14 @@ extension Model {
             comment = takeNumber()
             comments[comment] = CommentRow(
                 user: actor.user, created: time, replyTo: put.replyTo, text: put.text)
+            for recipient in put.recipients
+            where ![actor.user, owner].contains(recipient.actor.user) {
+                var asked = self
+                asked.actor = recipient.actor
+                guard asked.role(at: number) != nil, waitingCount < limits.deliveryCountMax / 2
+                else { continue }
+                sentCounts[recipient.drive, default: 0] += 1
+            }
         }
         comments[comment]?.fee = UInt64(128 + put.text.utf8.count)
         return commented(number, comments, comment)
@@ -39,6 +52,32 @@ extension Model {
         else { throw Refusal(code: .noComment) }
         comments[remove.comment] = nil
         return commented(number, comments, remove.comment)
+    }
+
+    /// A step of a move between drives. Forwards grant nothing, so the model doesn't keep them.
+    mutating func carry(_ history: CarryHistory) throws(Refusal) -> DriveResult {
+        let number = try inTree(.item(history.item))
+        guard let item = items[number] else { throw Refusal(code: .noItem) }
+        switch history.step {
+        case .forward(let forward):
+            if let token = forward.link { _ = try remove(RemoveLink(token: token)) }
+        case .comments(let earlier):
+            let comments = earlier.comments.map { ($0.number, $0.comment) }
+            let all = item.comments.merging(comments) { known, _ in known }
+            numberNext = max(numberNext, (all.keys.max() ?? 0) + 1)
+            if all != item.comments { _ = commented(number, all, 0) }
+        case .version(let earlier):
+            let older = item.versions.filter { $0.number < earlier.number }
+            guard let next = item.versions.dropFirst(older.count).first,
+                next.number > earlier.number
+            else { throw Refusal(code: .changed) }
+            var version = try take(earlier.content, modified: earlier.modified, after: older)
+            (version.number, version.created) = (earlier.number, min(time, next.created))
+            (version.user, version.isByOwner) = (actor.user, actor.user == owner)
+            (version.isKept, version.isSymlink) = (earlier.isKept, earlier.isSymlink)
+            items[number]?.versions.insert(version, at: older.count)
+        }
+        return DriveResult(item: number)
     }
 
     private mutating func commented(

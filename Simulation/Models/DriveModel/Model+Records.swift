@@ -47,6 +47,13 @@ extension Model {
             audit(.linkUsed, DriveResult(item: file ?? result.item)) {
                 ($0.link, $0.role) = (token, role)
             }
+        case .carry(let history):
+            guard case .forward(let forward) = history.step, let token = forward.link else {
+                return
+            }
+            note(
+                DriveOperation(action: .removeLink(RemoveLink(token: token))), result, since: before
+            )
         case .deleteItem: audit(.deleted, result)
         case .emptyTrash:
             for number in before.oldestInTrash() where items[number] == nil {

@@ -1,4 +1,5 @@
 package import Drive
+internal import Names
 package import Schema
 
 /// A naive reference model of a drive, which keeps everything in one dictionary and searches it
@@ -375,8 +376,9 @@ package struct Model {
         case .removeDevice(let remove): return try self.remove(remove)
         case .appointManager: throw Refusal(code: .noDrive)  // The model has no team drives.
         case .requestAccess: return DriveResult()
+        case .carry(let history): return try carry(history)
         // `NoticeJobTests` covers this operation.
-        case .recordReads, .recordTakeout, .setPolicy, .setRetention:
+        case .recordReads, .recordTakeout, .setPolicy, .setRetention, .setSearchLanguage:
             throw Refusal(code: .malformed)
         // These operations change no item and no access.
         case .changeIncomingShares, .changeNotices:
@@ -570,6 +572,7 @@ package struct Model {
             type: create.kind == .file ? create.type : nil, mode: create.mode.map { $0 % 512 })
         if let content = create.content {
             if create.kind != .file { throw Refusal(code: .notAFile) }
+            item.versionLast = (create.moved?.number ?? 1) - 1
             append(try take(content, modified: item.modified), to: &item)
         }
         if create.kind == .file, actor.link != nil, actor.user != owner {
@@ -718,7 +721,7 @@ package struct Model {
         _ children: [(number: UInt64, item: Item)], by order: ListOrder
     ) -> [(number: UInt64, item: Item)] {
         func key(_ item: Item) -> [[UInt8]] {
-            let folded = Array(item.name.lowercased().utf8)
+            let folded = Names.sortKey(item.name)
             let own = Array(item.name.utf8)
             let name = [folded, own == folded ? [] : own]
             switch order {

@@ -267,7 +267,9 @@ package struct Workload {
                     text: "t\(draws.below(9))"))
         case 10..<14:
             return .putComment(
-                PutComment(item: .item(item), comment: comment, text: "t\(draws.below(9))"))
+                PutComment(
+                    item: .item(item), comment: comment, text: "t\(draws.below(9))",
+                    isResolved: [true, false, nil, nil][Int(comment % 4)]))
         case 14..<17:
             return .removeComment(RemoveComment(item: .item(item), comment: comment))
         case 17..<19:

@@ -18,7 +18,9 @@ struct TeamCommands {
         optional: "region", .string,
         help: "The region that stores the drive, instead of the default one.", reach: .flag)
     private static let newQuota = Key(
-        required: "quota", .byteCount(0...1 << 60), help: "The storage quota.", reach: .flag)
+        optional: "quota", .byteCount(0...1 << 60), help: "The storage quota.", reach: .flag)
+    private static let displayName = Key(
+        optional: "display-name", .string, help: "The name that the web page shows.", reach: .flag)
     private static let all = Key(
         flag: "all", help: "List all team drives, including deleted ones. For administrators.")
 
@@ -45,19 +47,20 @@ struct TeamCommands {
                             "Creates team:design.")
                     ], arguments: [name],
                     sections: [
-                        HelpSection("Options", [manager, quota, region, dryRun]),
+                        HelpSection("Options", [displayName, manager, quota, region, dryRun]),
                         APITokenCommands.confirmation, connection,
                     ],
                     action: CommandAction { try TeamCommands($0).create() }),
                 Command(
-                    "set", summary: "Change a team drive's quota. For administrators.",
+                    "set", summary: "Change a team's quota or display name. For administrators.",
                     examples: ["cairn team set design --quota 2TB"],
                     arguments: [name],
                     sections: [
-                        HelpSection("Options", [newQuota, dryRun]), APITokenCommands.confirmation,
+                        HelpSection("Options", [newQuota, displayName, dryRun]),
+                        APITokenCommands.confirmation,
                         connection,
                     ],
-                    action: CommandAction { try TeamCommands($0).setQuota() }),
+                    action: CommandAction { try TeamCommands($0).set() }),
                 policyCommand,
                 Command(
                     "appoint", summary: "Make a user a manager. For administrators.",
@@ -133,7 +136,7 @@ struct TeamCommands {
         }
         let team = try APITokenCommands(settings).call(
             API.CreateTeam {
-                $0.region = settings[Self.region]
+                ($0.region, $0.displayName) = (settings[Self.region], settings[Self.displayName])
                 ($0.name, $0.manager, $0.quota) = (
                     name, settings[Self.manager], settings[Self.quota]
                 )
@@ -143,12 +146,18 @@ struct TeamCommands {
                 + "`cairn share team:\(name) --with USER --permission write`.", team.json)
     }
 
-    private func setQuota() throws {
-        let quota = settings[Self.newQuota]
-        guard try proceed(to: "set the quota of team:\(name) to \(shortByteCount(quota))") else {
-            return
+    private func set() throws {
+        let (quota, title) = (settings[Self.newQuota], settings[Self.displayName])
+        let changes = [
+            quota.map { "set the quota of team:\(name) to \(shortByteCount($0))" },
+            title.map { "call team:\(name) \"\($0)\"" },
+        ].compactMap(\.self)
+        guard !changes.isEmpty else {
+            throw UsageError(description: "give --quota or --display-name")
         }
-        try APITokenCommands(settings).call(API.UpdateTeam { ($0.name, $0.quota) = (name, quota) })
+        guard try proceed(to: changes.joined(separator: ", and ")) else { return }
+        try APITokenCommands(settings).call(
+            API.UpdateTeam { ($0.name, $0.quota, $0.displayName) = (name, quota, title) })
         settings.sayDone()
     }
 

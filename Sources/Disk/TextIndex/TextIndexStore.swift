@@ -4,7 +4,7 @@ package import World
 /// the store has one user at a time.
 ///
 /// 1. An index is a cache. A damaged one is removed when the damage is noticed, and then reads as
-///    missing. So does an index of another language or format.
+///    missing. So does an index of another format, or of the cluster's former language.
 /// 2. Changes and their cursor are committed together. A power cut may undo the latest commits.
 /// 3. Neither the hits nor the statistics of a search depend on texts outside its scope.
 /// 4. Releasing the store touches no file, so that may happen on any lane.
@@ -19,7 +19,7 @@ package final class TextIndexStore {
     private let language: String
     private let openCountMax: Int
     private let byteCountFreeMin: Int
-    private let codec: TextCodec
+    private var codecs: [String: TextCodec] = [:]
     /// The open databases. The most recently used one is last.
     private var open: [(drive: UInt64, index: DriveIndex)] = []
     /// The texts that the latest search could see. Users often refine a search.
@@ -38,7 +38,6 @@ package final class TextIndexStore {
         self.language = language
         self.openCountMax = max(1, openCountMax)
         self.byteCountFreeMin = byteCountFreeMin
-        codec = TextCodec(language: language)
     }
 
     // MARK: Building
@@ -52,11 +51,19 @@ package final class TextIndexStore {
         }
     }
 
+    /// The language that the drive had chosen when its index was created, if any.
+    package func ownLanguage(of drive: UInt64) throws -> String? {
+        try withIndex(of: drive) { $0.ownLanguage }
+    }
+
     /// Applies all changes in order, or none. After an error, `cursor(of:)` tells which.
     ///
-    /// - Parameter previous: the cursor from which the changes continue, or nil to create the index.
+    /// - Parameters:
+    ///   - previous: the cursor from which the changes continue, or nil to create the index.
+    ///   - ownLanguage: the language of a new index, unless it is the cluster's.
     package func apply(
-        _ changes: [IndexChange], cursor: [UInt8], after previous: [UInt8]?, to drive: UInt64
+        _ changes: [IndexChange], cursor: [UInt8], after previous: [UInt8]?, to drive: UInt64,
+        ownLanguage: String? = nil
     ) throws {
         guard try self.cursor(of: drive) == previous else {
             throw TextIndexError(
@@ -64,7 +71,9 @@ package final class TextIndexStore {
         }
         try requireSpace(for: changes)
         if !changes.isEmpty, latestScope?.drive == drive { latestScope = nil }
-        try withIndex(of: drive, creating: true) { try $0.apply(changes, cursor: cursor) }
+        try withIndex(of: drive, creating: true, ownLanguage) {
+            try $0.apply(changes, cursor: cursor)
+        }
     }
 
     /// Whether the index's files may still contain words of removed texts.
@@ -170,7 +179,7 @@ package final class TextIndexStore {
         try withIndex(of: drive) { index in
             guard let row = try index.row(of: item), row.item.version == version, row.item.hasText
             else { return nil }
-            return Snippet(of: try index.content(ofText: row.text), for: query, codec.stemmer)
+            return Snippet(of: try index.content(ofText: row.text), for: query, index.codec.stemmer)
         }
     }
 
@@ -179,10 +188,11 @@ package final class TextIndexStore {
     private func path(of drive: UInt64) -> String { "\(folder)/\(drive).db" }
 
     private func withIndex<Result>(
-        of drive: UInt64, creating: Bool = false, _ body: (DriveIndex) throws -> Result
+        of drive: UInt64, creating: Bool = false, _ ownLanguage: String? = nil,
+        _ body: (DriveIndex) throws -> Result
     ) throws -> Result {
         do {
-            let index = try index(of: drive, creating: creating)
+            let index = try index(of: drive, creating: creating, ownLanguage)
             return try index.vfs.checked { try body(index) }
         } catch {
             let error = TextIndexError(error)
@@ -196,7 +206,9 @@ package final class TextIndexStore {
         }
     }
 
-    private func index(of drive: UInt64, creating: Bool) throws -> DriveIndex {
+    private func index(of drive: UInt64, creating: Bool, _ ownLanguage: String?) throws
+        -> DriveIndex
+    {
         if let place = open.lastIndex(where: { $0.drive == drive }) {
             open.append(open.remove(at: place))
             return open[open.count - 1].index
@@ -212,10 +224,17 @@ package final class TextIndexStore {
         let vfs = IndexVFS(files: files, folder: folder, clock: clock)
         let index = try vfs.checked {
             try DriveIndex(
-                path: path(of: drive), vfs: vfs, codec: codec, language: language, isNew: !exists)
+                path: path(of: drive), vfs: vfs, language: language, ownLanguage: ownLanguage,
+                isNew: !exists, codec: { codec(of: $0 ?? language) })
         }
         open.append((drive, index))
         return index
+    }
+
+    private func codec(of language: String) -> TextCodec {
+        let codec = codecs[language] ?? TextCodec(language: language)
+        codecs[language] = codec
+        return codec
     }
 
     private func forget(_ drive: UInt64) {

@@ -21,6 +21,7 @@ package final class RESTService: Sendable {
         /// The fingerprint of the cluster's certificate authority.
         let authority: [UInt8]
         let relay: Relay
+        let backups: any BackupSetup
 
         /// Passes an encoded request of `cairn admin` to a node, and returns its answer.
         package typealias Relay =
@@ -32,7 +33,7 @@ package final class RESTService: Sendable {
             clusterStatus: @escaping @Sendable () async throws -> JSONValue,
             backgroundStatus: @escaping @Sendable () async -> JSONValue,
             history: @escaping @Sendable (API.HistoryPeriod) async -> API.NodeHistory,
-            authority: [UInt8], relay: @escaping Relay
+            authority: [UInt8], relay: @escaping Relay, backups: any BackupSetup
         ) {
             self.gateways = gateways
             self.publicURLs = publicURLs
@@ -41,6 +42,7 @@ package final class RESTService: Sendable {
             self.history = history
             self.authority = authority
             self.relay = relay
+            self.backups = backups
         }
     }
 

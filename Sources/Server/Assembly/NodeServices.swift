@@ -61,6 +61,24 @@ package final class NodeServices: Sendable {
         usage = UsageRecorder(node, files.downloadCounter, log.logger(for: "usage"))
     }
 
+    /// Tests an archive from this node, and makes its region's backups there. Nil stops them.
+    package func scheduleBackups(_ test: ClientTestBackups?, for caller: Caller) async throws {
+        var set = SetBackupDestination()
+        if var test {
+            if test.destination.endpoint == nil { test.destination.node = node.node }
+            do {
+                set.destination = try await BackupDestination(
+                    decoding: BackupWorker.test(test, on: node, authenticator))
+            } catch {
+                throw ServiceError(
+                    .conflict, "bad_field", "node \(node.node) can't use the archive: \(error)")
+            }
+        }
+        let change = ChangeBackupSchedule(region: try node.region, step: .set(set))
+        _ = try await authenticator.command(
+            .changeBackupSchedule(change), from: .administrator(caller))
+    }
+
     /// Starts the loops, and the jobs. `handlers` are those that need programs or outside services.
     package func begin(
         with handlers: [any JobHandler] = [], registry: MetricsRegistry,

@@ -216,7 +216,7 @@ package final class HTTPService: Sendable {
                 }, authority: node.authority,
                 relay: { [relay = services.relay] in
                     try await relay.pass($0, to: $1, for: $2, at: $3)
-                }))
+                }, backups: NodeBackupSetup(services: services)))
         let table = ServiceTable(
             rest: rest, dav: DAVService(files, admitter, thumbnails),
             scim: SCIMService(admitter),

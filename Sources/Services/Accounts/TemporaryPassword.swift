@@ -13,9 +13,14 @@ package enum TemporaryPassword {
     package static func draw(at time: UInt64, from random: RandomBytes = Secrets.draw) throws
         -> String
     {
-        let end = time / hour + 1 + hoursGood
+        try start(at: time, hours: hoursGood) + PasswordHash.draw(groupCount: 4, from: random)
+    }
+
+    /// The beginning of a password that lasts for these hours after the current one.
+    package static func start(at time: UInt64, hours: UInt64) -> String {
+        let end = time / hour + 1 + hours
         let digits = (0..<4).map { PasswordHash.letters[Int(end >> (bitCount * (3 - $0)) & 31)] }
-        return String(digits) + "-" + (try PasswordHash.draw(groupCount: 4, from: random))
+        return String(digits) + "-"
     }
 
     /// Returns a temporary password's expiry in nanoseconds since 1970, or 0 for any other text.

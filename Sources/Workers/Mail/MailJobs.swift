@@ -55,6 +55,8 @@ package struct MailJobs: JobHandler {
             result = Self.finish(upTo: digest.last, isSent: letter != nil)
         case MailSubject.loginLink:
             letter = try await loginLetter(job, recipient.name, configuration)
+        case MailSubject.confirmation:
+            letter = try await confirmationLetter(job, recipient.name, configuration)
         default:
             try await alerts.spend(for: job.owner.account, at: SystemClock.shared.now()) {
                 guard let alert = try await securityLetter(job, recipient.name, configuration)
@@ -78,7 +80,7 @@ package struct MailJobs: JobHandler {
         guard
             case .account(let found) = try await mailer.authenticator.directory.ask(.account(query)),
             found.drive == job.drive.rawValue, found.account.row.status == .active,
-            let email = try await formerAddress(for: job) ?? found.account.row.email
+            let email = try await otherAddress(for: job) ?? found.account.row.email
         else { return nil }
         guard let address = MailAddress(email) else {
             warn(job, "the account's email address has characters that need quoting")
@@ -88,12 +90,17 @@ package struct MailJobs: JobHandler {
     }
 
     /// A change of the address is reported to the old one, since the new one may be an intruder's.
-    private func formerAddress(for job: Job) async throws -> String? {
-        try await notice(of: job).flatMap { $0.event == .emailChanged ? $0.name : nil }
+    private func otherAddress(for job: Job) async throws -> String? {
+        if job.subject == MailSubject.confirmation {
+            return try await mailer.authenticator.notifier.confirmation(in: job.payload)?.address
+        }
+        return try await notice(of: job).flatMap { $0.event == .emailChanged ? $0.name : nil }
     }
 
     private func notice(of job: Job) async throws -> NoticeRow? {
-        guard ![MailSubject.digest, MailSubject.loginLink].contains(job.subject) else { return nil }
+        guard job.subject != MailSubject.digest, job.subject < MailSubject.loginLink else {
+            return nil
+        }
         let query = NoticesQuery(after: job.subject - 1, countMax: 1)
         return try await files.feed.notices(query, job.owner).notices.first {
             $0.sequence == job.subject
@@ -202,11 +209,17 @@ package struct MailJobs: JobHandler {
                 in: job.payload, for: job.owner.account),
             await invitation.expires > mailer.authenticator.clusterTime()
         else { return nil }
+        let reason =
+            invitation.isReset
+            ? "A new password was requested for your account \"\(name)\". If that wasn't you, ignore\n"
+                + "this mail: your password stays as it is. A new password also removes your passkeys,\n"
+                + "and you'll have to connect your apps again."
+            : "An administrator has created a login link for your account \"\(name)\"."
         return Letter(
             subject: "Set your password for \(configuration.title)",
             text: """
-                An administrator has created a login link for your account "\(name)".
-                Open it to choose your password:
+                \(reason)
+                Open this link to choose your password:
 
                 \(invitation.link(at: configuration.page))
 
@@ -214,6 +227,23 @@ package struct MailJobs: JobHandler {
 
                 """,
             id: Self.id(of: job))
+    }
+
+    private func confirmationLetter(
+        _ job: Job, _ name: String, _ configuration: Mailer.Configuration
+    ) async throws -> Letter? {
+        try await mailer.authenticator.notifier.confirmation(in: job.payload).map {
+            Letter(
+                subject: "Confirm your address for \(configuration.title)",
+                text: """
+                    The account "\(name)" wants to use this address. If it is yours, open this link
+                    within an hour. Otherwise ignore this mail.
+
+                    \(configuration.page)/drive/settings#confirm=\($0.code)
+
+                    """,
+                id: Self.id(of: job))
+        }
     }
 
     /// An id that is the same in each attempt.

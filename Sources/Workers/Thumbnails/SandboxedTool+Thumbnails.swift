@@ -34,6 +34,15 @@ extension SandboxedTool {
         ["/usr/bin/vipsthumbnail", "input", "--size", "32x32", "-o", "output.ppm[strip]"],
         output: "output.ppm")
 
+    static let imageHeader = SandboxedTool(shell("exec vipsheader -a input >output"))
+
+    static let videoHeader = SandboxedTool(
+        shell(
+            "exec ffprobe -v error -protocol_whitelist file -format_whitelist \(videoFormats) "
+                + "-select_streams v:0 -of default=noprint_wrappers=1 -show_entries "
+                + "stream=width,height:stream_side_data=rotation:format_tags=creation_time "
+                + "input >output"))
+
     static func imageThumbnail(_ pixels: Int) -> SandboxedTool {
         SandboxedTool(
             [

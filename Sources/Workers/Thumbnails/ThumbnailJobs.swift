@@ -3,7 +3,7 @@ internal import Control
 package import Jobs
 package import Schema
 
-/// Renders the first thumbnail of each new image and video, and stores its BlurHash.
+/// Renders the first thumbnail of each new image and video, and stores its BlurHash, size and date.
 package struct ThumbnailJobs: JobHandler {
     package let kind = JobKind.thumbnail
     /// The other renderers are for requests.
@@ -29,11 +29,7 @@ package struct ThumbnailJobs: JobHandler {
     package func run(_ job: Job) async throws -> JobResult {
         let id = ItemID(drive: job.drive, number: job.subject)
         let content = try await files.content(of: id, version: job.version, for: job.owner)
-        guard let blurHash = try await thumbnails.renderInAdvance(content, for: job.owner) else {
-            return JobResult()
-        }
-        let set = SetBlurHash(
-            item: ItemReference(number: job.subject), version: content.version, blurHash: blurHash)
-        return JobResult([.setBlurHash(set)])
+        let set = try await thumbnails.renderInAdvance(content, for: job.owner)
+        return JobResult(set.map { [.setBlurHash($0)] } ?? [])
     }
 }

@@ -1,5 +1,6 @@
 internal import Files
 internal import Identity
+internal import Schema
 internal import World
 
 /// Renders one thumbnail or document at a time, on an executor that may block.
@@ -7,6 +8,16 @@ actor ThumbnailRenderer {
     struct Output {
         let bytes: [UInt8]
         let blurHash: String?
+        let media: MediaFacts?
+
+        /// The operation that stores what was learned about the file.
+        func description(of content: FileContent) -> SetBlurHash? {
+            blurHash.map {
+                SetBlurHash(
+                    item: ItemReference(number: content.id.number), version: content.version,
+                    blurHash: $0, media: media)
+            }
+        }
     }
 
     typealias Work<Result> =
@@ -53,7 +64,12 @@ actor ThumbnailRenderer {
         let tool: SandboxedTool = kind == .video ? .videoThumbnail(pixels) : .imageThumbnail(pixels)
         guard let bytes = convert(input, to: "thumbnail", with: tool) else { return nil }
         let map = wantsBlurHash ? convert("thumbnail", to: "pixels", with: .blurHashPixels) : nil
-        return Output(bytes: bytes, blurHash: map.flatMap(BlurHash.text))
+        let reader: SandboxedTool = kind == .video ? .videoHeader : .imageHeader
+        let header =
+            wantsBlurHash && kind != .pdf ? convert(input, to: "header", with: reader) : nil
+        return Output(
+            bytes: bytes, blurHash: map.flatMap(BlurHash.text),
+            media: header.flatMap { MediaFacts(header: $0) })
     }
 
     /// Says why no sandbox can start, or returns nil.

@@ -1,5 +1,6 @@
 package import Files
 package import Identity
+internal import Schema
 package import World
 
 /// Thumbnails of images, videos and PDF documents.
@@ -147,10 +148,10 @@ package actor Thumbnails {
             } catch let error as SandboxFailure {
                 throw Self.noThumbnail("the server can't render thumbnails now: \(error)")
             }
-            if let blurHash = output.blurHash {
+            if let set = output.description(of: content) {
                 // A failure to store the BlurHash is harmless: rendering another thumbnail size
                 // stores it again.
-                Task { try? await files.setBlurHash(blurHash, of: content, for: caller) }
+                Task { try? await files.setBlurHash(set, in: content.id.drive, for: caller) }
             }
             let bytes = output.bytes
             await cache.put(bytes, name)
@@ -166,9 +167,9 @@ package actor Thumbnails {
         return cached
     }
 
-    /// Renders and caches the thumbnail that galleries show. Returns its BlurHash, or nil if the file
-    /// has no thumbnail.
-    func renderInAdvance(_ content: FileContent, for caller: Caller) async throws -> String? {
+    /// Renders and caches the thumbnail that galleries show. Returns nil if the file has no
+    /// thumbnail.
+    func renderInAdvance(_ content: FileContent, for caller: Caller) async throws -> SetBlurHash? {
         do {
             let source = try self.source(of: content)
             try failures.check(source, at: lane.clock.now())
@@ -177,7 +178,7 @@ package actor Thumbnails {
             defer { for lease in [share, reserve] { lease.release() } }
             let output = try await render(content, source, .medium, reserve, for: caller)
             await cache.put(output.bytes, Self.name(of: content, .medium))
-            return output.blurHash
+            return output.description(of: content)
         } catch let error as ServiceError where error.code == Self.unreadable.code {
             return nil
         }

@@ -181,6 +181,7 @@ class User:
 def create_team(administrator, manager, **members):
     """Promotes a user to administrator, and creates a team drive. `members` maps permissions to users."""
     cluster.admin("user", "set", administrator.name, "--administrator")
+    administrator.api("POST", "me/confirm", {"password": administrator.password})  # the login may be old
     team = administrator.api("POST", "teams", {"name": f"t{secrets.token_hex(4)}", "manager": manager.name})
     for permission, user in members.items():
         share = {"resource_id": team["root_folder_id"], "share_with": [user.name], "permission": permission}

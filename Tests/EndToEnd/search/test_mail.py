@@ -1,7 +1,5 @@
 """Mail through real SMTP servers: aiosmtpd, and mailpit if it is installed or `MAILPIT` names it."""
 
-import email
-import email.policy
 import json
 import re
 import subprocess
@@ -10,43 +8,15 @@ import urllib.request
 import uuid
 
 import pytest
-from aiosmtpd.controller import Controller
 
 from harness.cluster import PORT, cluster
 from harness.machine import free_port, needs
+from harness.mailbox import Mailbox
+from harness.one_time_codes import one_time_code
 from harness.waiting import eventually
 from search.searcher import Searcher, admin
 
 PAGE = "https://drive.example.org"
-
-
-class Mailbox:
-    """An SMTP server. `replies` maps an address to the answers that its next mails get."""
-
-    def __init__(self):
-        self.port, self.attempts, self.replies, self.controller = free_port(), [], {}, None
-        self.start()
-
-    def start(self):
-        self.controller = Controller(self, hostname="127.0.0.1", port=self.port, ready_timeout=60)
-        self.controller.start()
-
-    def stop(self):
-        if self.controller:
-            self.controller.stop()
-        self.controller = None
-
-    async def handle_DATA(self, server, session, envelope):
-        (address,) = envelope.rcpt_tos
-        reply = (self.replies.get(address) or ["250 queued as 42"]).pop(0)
-        self.attempts.append((address, email.message_from_bytes(envelope.content, policy=email.policy.default), reply))
-        return reply
-
-    def mails(self, user, code=""):
-        return [mail for address, mail, reply in self.attempts if address == user.email and reply.startswith(code)]
-
-    def wait(self, user, count):
-        return eventually(lambda: len(mails := self.mails(user, "250")) >= count and mails)
 
 
 def refusal(*words):
@@ -312,3 +282,96 @@ def test_mailpit_gets_mail_only_with_a_trusted_certificate_and_despite_its_chaos
     finally:
         for node in "123":
             cluster.run("restart", node)
+
+
+# Links that users request themselves.
+
+
+def error_of(user, *request):
+    with pytest.raises(AssertionError) as raised:
+        user.api(*request)
+    return json.loads(raised.value.args[0][3])["error"]["code"]
+
+
+def mailed_code(mailbox, user, mark, count=1):
+    def codes():
+        return [found for mail in mailbox.mails(user, "250") for found in re.findall(f"{re.escape(PAGE + mark)}(\\S+)", mail.get_content())]
+
+    return eventually(lambda: len(codes()) >= count and codes())[-1]
+
+
+def reset_login(mailbox, user, count=1):
+    """Requests a link, and returns the login that the page makes of it."""
+    user.api("POST", "login/reset", {"name": user.email.upper()})
+    password = mailed_code(mailbox, user, "/welcome#", count).partition("-")[2]
+    return {"name": user.name, "password": password, "new_password": f"new {uuid.uuid4()}"}
+
+
+def change_address(mailbox, user, address):
+    user.api("POST", "me/email", {"email": address})
+    user.email = address
+    return {"code": mailed_code(mailbox, user, "/drive/settings#confirm=")}
+
+
+@pytest.mark.smoke
+def test_a_forgotten_password_is_replaced_through_a_link_that_works_once(mailbox, anna, ben):
+    ben.api("POST", "login/reset", {"name": "nobody@example.org"})
+    login = reset_login(mailbox, ben)
+    ben.api("POST", "login", {"name": ben.email, "password": ben.password})  # the request has changed nothing
+    assert error_of(ben, "POST", "login", login | {"name": anna.name}) == "wrong_password"
+    assert error_of(ben, "POST", "login", {"name": ben.name, "password": login["password"]}) == "password_expired"
+    anna.api("POST", "login", login)
+    assert error_of(ben, "GET", "me") == "unauthorized"
+    assert error_of(anna, "POST", "login", login) == "wrong_password"
+    anna.api("POST", "login", {"name": ben.name, "password": login["new_password"]})
+
+
+def test_a_reset_needs_the_second_factor_and_ends_with_containment(mailbox, anna, ben):
+    secret = ben.api("POST", "me/two-factor")["secret"]
+    codes = ben.api("PUT", "me/two-factor", {"secret": secret, "code": one_time_code(secret), "password": ben.password})["recovery_codes"]
+    login = reset_login(mailbox, ben)
+    assert error_of(anna, "POST", "login", login) == "code_required"
+    anna.api("POST", "login", login | {"code": codes[0]})
+    login = reset_login(mailbox, ben, 2)
+    admin("user", "contain", ben.name, "--since", "1h")
+    admin("user", "enable", ben.name)
+    assert error_of(anna, "POST", "login", login | {"code": codes[1]}) == "wrong_password"
+
+
+def test_a_new_address_counts_once_it_is_confirmed_and_until_containment(mailbox, anna, ben):
+    assigned = ben.email
+    confirmation = change_address(mailbox, ben, f"other-{ben.email}")
+    assert error_of(anna, "PUT", "me/email", confirmation) == "token_invalid"
+    assert ben.api("GET", "me/notification-settings")["email"] == assigned
+    ben.api("PUT", "me/email", confirmation)
+    assert ben.api("GET", "me/notification-settings")["email"] == ben.email
+    admin("user", "contain", ben.name, "--since", "1h")
+    assert admin("user", "show", ben.name)["email"] == assigned
+
+
+def test_an_address_in_a_domain_that_gives_access_is_for_administrators_to_change(mailbox, anna, ben):
+    domain = f"{ben.name}.example"
+    admin("domain", "add", domain)
+    admin("user", "set", ben.name, "--email", f"ben@{domain}")
+    assert error_of(ben, "POST", "me/email", {"email": "ben@elsewhere.example"}) == "forbidden"
+    assert error_of(anna, "POST", "me/email", {"email": f"anna@{domain.upper()}"}) == "forbidden"
+
+
+def test_an_intruder_s_address_ends_with_the_owner_s_recovery(mailbox, anna, ben):
+    ben.api("PUT", "me/email", change_address(mailbox, ben, f"intruder-{ben.email}"))
+    ben.api("PUT", "me/password", {"password": ben.password, "new_password": f"new {uuid.uuid4()}", "revoke_tokens": True})
+    assert admin("user", "show", ben.name)["email"] is None
+
+
+def test_neither_a_stranger_nor_a_stolen_session_can_hold_up_a_reset(mailbox, anna, ben):
+    ben.api("POST", "me/tokens", {"name": "the thief's"})
+    login = reset_login(mailbox, ben)
+    for _ in range(3):
+        anna.api("POST", "login/reset", {"name": ben.name})
+    ben.api("POST", "me/email", {"email": f"other-{ben.email}"})
+    assert error_of(ben, "PATCH", "me", {"display_name": "Anna\u200b"}) == "bad_field"
+    for number in range(5):
+        ben.api("PATCH", "me", {"display_name": f"Thief {number}"})
+    assert error_of(ben, "PATCH", "me", {"display_name": "Thief"}) == "too_many_attempts"
+    anna.api("POST", "login", login)
+    assert "the thief's" not in str(admin("user", "token", "list", ben.name))

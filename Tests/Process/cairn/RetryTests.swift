@@ -131,6 +131,9 @@ import Testing
         Case(before: account, send: block, between: unblock),
         Case(before: account, send: unblock, between: block),
         Case(send: #"PATCH shared-with-me/{file_id} {"is_declined":false}"#),
+        Case(
+            send: #"PUT search/language {"language":"german"}"#,
+            between: #"PUT search/language {"language":"french"}"#),
         Case(send: "DELETE me/sso"), Case(send: "DELETE admin/sso"),
         Case(send: "DELETE me/push", between: subscribe),
         Case(send: subscribe, between: "DELETE me/push"),
@@ -206,6 +209,9 @@ import Testing
         ),
         (Case(send: #"POST login/flows {"app_name":"x"}"#), 200),
         (Case(send: #"POST login/flows/poll {"poll_token":"x"}"#), 200),
+        (Case(send: #"PATCH me {"display_name":"Zoe"}"#), 204),
+        (Case(send: #"POST login/reset {"name":"nobody"}"#), 204),
+        (Case(send: "POST admin/backups/key {}"), 200),
         (Case(send: "POST login/refresh"), 200),
         (Case(send: "POST logout"), 401),
     ]
@@ -221,6 +227,8 @@ import Testing
         "PUT admin/users/{user_id}/sso", "DELETE admin/users/{user_id}/sso",
         "POST admin/scim-adoptions",
         "PUT admin/mail", "DELETE admin/mail", "POST admin/mail/test",
+        // These need a mail server or an archive, and take no key.
+        "POST me/email", "PUT me/email", "PUT admin/backups", "DELETE admin/backups",
     ]
 
     @Test func `a retry through another node gets the first answer, and changes nothing`() throws {
@@ -267,7 +275,8 @@ import Testing
         words[1] += (words[1].contains("?") ? "&" : "?") + "key=other"
         let other = try fixture.send(words.joined(separator: " "), key: key, headers: headers)
         #expect(other.isKeyReused, "\(request): \(other)")
-        #expect(try fixture.state() == state, "\(request)")
+        let changes = zip(state, try fixture.state()).filter { $0 != $1 }
+        #expect(changes.isEmpty, "\(request): \(changes)")
     }
 
     /// Checks that a transfer's last token can be sent again. How much one request does depends on
@@ -504,7 +513,7 @@ import Testing
             try [
                 "activity?limit=1", "me", "me/tokens", "devices", "notifications",
                 "me/notification-settings", "me/blocked-users", "me/push", "admin/users",
-                "admin/groups", "admin/teams", "admin/domains",
+                "admin/groups", "admin/teams", "admin/domains", "search/language",
             ].map { path in
                 let answer = try send("GET " + path)
                 #expect(answer.status == 200, "\(path): \(answer)")
@@ -514,9 +523,10 @@ import Testing
                 {
                     return items.filter { $0["type"]?.string != "security" }.map(\.text).joined()
                 }
-                // These values change in the background, some time after a request.
+                // These values change in the background, some time after a request. The usage is
+                // null if a drive answers late.
                 return answer.body.replacing(
-                    /"(used|metadata|file_count|unread_count)":\d+/, with: ""
+                    /"(used|metadata|file_count|unread_count)":(\d+|null)/, with: ""
                 )
                 // Sealing makes each cursor different.
                 .replacing(/"(sync_)?cursor":"[^"]*"/, with: "")

@@ -34,6 +34,7 @@ import Testing
             GET openapi.json
             POST login {}
             POST login/link {}
+            POST login/reset {}
             GET login/options
             POST login/sso
             POST login/sso/finish {}
@@ -62,6 +63,7 @@ import Testing
             GET files/{file_id}/chunks/{offset}
             GET files/zip?ids={file_id}
             GET folders/{folder_id}/contents
+            GET photos?folder_id={folder_id}
             """
         ),
         (
@@ -84,6 +86,9 @@ import Testing
         ),
         // A made-up token is invalid for every caller with credentials.
         (accounts.union([.guest]), #"POST transfers/continue {"token":"x"}"#),
+        (commenters, #"PATCH files/{file_id}/comments/{comment_id} {"is_resolved":true}"#),
+        // No item has moved. The end-to-end tests of moves check who may follow one.
+        ([], "GET files/{file_id}/moved"),
         (commenters, #"POST files/{file_id}/comments {"text":"hello"}"#),
         (
             editors,
@@ -163,6 +168,9 @@ import Testing
             GET admin/settings
             PUT admin/settings/{name} {}
             DELETE admin/settings/{name}
+            PUT admin/backups {}
+            POST admin/backups/key
+            DELETE admin/backups
             PUT admin/mail {}
             DELETE admin/mail
             POST admin/mail/test {}
@@ -214,6 +222,9 @@ import Testing
             accounts,
             """
             GET me
+            PATCH me {}
+            POST me/email {}
+            PUT me/email {}
             PUT me/password {}
             POST me/two-factor
             PUT me/two-factor {}
@@ -257,9 +268,13 @@ import Testing
             GET recent
             GET storage/advice
             GET starred
+            GET photos
+            GET search/language
+            PUT search/language {}
             GET activity
             GET sync/changes
             GET sync/changes/wait
+            GET sync/changes/stream?limit=0
             GET events
             GET devices
             POST devices/register {"device_name":"phone"}
@@ -305,7 +320,8 @@ import Testing
                         || request.contains("sync/folders")
                     let managesCredentials =
                         !isRead && !request.contains("blocked-users")
-                        && (request.contains(" me/") || request == "POST login/refresh"
+                        && (request.contains(" me/") || request.hasPrefix("PATCH me ")
+                            || request == "POST login/refresh"
                             || request.contains("/policies"))
                     #expect(try fixture.admits(.readOnlyToken, request) == isRead, "\(request)")
                     #expect(try fixture.admits(.token, request) != managesCredentials, "\(request)")

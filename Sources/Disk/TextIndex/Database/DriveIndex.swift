@@ -28,7 +28,9 @@ final class DriveIndex {
 
     let vfs: IndexVFS
     let database: SQLiteDatabase
-    private let codec: TextCodec
+    let codec: TextCodec
+    /// The language that the drive has chosen. Nil if it has the cluster's.
+    let ownLanguage: String?
     var vectorCache = VectorCache()
     private(set) var cursor: [UInt8]?
     private var erasure: Erasure = []
@@ -36,13 +38,24 @@ final class DriveIndex {
     private var itemCount: Int64 = 0
     private var textCount: Int64 = 0
 
-    init(path: String, vfs: IndexVFS, codec: TextCodec, language: String, isNew: Bool) throws {
+    /// An existing index keeps its own language. `codec` takes nil for the cluster's `language`.
+    init(
+        path: String, vfs: IndexVFS, language: String, ownLanguage: String?, isNew: Bool,
+        codec: (String?) -> TextCodec
+    ) throws {
         self.vfs = vfs
-        self.codec = codec
-        database = try SQLiteDatabase(path: path, vfs: vfs)
+        let database = try SQLiteDatabase(path: path, vfs: vfs)
         try database.execute("PRAGMA cache_size = -2048; PRAGMA journal_size_limit = \(4 << 20)")
         try database.execute("PRAGMA secure_delete = ON")
-        let format = "\(Self.formatVersion) \(language)"
+        var own = isNew ? ownLanguage : nil
+        if !isNew {
+            try database.run("SELECT format FROM state") {
+                let words = String(decoding: $0.blob(0), as: UTF8.self).split(separator: " ")
+                if words.count == 3 { own = String(words[2]) }
+            }
+        }
+        (self.database, self.ownLanguage, self.codec) = (database, own, codec(own))
+        let format = "\(Self.formatVersion) \(own.map { "own \($0)" } ?? language)"
         if isNew {
             try database.execute("BEGIN; " + Self.schema)
             try setErasure(.isBegun)

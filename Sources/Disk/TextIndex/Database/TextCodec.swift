@@ -1,6 +1,6 @@
 internal import Coding
 
-/// Converts texts to the forms in which they are stored. All indexes of a store share one codec.
+/// Converts texts to the forms in which they are stored. The indexes of one language share a codec.
 final class TextCodec {
     let stemmer: Stemmer
     private var compressor: Compressor

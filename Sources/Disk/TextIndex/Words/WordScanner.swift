@@ -1,4 +1,4 @@
-@_spi(_Unicode) internal import Swift
+internal import Names
 
 /// Splits UTF-8 text into words, folded in case and accents. Invalid bytes separate words.
 ///
@@ -114,39 +114,8 @@ struct WordScanner {
     }
 
     private static func normalizedAndFolded(_ word: [UInt8]) -> [UInt8] {
-        var plain = ""
-        var base: UInt32 = 0
-        for scalar in String(decoding: word, as: UTF8.self)._nfd {
-            switch scalar.value {
-            case 0x306 where base == 0x418 || base == 0x438:
-                // The Cyrillic "й" is a letter of its own, which the stemmer needs.
-                plain.unicodeScalars.append(scalar)
-            case 0x300...0x36f, 0x591...0x5c7, 0x64b...0x652:
-                // These are accents, and the optional vowels of Hebrew and Arabic.
-                continue
-            default:
-                plain += folded(scalar)
-            }
-            base = scalar.value
-        }
-        return String(String.UnicodeScalarView(plain._nfc)).utf8.filter {
+        Names.unaccented(String(decoding: word, as: UTF8.self)).utf8.filter {
             $0 >= 0x80 || $0.isLetterOrDigit
-        }
-    }
-
-    private static func folded(_ scalar: Unicode.Scalar) -> String {
-        switch scalar.value {
-        case 0xff10...0xff5a:
-            // These are the full-width forms of ASCII.
-            return String(Unicode.Scalar(UInt8(scalar.value - 0xfee0) | 0x20))
-        case 0xc6, 0xe6: return "ae"
-        case 0x152, 0x153: return "oe"
-        case 0xd8, 0xf8: return "o"
-        case 0x110, 0x111: return "d"
-        case 0x141, 0x142: return "l"
-        case 0x1e9e: return "ss"
-        // Going through upper case turns "ß" into "ss", and the ligature "ﬁ" into "fi".
-        default: return scalar.properties.uppercaseMapping.lowercased()
         }
     }
 }
@@ -169,9 +138,7 @@ private enum CharacterClass {
             // These common letters need no slow look at their category.
             self = .letter
         case 0xad, 0x200c, 0x200d, 0x2060, 0xfe00...0xfe0f: self = .invisible
-        case 0x3005...0x3007, 0x3041...0x309f, 0x30a1...0x30fa, 0x30fc...0x30ff, 0x3400...0x4dbf,
-            0x4e00...0x9fff, 0xac00...0xd7a3, 0xf900...0xfaff, 0xff66...0xff9f, 0x20000...0x3ffff:
-            self = .paired
+        case _ where Names.isCJK(scalar): self = .paired
         default:
             switch scalar.properties.generalCategory {
             case .uppercaseLetter, .lowercaseLetter, .titlecaseLetter, .modifierLetter,

@@ -49,6 +49,7 @@ extension API.Item {
             digest = file.digest
             versionCreated = file.saved
             blurHash = file.blurHash
+            if let media = file.media { (width, height, taken) = media }
             scan = file.scan.map { API.ScanState($0) }
         } else {
             childCount = item.childCount

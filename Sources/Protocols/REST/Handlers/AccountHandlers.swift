@@ -10,7 +10,8 @@ extension RESTService {
         Route(createTwoFactorSecret), Route(enableTwoFactor), Route(disableTwoFactor),
         Route(listTokens), Route(createToken), Route(revokeToken), Route(findRecipients),
         Route(confirmLogin), Route(listCredentials), Route(createAccessKey), Route(getPush),
-        Route(subscribeToPush), Route(unsubscribeFromPush),
+        Route(subscribeToPush), Route(unsubscribeFromPush), Route(requestPasswordReset),
+        Route(updateMe), Route(requestEmailChange), Route(confirmEmail),
     ]
 
     private func logIn(_ input: API.LogIn, _ call: APICall) async throws -> API.Session {
@@ -61,6 +62,24 @@ extension RESTService {
             $0.metadata = Int(clamping: usage.metadata)
         }
         return user
+    }
+
+    private func requestPasswordReset(_ input: API.RequestPasswordReset, _ call: APICall)
+        async throws
+    {
+        try await authenticator.requestPasswordReset(of: input.name, for: call.caller)
+    }
+
+    private func updateMe(_ input: API.UpdateMe, _ call: APICall) async throws {
+        try await authenticator.setDisplayName(input.displayName, for: call.caller)
+    }
+
+    private func requestEmailChange(_ input: API.RequestEmailChange, _ call: APICall) async throws {
+        try await authenticator.requestEmailChange(to: input.email, for: call.caller)
+    }
+
+    private func confirmEmail(_ input: API.ConfirmEmail, _ call: APICall) async throws {
+        try await authenticator.confirmEmail(input.code, for: call.caller)
     }
 
     private func findRecipients(_ input: API.FindRecipients, _ call: APICall) async throws

@@ -1,14 +1,17 @@
-internal import APIModel
+package import APIModel
 internal import Administration
 internal import Coding
 internal import HTTP
-internal import Identity
+package import Identity
 internal import Mail
 
 // Handlers for administrators. `Administration` runs most of their operations.
 extension RESTService {
     static let administrationRoutes =
-        [Route(getClusterStatus), Route(getJobStatus), Route(relayAdminRequest)]
+        [
+            Route(getClusterStatus), Route(getJobStatus), Route(relayAdminRequest),
+            Route(createBackupKey), Route(scheduleBackups), Route(stopBackups),
+        ]
         + (Administration.operations + Mailer.operations).map { route($0) }
 
     private static func route<Operation: AdminOperation>(_: Operation.Type) -> Route {
@@ -30,6 +33,19 @@ extension RESTService {
         API.FreeFormObject(await node.backgroundStatus())
     }
 
+    private func createBackupKey(_: API.CreateBackupKey, _: APICall) async throws -> API.BackupKey {
+        let key = try node.backups.drawKey()
+        return API.BackupKey { $0.key = key }
+    }
+
+    private func scheduleBackups(_ input: API.ScheduleBackups, _ call: APICall) async throws {
+        try await node.backups.schedule(input, for: call.caller)
+    }
+
+    private func stopBackups(_: API.StopBackups, _ call: APICall) async throws {
+        try await node.backups.schedule(nil, for: call.caller)
+    }
+
     private func relayAdminRequest(_ input: API.RelayAdminRequest, _ call: APICall) async throws
         -> API.RelayedAnswer
     {
@@ -43,6 +59,13 @@ extension RESTService {
                 Base64.decode(request) ?? [], input.node, call.caller, call.origin.url))
         return output
     }
+}
+
+/// Sets up the backups that the cluster makes by itself.
+package protocol BackupSetup: Sendable {
+    func drawKey() throws -> String
+    /// Nil stops the backups.
+    func schedule(_ archive: API.ScheduleBackups?, for caller: Caller) async throws
 }
 
 extension AccountID {

@@ -16,6 +16,8 @@ extension RESTService {
             on: call.item(input.item), PageRequest(input.paging), for: call.caller)
         return await API.ResultPage(page) { comment in
             let name = await directory.name(of: comment.author)
+            var resolver: String?
+            if let user = comment.resolvedBy { resolver = await directory.name(of: user) }
             return API.Comment {
                 $0.id = "\(comment.id)"
                 $0.user = "\(comment.author)"
@@ -24,6 +26,7 @@ extension RESTService {
                 $0.created = comment.created
                 $0.edited = comment.edited
                 $0.replyTo = comment.replyTo?.description
+                $0.resolvedBy = resolver
             }
         }
     }
@@ -40,8 +43,14 @@ extension RESTService {
         -> API.CommentID
     {
         let id = try Self.comment(input.comment)
-        try await files.editComment(
-            id, on: call.item(input.item), text: input.text, for: call.caller)
+        let item = try call.item(input.item)
+        switch (input.text, input.isResolved) {
+        case (let text?, nil):
+            try await files.editComment(id, on: item, text: text, for: call.caller)
+        case (nil, let isResolved?):
+            try await files.resolveComment(id, on: item, isResolved: isResolved, for: call.caller)
+        default: throw ServiceError(.invalid, "bad_field", "send either `text` or `is_resolved`")
+        }
         return API.CommentID { $0.id = "\(id)" }
     }
 

@@ -4,12 +4,14 @@ internal import Files
 internal import Frontend
 internal import HTTP
 internal import Identity
+internal import JSON
 internal import World
 
 // Handlers for the change feed, activity, devices and notifications.
 extension RESTService {
     static let feedRoutes = [
         Route(responding: listChanges), Route(waitForChanges), Route(responding: openEvents),
+        Route(responding: streamChanges),
         Route(listActivity), Route(listItemActivity), Route(registerDevice), Route(listDevices),
         Route(removeDevice), Route(listNotifications), Route(markNotificationsRead),
         Route(getNotificationSettings), Route(updateNotificationSettings), Route(requestAccess),
@@ -35,6 +37,41 @@ extension RESTService {
             try await files.feed.waitForChanges(
                 ChangesRequest(input.selection), timeout: .seconds(input.timeout), for: call.caller,
                 renewal: renewal(of: call)))
+    }
+
+    /// The first page is read before the response begins, so that its errors have a status.
+    private func streamChanges(_ input: API.StreamChanges, _ call: APICall) async throws -> Response
+    {
+        var selection = input.selection
+        selection.cursor = input.lastEvent ?? selection.cursor
+        let renew = try renewal(of: call)
+        let first = try await files.feed.waitForChanges(
+            ChangesRequest(selection), timeout: .zero, for: call.caller, renewal: renew)
+        call.releaseRequestSlot()
+        let headers = [
+            HeaderField("Content-Type", "text/event-stream"),
+            HeaderField("Cache-Control", "no-store"),
+            // Otherwise nginx holds the events back.
+            HeaderField("X-Accel-Buffering", "no"),
+        ]
+        return .stream(headers: headers) { [files] response in
+            var page = first
+            while true {
+                var json = JSONWriter()
+                API.Changes(page).write(to: &json)
+                try await response.write(
+                    Array("id: \(page.cursor)\ndata: ".utf8) + json.bytes + "\n\n".utf8)
+                selection.cursor = page.cursor
+                // An empty page now and then keeps proxies from closing the connection.
+                do {
+                    page = try await files.feed.waitForChanges(
+                        ChangesRequest(selection), timeout: .seconds(25), for: renew(),
+                        renewal: renew)
+                } catch is ServiceError {
+                    return  // The client learns the reason when it reconnects.
+                }
+            }
+        }
     }
 
     private func openEvents(_ input: API.OpenEvents, _ call: APICall) async throws -> Response {

@@ -11,7 +11,7 @@ extension RESTService {
         Route(findItem), Route(getItem), Route(responding: updateItem), Route(createFolder),
         Route(responding: listFolder), Route(breakLocks),
         Route(deleteItem), Route(restoreItem), Route(listTrash), Route(listSharedTrash),
-        Route(emptyTrash),
+        Route(emptyTrash), Route(getMovedItem),
     ]
 
     private func findItem(_ input: API.FindItem, _ call: APICall) async throws -> API.Item {
@@ -28,6 +28,10 @@ extension RESTService {
                 call.item(input.id), path: path.map { String(decoding: $0, as: UTF8.self) },
                 including: input.includesAncestors == true
                     ? [.ancestors, .collaborators] : .collaborators, for: call.caller), call)
+    }
+
+    private func getMovedItem(_ input: API.GetMovedItem, _ call: APICall) async throws -> API.Item {
+        await describe(try await files.movedItem(call.item(input.id), for: call.caller), call)
     }
 
     private func updateItem(_ input: API.UpdateItem, _ call: APICall) async throws -> Response {

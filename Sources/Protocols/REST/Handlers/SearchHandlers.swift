@@ -2,10 +2,11 @@ internal import APIModel
 internal import Files
 internal import Identity
 
-// Handlers for search, suggested tags, starred items and recent files.
+// Handlers for search, suggested tags, photos, starred items and recent files.
 extension RESTService {
     static let searchRoutes = [
         Route(search), Route(suggestTags), Route(listStarred), Route(listRecent),
+        Route(listPhotos), Route(getSearchLanguage), Route(setSearchLanguage),
     ]
 
     private func search(_ input: API.Search, _ call: APICall) async throws -> API.SearchResults {
@@ -72,6 +73,35 @@ extension RESTService {
     {
         let found = try await files.search.suggestedTags(for: call.item(input.id), for: call.caller)
         return API.SuggestedTags { ($0.tags, $0.reason) = (found.tags, found.reason) }
+    }
+
+    private func getSearchLanguage(_ input: API.GetSearchLanguage, _ call: APICall) async throws
+        -> API.SearchLanguage
+    {
+        let found = try await files.search.language(ofTeam: input.team, for: call.caller)
+        return API.SearchLanguage {
+            ($0.language, $0.standard, $0.choices) = (found.own, found.standard, Search.languages)
+        }
+    }
+
+    private func setSearchLanguage(_ input: API.SetSearchLanguage, _ call: APICall) async throws {
+        try await files.search.setLanguage(input.language, ofTeam: input.team, for: call.caller)
+    }
+
+    private func listPhotos(_ input: API.ListPhotos, _ call: APICall) async throws
+        -> API.ResultPage<API.Item>
+    {
+        var selection = PhotoSelection()
+        (selection.start, selection.folder) = (input.start, try input.folder.map(call.item))
+        selection.order =
+            switch input.order {
+            case .desc: .newestFirst
+            case .asc: .oldestFirst
+            case .monthly: .monthly
+            }
+        return await describe(
+            try await files.search.photos(selection, PageRequest(input.paging), for: call.caller),
+            call)
     }
 
     private func listStarred(_ input: API.ListStarred, _ call: APICall) async throws

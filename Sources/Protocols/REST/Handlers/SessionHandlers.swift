@@ -16,6 +16,7 @@ extension RESTService {
             $0.provider = options.provider
             $0.isProviderRequired = options.isProviderRequired
             $0.offersPasskeys = options.offersPasskeys
+            $0.offersReset = options.offersReset
         }
     }
 

@@ -66,6 +66,7 @@ extension RESTService {
         (team.name, team.root, team.deleted) = (
             drive.team.name, "\(drive.root)", drive.team.deleted
         )
+        team.displayName = drive.team.displayName
         team.role = drive.role.map { API.SharePermission($0) }
         (team.quota, team.used) = (Int(clamping: drive.team.quota), Int(clamping: drive.used))
         for manager in drive.managers {

@@ -37,6 +37,9 @@ extension API {
         package var childCount: Int?
         package var mode: Mode?
         package var blurHash: String?
+        package var width: Int?
+        package var height: Int?
+        package var taken: WallTime?
         package var scan: ScanState?
         package var isShared = false
         package var isStarred = false
@@ -74,6 +77,10 @@ extension API {
                 "version_created_at", \.versionCreated, "When the cluster saved the version."),
             .optional("child_count", \.childCount), .optional("mode", \.mode),
             .optional("blur_hash", \.blurHash, "A placeholder for an image: https://blurha.sh"),
+            .optional("width", \.width, "The width of a photo or a video, as it is shown."),
+            .optional("height", \.height),
+            .optional(
+                "taken_at", \.taken, "For a photo, the camera's local time as if it were UTC."),
             .optional("scan", \.scan, ScanState.summary),
             .required("is_shared", \.isShared, "Whether the item has shares of its own."),
             .required("starred", \.isStarred), .required("comment_count", \.commentCount),

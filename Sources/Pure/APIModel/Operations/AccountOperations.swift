@@ -16,7 +16,7 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .required("name", \.name),
+            .required("name", \.name, "Your username or email address."),
             .required("password", \.password),
             .optional("new_password", \.newPassword),
             .optional("display_name", \.displayName, "Sets the display name, with `new_password`."),
@@ -41,6 +41,20 @@ extension API {
         ]
     }
 
+    package struct RequestPasswordReset: APIOperation {
+        package static let definition = OperationDefinition(
+            .post, "login/reset",
+            "Have a login link mailed to you. The answer doesn't tell whether the account exists.",
+            access: .anonymous, retryWithoutKey: "A retry sends another mail.")
+
+        package var name = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("name", \.name, "Your username or email address.")
+        ]
+    }
+
     package struct LogOut: APIOperation {
         package static let definition = OperationDefinition(
             .post, "logout", "End this session.", access: .anyLogin,
@@ -55,6 +69,41 @@ extension API {
             .get, "me", "Get your account and quota.", access: .anyLogin)
 
         package init() {}
+    }
+
+    package struct UpdateMe: APIOperation {
+        package static let definition = OperationDefinition(
+            .patch, "me", "Change your display name.", access: .session,
+            retryWithoutKey: "A retry has the same effect.")
+
+        package var displayName = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.required("display_name", \.displayName)]
+    }
+
+    package struct RequestEmailChange: APIOperation {
+        package static let definition = OperationDefinition(
+            .post, "me/email", "Have a link mailed to a new address, to confirm it.",
+            access: .recentLogin, retryWithoutKey: "A retry sends another mail.")
+
+        package var email = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.required("email", \.email)]
+    }
+
+    package struct ConfirmEmail: APIOperation {
+        package static let definition = OperationDefinition(
+            .put, "me/email", "Confirm your new address.", access: .session,
+            retryWithoutKey: "A retry is refused, because the code was used.")
+
+        package var code = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("code", \.code, "The end of the mailed link, after `#confirm=`.")
+        ]
     }
 
     package struct ChangePassword: APIOperation {

@@ -264,6 +264,7 @@ extension API {
         package var email: String?
         package var status = Status.active
         package var isContained: Bool?
+        package var isInvited: Bool?
         package var isAdministrator = false
         package var isAuditor = false
         package var hasTwoFactor = false
@@ -286,6 +287,7 @@ extension API {
             .nullable("email", \.email),
             .required("status", \.status),
             .optional("is_contained", \.isContained, "The account may have been taken over."),
+            .optional("is_invited", \.isInvited, "The user has yet to choose a password."),
             .required("is_administrator", \.isAdministrator),
             .defaulted("is_auditor", \.isAuditor),
             .required("has_two_factor", \.hasTwoFactor),

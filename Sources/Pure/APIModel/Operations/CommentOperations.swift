@@ -10,6 +10,7 @@ extension API {
         package var created = WallTime.zero
         package var edited: WallTime?
         package var replyTo: String?
+        package var resolvedBy: String?
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -18,6 +19,7 @@ extension API {
             .required("created_at", \.created),
             .nullable("changed_at", \.edited, "The time of the last edit."),
             .nullable("reply_to", \.replyTo),
+            .optional("resolved_by_name", \.resolvedBy, "Set while the comment is resolved."),
         ]
     }
 
@@ -55,7 +57,8 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .path("file_id", \.item), .required("text", \.text, "Up to 8192 bytes."),
+            .path("file_id", \.item),
+            .required("text", \.text, "Up to 8192 bytes. `@NAME` notifies a user who has access."),
             .optional("reply_to", \.replyTo, "The id of another comment on the item."),
         ]
     }
@@ -63,17 +66,19 @@ extension API {
     package struct EditComment: APIOperation {
         package typealias Output = CommentID
         package static let definition = OperationDefinition(
-            .patch, "files/{file_id}/comments/{comment_id}", "Edit your comment.",
-            access: .writeOrLink)
+            .patch, "files/{file_id}/comments/{comment_id}",
+            "Edit your comment, or resolve any comment.", access: .writeOrLink)
 
         package var item = ""
         package var comment = ""
-        package var text = ""
+        package var text: String?
+        package var isResolved: Bool?
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .path("file_id", \.item), .path("comment_id", \.comment),
-            .required("text", \.text, "Up to 8192 bytes."),
+            .optional("text", \.text, "Up to 8192 bytes."),
+            .optional("is_resolved", \.isResolved, "Send either this or `text`."),
         ]
     }
 

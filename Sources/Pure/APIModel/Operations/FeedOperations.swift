@@ -76,6 +76,22 @@ extension API {
             ]
     }
 
+    package struct StreamChanges: APIOperation {
+        package static let definition = OperationDefinition(
+            .get, "sync/changes/stream",
+            "Follow the changes as server-sent events. Each event's data is an answer of `sync/changes`, and its id is the cursor.",
+            access: .read, status: 200)
+
+        package var selection = ChangeFeedFilter()
+        package var lastEvent: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            Field.embedding(\.selection, ChangeFeedFilter.fields) + [
+                .optional("Last-Event-ID", \.lastEvent, in: .header, "Takes the place of `cursor`.")
+            ]
+    }
+
     package struct OpenEvents: APIOperation {
         package static let definition = OperationDefinition(
             .get, "events", "A WebSocket that sends a message whenever something has changed.",

@@ -18,6 +18,18 @@ extension API {
         ]
     }
 
+    package struct GetMovedItem: APIOperation {
+        package typealias Output = Item
+        package static let definition = OperationDefinition(
+            .get, "files/{file_id}/moved",
+            "Get an item by the id that it had before it moved to another drive.", access: .read)
+
+        package var id = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("file_id", \.id)]
+    }
+
     package struct GetItem: APIOperation {
         package typealias Output = Item
         package static let definition = OperationDefinition(

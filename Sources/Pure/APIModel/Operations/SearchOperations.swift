@@ -105,6 +105,75 @@ extension API {
         ]
     }
 
+    package struct ListPhotos: PagedOperation {
+        package typealias Output = ResultPage<Item>
+        package static let definition = OperationDefinition(
+            .get, "photos", "List photos and videos by `taken_at`, or else by `modified_at`.",
+            access: .readOrLink)
+
+        package enum Order: String, APIEnumeration { case desc, asc, monthly }
+
+        package var order = Order.desc
+        package var start: WallTime?
+        package var folder: String?
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [
+                .defaulted(
+                    "order", \.order, in: .query,
+                    "`monthly` lists only the newest photo of each month."),
+                .optional(
+                    "start", \.start, in: .query,
+                    "Lists the photos before this time or, with `asc`, from this time on."),
+                .optional(
+                    "folder_id", \.folder, in: .query,
+                    "Only below this folder. Defaults to all photos that you can see."),
+            ] + Field.embedding(\.paging, Paging.fields)
+    }
+
+    package struct SearchLanguage: APIObject {
+        package var language: String?
+        package var standard = ""
+        package var choices: [String] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .nullable("language", \.language, "Null if the drive has the cluster's language."),
+            .required("default", \.standard), .required("choices", \.choices),
+        ]
+    }
+
+    package struct GetSearchLanguage: APIOperation {
+        package typealias Output = SearchLanguage
+        package static let definition = OperationDefinition(
+            .get, "search/language", "Get the language in which search matches word forms.",
+            access: .read)
+
+        package var team: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .optional("team", \.team, in: .query, "A team that you manage. Defaults to your drive.")
+        ]
+    }
+
+    package struct SetSearchLanguage: APIOperation {
+        package static let definition = OperationDefinition(
+            .put, "search/language", "Set a drive's language. Its index is built again.",
+            access: .write)
+
+        package var language: String?
+        package var team: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .optional("language", \.language, "Defaults to the cluster's language."),
+            .optional("team", \.team, "A team that you manage. Defaults to your drive."),
+        ]
+    }
+
     package struct ListStarred: PagedOperation {
         package typealias Output = ResultPage<Item>
         package static let definition = OperationDefinition(

@@ -5,6 +5,7 @@ extension API {
         package var provider: String?
         package var isProviderRequired = false
         package var offersPasskeys = false
+        package var offersReset = false
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -12,6 +13,7 @@ extension API {
             .nullable("sso", \.provider, "The provider's name. Null if single sign-on is off."),
             .required("is_sso_required", \.isProviderRequired),
             .required("offers_passkeys", \.offersPasskeys),
+            .required("offers_password_reset", \.offersReset),
         ]
     }
 

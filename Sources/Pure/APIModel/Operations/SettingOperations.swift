@@ -41,6 +41,56 @@ extension API {
         ]
     }
 
+    package struct BackupKey: APIObject {
+        package var key = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.required("key", \.key)]
+    }
+
+    package struct CreateBackupKey: APIOperation {
+        package typealias Output = BackupKey
+        package static let definition = OperationDefinition(
+            .post, "admin/backups/key", "Get a new key to encrypt backups with. It isn't stored.",
+            access: .administrator, retryWithoutKey: OperationDefinition.changesNothing)
+
+        package init() {}
+    }
+
+    package struct ScheduleBackups: APIOperation {
+        package static let definition = OperationDefinition(
+            .put, "admin/backups",
+            "Test an archive, and make the backups of this node's region there from now on.",
+            access: .administrator, retryWithoutKey: "A retry has the same effect.")
+
+        package var location = ""
+        package var endpoint: String?
+        package var region: String?
+        package var accessKey = ""
+        package var secretKey = ""
+        package var key: String?
+        package var isPlain = false
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required(
+                "location", \.location, "A folder on this node's machine, or `s3://BUCKET/PREFIX`."),
+            .optional("endpoint", \.endpoint, "The URL of the S3 store."),
+            .optional("region", \.region, "The region of the S3 store."),
+            .defaulted("access_key", \.accessKey), .defaulted("secret_key", \.secretKey),
+            .optional("key", \.key, "The key that encrypts the archive. A restore needs it."),
+            .defaulted("plain", \.isPlain, "Required instead of `key`, for no encryption."),
+        ]
+    }
+
+    package struct StopBackups: APIOperation {
+        package static let definition = OperationDefinition(
+            .delete, "admin/backups", "Stop making backups. The archive stays as it is.",
+            access: .administrator, retryWithoutKey: "A retry has the same effect.")
+
+        package init() {}
+    }
+
     package struct SetMailServer: APIOperation {
         package static let definition = OperationDefinition(
             .put, "admin/mail", "Send mail through an SMTP server.", access: .administrator)

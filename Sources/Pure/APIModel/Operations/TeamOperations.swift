@@ -4,6 +4,7 @@ package import World
 extension API {
     package struct Team: APIObject {
         package var name = ""
+        package var displayName = ""
         package var root = ""
         package var role: SharePermission?
         package var managers: [String] = []
@@ -13,7 +14,8 @@ extension API {
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .required("name", \.name), .required("root_folder_id", \.root),
+            .required("name", \.name, "The name in paths and commands."),
+            .required("display_name", \.displayName), .required("root_folder_id", \.root),
             .nullable("permission", \.role, "`owner` for a manager; null if you aren't a member."),
             .required("managers", \.managers, "Their user names."),
             .required("quota", \.quota), .required("used", \.used),
@@ -55,6 +57,7 @@ extension API {
             .post, "teams", "Create a team drive.", access: .administrator, status: 201)
 
         package var name = ""
+        package var displayName: String?
         package var manager: String?
         package var quota: Int?
         package var region: String?
@@ -62,6 +65,7 @@ extension API {
         package init() {}
         package static let fields: [Field<Self>] = [
             .required("name", \.name),
+            .optional("display_name", \.displayName, "Defaults to the name."),
             .optional("manager", \.manager, "A user's name. Defaults to you."),
             .optional("quota", \.quota),
             .optional("region", \.region, "The region that stores the drive. It can't be changed."),
@@ -70,14 +74,17 @@ extension API {
 
     package struct UpdateTeam: APIOperation {
         package static let definition = OperationDefinition(
-            .patch, "teams/{name}", "Set a team drive's quota.", access: .administrator)
+            .patch, "teams/{name}", "Set a team drive's quota or display name.",
+            access: .administrator)
 
         package var name = ""
-        package var quota = 0
+        package var displayName: String?
+        package var quota: Int?
 
         package init() {}
         package static let fields: [Field<Self>] = [
-            .path("name", \.name), .required("quota", \.quota),
+            .path("name", \.name), .optional("display_name", \.displayName),
+            .optional("quota", \.quota),
         ]
     }
 

@@ -48,6 +48,7 @@ extension Transaction {
 
     func updateAccount(_ update: UpdateAccount) throws(Failure) -> ControlAnswer {
         let before = try account(update.account, at: update.revision)
+        if update.isOwnChoice == true { try requireMayChoose(update, for: before) }
         var account = before
         if let name = update.name {
             account.name = try Names.checked(name)
@@ -58,6 +59,11 @@ extension Transaction {
         }
         if let email = update.email {
             account.email = email.isEmpty ? nil : try Names.checked(email: email)
+            if update.isOwnChoice == true {
+                account.assignedEmail = before.assignedEmail ?? before.email ?? ""
+            } else if account.email != before.email {
+                account.assignedEmail = nil
+            }
             if let email = account.email { try requireFree(email: email, for: update.account) }
             if let old = before.email, old != account.email {
                 try notify(update.account, of: .emailChanged, name: old)
@@ -77,7 +83,11 @@ extension Transaction {
         if let rate = update.requestsPerMinute { account.requestsPerMinute = rate }
         if update.hasDefaultRate == true { account.requestsPerMinute = nil }
         try replace(before, with: account, update.account)
-        return try record(.accountUpdated, update.account, name: account.name)
+        let chosen = update.isOwnChoice == true ? update.email : nil
+        let name = chosen.map {
+            "\(account.name) <\(String(decoding: $0.utf8.prefix(180), as: UTF8.self))>"
+        }
+        return try record(.accountUpdated, update.account, name: name ?? account.name)
     }
 
     func setAccountStatus(_ set: SetAccountStatus) throws(Failure) -> ControlAnswer {
@@ -100,7 +110,7 @@ extension Transaction {
 
     /// Removes a deleted account's credentials, tokens, email address and groups (invariant 4).
     func erase(_ account: inout AccountRow, _ number: UInt64) throws(Failure) {
-        account.email = nil
+        (account.email, account.assignedEmail) = (nil, nil)
         (account.identity, account.isSelfLinked) = (nil, nil)
         account.isAdministrator = false
         account.isAuditor = nil
@@ -190,6 +200,21 @@ extension Transaction {
         if let account = try number(at: ControlKeys.account(named: name)) {
             throw refusal(.nameTaken, account, name: name)
         }
+    }
+
+    /// Users can't change what an identity provider manages. A registered domain decides about
+    /// access, so they can neither join nor leave one.
+    private func requireMayChoose(_ update: UpdateAccount, for account: AccountRow) throws(Failure)
+    {
+        var isAllowed = try provisionedRow(.user, update.account) == nil
+        if account.identity != nil, account.isSelfLinked != true { isAllowed = false }
+        for case let address? in update.email.map({ [$0, account.assignedEmail ?? account.email] })
+            ?? []
+        {
+            let domain = ControlKeys.domain(Names.domain(of: Names.lowercased(address)))
+            if try bytes(at: domain) != nil { isAllowed = false }
+        }
+        guard isAllowed else { throw refusal(.forbidden, update.account) }
     }
 
     private func requireFree(email: String, for number: UInt64? = nil) throws(Failure) {

@@ -7,6 +7,9 @@ package import Schema
 // 2. A second factor isn't among them, because it opens nothing by itself. It survives a recovery,
 //    so that a reset link alone never passes two-factor authentication.
 // 3. An identity that the provider or an administrator has linked stays. No session can choose it.
+// 4. Links for a new password go to the account's address. So an administrator's recovery also
+//    replaces an address that a session has chosen. A session's recovery removes it, because the
+//    user may have lost the earlier mailbox. A recovery by mail has proved the address.
 extension Transaction {
     /// Closes every way into an account but one session. The caller stores `account`.
     func recover(
@@ -26,6 +29,12 @@ extension Transaction {
             }
         }
         try put(credentials, of: number)
+        if session != nil, account.assignedEmail != nil, let chosen = account.email.take() {
+            try notify(number, of: .emailChanged, name: chosen)
+        }
+        guard !isSelfService, let assigned = account.assignedEmail.take() else { return }
+        let holder = try self.number(at: ControlKeys.account(withEmail: Names.lowercased(assigned)))
+        account.email = assigned.isEmpty || holder ?? number != number ? nil : assigned
     }
 
     /// Lists the ways into an account that aren't tokens.

@@ -18,8 +18,9 @@ extension Transaction {
         guard try account(create.manager).status == .active, create.manager != create.account else {
             throw refusal(.accountNotActive, create.manager)
         }
+        let displayName = try Names.checked(display: create.displayName ?? name)
         var team = AccountRow(
-            name: TeamMark.prefix + name, displayName: name, status: .active,
+            name: TeamMark.prefix + name, displayName: displayName, status: .active,
             isAdministrator: false, byteCountMax: create.byteCountMax, hasSecondFactor: false,
             created: time, revision: revision)
         team.team = TeamMark(firstManager: create.manager, changed: time)
@@ -48,6 +49,7 @@ extension Transaction {
         guard let mark = before.team else { throw refusal(.noAccount, update.team) }
         var team = before
         team.byteCountMax = update.byteCountMax ?? before.byteCountMax
+        if let name = update.displayName { team.displayName = try Names.checked(display: name) }
         if let isDeleted = update.isDeleted { team.status = isDeleted ? .disabled : .active }
         guard team != before else { return ControlAnswer(number: update.team) }
         var kind = AuditKind.accountUpdated

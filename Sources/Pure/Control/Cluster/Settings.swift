@@ -270,7 +270,7 @@ extension Setting<String> {
             + "are scanned.")
     package static let searchLanguage = Setting(
         "search.language", byteCountMax: 32, default: "english", format: .language,
-        "The language in which search matches word forms, or none. A change rebuilds the indexes.")
+        "The language in which search matches word forms, or none. A drive can choose its own.")
     package static let ssoLocalAdministrator = Setting(
         "sso.local-administrator", byteCountMax: 63, default: "admin",
         "The administrator who can log in without single sign-on while it is required.")

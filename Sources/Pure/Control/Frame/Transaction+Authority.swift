@@ -27,6 +27,11 @@ extension Transaction {
         case .changeHold: guard account.isAuditor == true else { throw refusal(.forbidden, actor) }
         case .eraseData(let erase) where erase.step == .advance: throw refusal(.forbidden, actor)
         case .setPassword(let set) where set.account == actor: return
+        case .updateAccount(let update) where update.isOwnChoice == true:
+            let own = UpdateAccount(
+                account: actor, revision: update.revision, displayName: update.displayName,
+                email: update.email, isOwnChoice: true)
+            guard update == own else { throw refusal(.forbidden, actor) }
         case .changeLogins(let change): try authorise(change, by: account)
         case .setSecondFactor(let set) where set.account == actor: return
         case .revokeSessions(let revoke) where revoke.account == actor: return

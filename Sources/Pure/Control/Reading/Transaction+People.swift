@@ -33,7 +33,8 @@ extension Transaction {
 
     func account(_ query: AccountQuery) throws(Failure) -> AccountAnswer {
         let item = try found(query)
-        let domain = item.row.email.map(Names.domain(of:))
+        // An address that the user has chosen gives no access, even if its domain is added later.
+        let domain = item.row.assignedEmail == nil ? item.row.email.map(Names.domain(of:)) : nil
         var knownDomain: String?
         if let domain, try bytes(at: ControlKeys.domain(domain)) != nil { knownDomain = domain }
         let defaultQuota = try value(of: .quota)

@@ -392,6 +392,7 @@ extension Transaction {
         try noteDelegator()
         try self.put(bytes: [], at: keys.linked(walk.number, put.token))
         if before == nil { try countNewLink() }
+        try removeForward(at: keys.forward(link: put.token))
         try audit(of: walk, .linkPut, put.token, put.isUploadOnly == true ? nil : put.role)
         return try changeAccess(of: walk, grants: 0)
     }

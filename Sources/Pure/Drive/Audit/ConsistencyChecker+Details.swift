@@ -53,6 +53,7 @@ extension ConsistencyChecker {
         try forEach(.word) { (_, _, _) throws(Failure) in wordCount -= 1 }
         if wordCount != 0 { report("\(-wordCount) word rows too many") }
         try auditTypes()
+        try auditPhotos()
         try auditComments()
     }
 
@@ -69,6 +70,26 @@ extension ConsistencyChecker {
         }
         try forEach(.typed) { (_, _, _) throws(Failure) in typeCount -= 1 }
         if typeCount != 0 { report("\(-typeCount) type rows too many") }
+    }
+
+    private func auditPhotos() throws(Failure) {
+        var count = 0
+        try forEach(.entry) { (_, value, fullKey) throws(Failure) in
+            let entry = try rows.decode(EntryRow.self, value, at: fullKey)
+            guard let position = entry.photoPosition else { return }
+            count += 1
+            if try rows.bytes(at: rows.keys.table(.photo) + position.bytes) == nil {
+                report("\(entry.item) is not in the timeline")
+            }
+        }
+        try forEach(.photo) { (_, _, _) throws(Failure) in count -= 1 }
+        if count != 0 { report("\(-count) photo rows too many") }
+    }
+
+    func auditForwards() throws(Failure) {
+        var count: UInt64 = 0
+        try forEach(.forward) { (_, _, _) throws(Failure) in count += 1 }
+        if count != rows.drive.forwardCount ?? 0 { report("forwards are miscounted") }
     }
 
     /// Checks each item's comment count. Deleted items are skipped, because the cleanup sweep

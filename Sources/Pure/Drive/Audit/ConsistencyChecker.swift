@@ -99,6 +99,7 @@ package final class ConsistencyChecker {
         try auditScan()
         try auditJobs()
         try auditSearch()
+        try auditForwards()
         try auditOutbox()
     }
 

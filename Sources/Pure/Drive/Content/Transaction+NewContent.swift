@@ -11,6 +11,7 @@ extension Transaction {
             byteCount: 0, created: time, user: actor.user, device: actor.device,
             modified: modified, checksum: content.checksum, hashes: content.hashes,
             headers: content.headers)
+        version.origin = content.origin
         try checkSize(of: content.headers)
         let earlier = try latestVersions(of: file)
         switch content.source {

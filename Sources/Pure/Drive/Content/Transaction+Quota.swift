@@ -40,7 +40,7 @@ extension Transaction {
     func checkGrowth(after action: DriveOperationAction?, since before: DriveRow) throws(Failure) {
         let addsToHold =
             switch action {
-            case .putComment: true  // An edit retains the earlier text.
+            case .putComment(let put): put.isResolved == nil  // An edit retains the earlier text.
             case .editing where isSavingGateway: false
             case .grantAccess(let grant) where grant.role == .denied: false
             default: drive.byteCountOfMetadata > before.byteCountOfMetadata

@@ -26,7 +26,8 @@ extension Transaction {
         guard let current = entry.version, let saved = entry.saved,
             time - min(time, saved) < limits.runGap
         else { return nil }
-        return try storedVersion(current, of: entry.item).run ?? current
+        let version = try storedVersion(current, of: entry.item)
+        return version.origin == nil ? version.run ?? current : nil
     }
 
     /// Removes up to two spare versions after a save, so that a history that is too large shrinks.

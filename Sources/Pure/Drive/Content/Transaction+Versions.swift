@@ -29,7 +29,7 @@ extension Transaction {
         version.created = time
         version.user = actor.user
         version.device = actor.device
-        version.byteCountShared = nil
+        (version.byteCountShared, version.origin) = (nil, nil)
         if let manifest = version.manifest { try share(manifest: manifest) }
         try shareText(of: version)
         return version
@@ -76,18 +76,15 @@ extension Transaction {
     }
 
     /// Makes a version the file's current one. The caller persists the changed entry.
-    func setCurrent(_ version: VersionRow, in entry: inout EntryRow, run: UInt64? = nil)
-        throws(Failure)
-    {
+    func setCurrent(
+        _ version: VersionRow, in entry: inout EntryRow, run: UInt64? = nil, number: UInt64? = nil
+    ) throws(Failure) {
         var version = version
         version.run = run
         version.isSymlink = entry.isSymlink ? true : nil
-        version.fee =
-            MetadataFee.version(chunkCount: try chunkCount(of: version))
-            + MetadataFee.headers(version.headers)
-        replaceFee(nil, with: version.fee)
+        try chargeFee(of: &version)
         try dropUncoveredText(of: entry)
-        let number = (entry.version ?? 0) + 1
+        let number = number ?? (entry.version ?? 0) + 1
         entry.version = number
         entry.byteCount = version.byteCount == 0 ? nil : version.byteCount
         entry.modified = version.modified
@@ -96,12 +93,19 @@ extension Transaction {
         entry.hashes = version.hashes
         try replaceText(of: &entry, with: version.text)
         entry.saved = version.created
-        entry.blurHash = nil
+        (entry.blurHash, entry.media) = (nil, nil)
         entry.scan = version.scan?.state
         if !version.needsScan, entry.scannedVersion ?? 0 == number - 1 {
             entry.scannedVersion = number
         }
         try put(version, number, of: entry.item)
+    }
+
+    func chargeFee(of version: inout VersionRow) throws(Failure) {
+        version.fee =
+            MetadataFee.version(chunkCount: try chunkCount(of: version))
+            + MetadataFee.headers(version.headers)
+        replaceFee(nil, with: version.fee)
     }
 
     /// Writes a version's row, its index rows and its references.
@@ -421,6 +425,10 @@ extension Transaction {
             page: query.page, start: 0, info: info, checksum: version.checksum,
             saved: saved)
         answer.hashes = version.hashes
+        if query.wantsOrigin == true {
+            answer.origin =
+                version.origin ?? VersionOrigin(user: version.user, created: version.created)
+        }
         if info != nil { answer.headers = version.headers }
         if query.prefersText == true, let text = version.text {
             try describe(text, in: &answer)

@@ -14,7 +14,8 @@ extension Transaction {
         guard kind == .scan || entry.scan != .infected else { return false }
         return switch kind {
         case .scan: entry.wantsScan
-        case .thumbnail: entry.wantsThumbnail
+        // Only images and videos get their thumbnails in advance, because galleries show them.
+        case .thumbnail: entry.isMedia && entry.blurHash == nil
         case .text: entry.wantsText(name: name)
         case .ocr: entry.wantsOCR(name: name)
         case .embed: entry.wantsVectors(of: queue(of: kind).generation, name: name)
@@ -114,13 +115,5 @@ extension Transaction {
 
     private func newJob(for version: UInt64) -> JobRow {
         JobRow(created: time, due: time, attemptCount: 0, version: version)
-    }
-}
-
-extension EntryRow {
-    /// Only images and videos get their thumbnails in advance, because galleries show them.
-    fileprivate var wantsThumbnail: Bool {
-        guard blurHash == nil, byteCount != nil, let type = type?.utf8 else { return false }
-        return type.starts(with: "image/".utf8) || type.starts(with: "video/".utf8)
     }
 }

@@ -51,6 +51,8 @@ internal import Schema
 ///    37  typed    | "audio", "image", "video" | 0 | item → nothing
 ///    38  guest answered | user (8) | time (8) | user (8) | id (16) → nothing: others' requests
 ///    39  guest requests | user (8)               → how many requests that user has
+///    40  photo    | date (8) | item (8)          → nothing
+///    41  forward  | 0 | item, or 1 | token hash (32) → ForwardRow
 ///    42  lock     | each item from the root down | 0 | token (16) → LockRow
 ///    46  key index | parent | name | "/" for a folder | 0 → nothing
 ///    44  part     | upload | number               → PartRow
@@ -121,6 +123,8 @@ package struct DriveKeys: Sendable {
         case typed = 37
         case guestAnswered = 38
         case guestRequests = 39
+        case photo = 40
+        case forward = 41
         case lock = 42
         case keyIndex = 46
         case part = 44
@@ -333,6 +337,14 @@ package struct DriveKeys: Sendable {
         key.append(ordered: item)
         return key
     }
+
+    func forward(item: UInt64) -> [UInt8] {
+        var key = table(.forward) + [0]
+        key.append(ordered: item)
+        return key
+    }
+
+    func forward(link token: FixedBytes<32>) -> [UInt8] { table(.forward) + [1] + token.array }
 
     func comment(_ item: UInt64, _ number: UInt64) -> [UInt8] { key(.comment, item, number) }
 

@@ -1,10 +1,9 @@
 internal import Names
 internal import KeyValue
 
-/// A name as part of a key. Names sort by their letters first and by case second, and names that
-/// differ only in case are neighbours.
+/// A name as part of a key. Names that differ only in case, accents or leading zeros are neighbours.
 ///
-///     folded name | 0 | name, unless it equals the folded one
+///     `Names.sortKey` | 0 | name, unless it equals the sort key
 ///
 /// In the trash, an item's time and number take the place of the name.
 struct NameKey: Hashable {
@@ -15,11 +14,10 @@ struct NameKey: Hashable {
     }
 
     init(_ name: String) {
-        let folded = Names.folded(name)
-        var bytes = Array(folded.utf8)
+        var bytes = Names.sortKey(name)
+        let isRepeated = !bytes.elementsEqual(name.utf8)
         bytes.append(0)
-        // Compare bytes, because strings are equal even if their normalisation differs.
-        if !folded.utf8.elementsEqual(name.utf8) { bytes += name.utf8 }
+        if isRepeated { bytes += name.utf8 }
         self.bytes = bytes
     }
 

@@ -87,7 +87,9 @@ extension Transaction {
         // A user who has become a team may still have grants elsewhere. They aren't the team's.
         guard drive.team == nil else { return }
         if let notice = delivery.notice {
-            if drive.deleted == nil { try notify(notice) }
+            guard drive.deleted == nil else { return }
+            if notice.kind == .commented, try isBlocked(notice.user ?? 0) { return }
+            try notify(notice)
             return
         }
         let key = keys.shared(source, delivery.item)

@@ -148,7 +148,7 @@ extension Transaction {
         for number in 0...Self.wantedNumberMax {
             let name = number == 0 ? wanted : Names.numbered(wanted, number)
             var isTaken = false
-            try scan(keys.entries(of: folder) + Array(Names.folded(name).utf8) + [0]) {
+            try scan(keys.entries(of: folder) + Names.sortKey(name) + [0]) {
                 (_, _) throws(Failure) in
                 isTaken = true
                 return false

@@ -2,12 +2,17 @@ internal import KeyValue
 internal import Schema
 
 // Comments. Adding one needs the right to comment. Only its author may edit it; the author and
-// owners may remove it.
+// owners may remove it. Any commenter may resolve it.
 extension Transaction {
     func putComment(_ put: PutComment) throws(Failure) -> DriveResult {
         let walk = try commentable(put.item)
         if let number = put.comment {
             var comment = try storedComment(number, on: walk.number)
+            if let isResolved = put.isResolved {
+                comment.resolvedBy = isResolved ? actor.user : nil
+                try self.put(comment, at: keys.comment(walk.number, number))
+                return try tell(walk, number)
+            }
             guard comment.user == actor.user else {
                 throw refusal(.noComment, item: walk.number, value: number)
             }
@@ -20,20 +25,44 @@ extension Transaction {
             return try tell(walk, number)
         }
         if let reply = put.replyTo { _ = try storedComment(reply, on: walk.number) }
-        try count(on: walk, 1)
+        try countComments(on: walk, 1)
         let number = takeNumber()
         let comment = CommentRow(
             user: actor.user, created: time, replyTo: put.replyTo, text: put.text,
             fee: MetadataFee.comment(put.text))
         replaceFee(nil, with: comment.fee)
         try self.put(comment, at: keys.comment(walk.number, number))
-        if !isOwningAccount {
-            try notify(
-                NoticeRow(
-                    kind: .commented, time: time, user: actor.user, item: walk.number,
-                    name: walk.item.name, comment: number))
-        }
+        try notify(put.recipients, ofComment: number, on: walk)
         return try tell(walk, number)
+    }
+
+    /// Notifies the item's owners, and those recipients who can see the item.
+    private func notify(
+        _ recipients: [CommentRecipient], ofComment number: UInt64, on walk: AncestorWalk
+    ) throws(Failure) {
+        var notice = NoticeRow(
+            kind: .commented, time: time, user: actor.user, item: walk.number,
+            name: walk.item.name, comment: number)
+        let mentioned = recipients.filter(\.isMentioned).map(\.actor.user)
+        if !isOwningAccount, try !isBlocked(actor.user) {
+            notice.isMention = mentioned.contains(drive.owner) ? true : nil
+            try notify(notice)
+        }
+        notice.drive = keys.id
+        // Users can comment at will, so these notifications use only half of the outbox.
+        for recipient in recipients
+        where recipient.actor.user != actor.user
+            && drive.deliveryCount ?? 0 < limits.deliveryCountMax / 2
+        {
+            let isReader = try asked(as: recipient.actor) { () throws(Failure) in
+                try isOwner ? false : role(on: walk) != nil
+            }
+            guard isReader else { continue }
+            notice.isMention = recipient.isMentioned ? true : nil
+            let delivery = DeliveryRow(
+                item: 0, principal: .user(recipient.actor.user), notice: notice)
+            try send(delivery, to: recipient.drive)
+        }
     }
 
     func remove(_ remove: RemoveComment) throws(Failure) -> DriveResult {
@@ -44,7 +73,7 @@ extension Transaction {
             throw refusal(.noComment, item: walk.number, value: remove.comment)
         }
         try removeComment(remove.comment, on: walk.number)
-        try count(on: walk, -1)
+        try countComments(on: walk, -1)
         return try tell(walk, remove.comment)
     }
 
@@ -91,7 +120,7 @@ extension Transaction {
     }
 
     /// Updates the comment count in the item's entry. Sync devices aren't notified.
-    private func count(on walk: AncestorWalk, _ change: Int) throws(Failure) {
+    func countComments(on walk: AncestorWalk, _ change: Int) throws(Failure) {
         var entry = try entry(of: walk)
         let count = Int(entry.commentCount ?? 0) + change
         guard count <= Int(limits.commentCountMax) else {

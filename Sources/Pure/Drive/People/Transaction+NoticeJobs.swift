@@ -4,6 +4,8 @@ package import Schema
 package enum MailSubject {
     package static let digest: UInt64 = 0
     package static let loginLink: UInt64 = 1 << 62
+    /// The confirmation of a new address.
+    package static let confirmation = loginLink + 1
 }
 
 // The jobs that send notifications by mail and by web push, in drives where these kinds are enabled.

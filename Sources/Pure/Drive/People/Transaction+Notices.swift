@@ -81,7 +81,9 @@ extension Transaction {
         }
         guard unseen.count < Self.requestCountMax,
             !unseen.contains(where: { $0.row.item == request.item }),
-            request.item >= WellKnownItem.firstNumber, let item = try item(request.item),
+            request.item >= WellKnownItem.firstNumber
+                || request.item == WellKnownItem.root && drive.team != nil,
+            let item = try item(request.item),
             try walk(from: request.item).isInTree
         else { return DriveResult() }
         try notify(

@@ -1,54 +1,84 @@
 internal import Names
 
-/// Splits a name into the words that a search finds: runs of letters and digits, case-folded.
+/// Splits names into the words that a search finds, without case and accents.
+///
+/// A search matches the beginnings of words. So a name also has a word from each place at which a
+/// part begins: "QuarterlyReport2027" has itself, "report2027" and "2027". In Chinese, Japanese and
+/// Korean, a part begins at each character.
 enum SearchTokenizer {
-    /// The words, sorted and without duplicates.
+    private enum Kind { case lower, upper, digit, cjk }
+
+    /// Shorter parts are mostly noise, as in the hexadecimal names that programs choose.
+    private static let partLengthMin = 3
+
+    /// The words of a search text, sorted and without duplicates.
+    static func words(ofQuery text: String) -> [String] {
+        words(from: runs(of: text).prefix(Limits.wordCountMax))
+    }
+
+    /// The words of a name, sorted and without duplicates.
     static func words(of name: String) -> [String] {
-        let folded = Names.folded(name)
-        if folded.utf8.allSatisfy({ $0 < 0x80 }) { return ofASCII(folded) }
-        var words: Set<String> = []
-        var word = ""
-        for scalar in folded.unicodeScalars {
-            if isPart(scalar) {
-                word.unicodeScalars.append(scalar)
-            } else {
-                add(&word, to: &words)
+        let runs = runs(of: name)
+        var starts = Array(runs.prefix(Limits.wordCountMax))
+        for run in runs {
+            let kinds = run.map(kind(of:))
+            for place in kinds.indices.dropFirst() where beginsPart(at: place, of: kinds) {
+                let isCJK = kinds[place] == .cjk || kinds[place - 1] == .cjk
+                guard starts.count < (isCJK ? 3 : 1) * Limits.wordCountMax else { continue }
+                starts.append(run.dropFirst(place))
             }
         }
-        add(&word, to: &words)
-        return words.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
+        return words(from: starts[...])
     }
 
-    /// The fast path for ASCII names.
-    private static func ofASCII(_ folded: String) -> [String] {
+    private static func runs(of text: String) -> [ArraySlice<Unicode.Scalar>] {
+        Array(text.unicodeScalars).split { !isInWord($0) }
+    }
+
+    private static func words(from starts: ArraySlice<ArraySlice<Unicode.Scalar>>) -> [String] {
         var words: [String] = []
-        for part in folded.utf8.split(whereSeparator: { !isPart(Unicode.Scalar($0)) }) {
-            guard words.count < Limits.wordCountMax else { break }
-            let word = String(Substring(part.prefix(Limits.wordByteCountMax)))
-            if !words.contains(word) { words.append(word) }
+        for start in starts {
+            let text = String(String.UnicodeScalarView(start.prefix(2 * Limits.wordByteCountMax)))
+            var word = Names.unaccented(text)
+            while word.utf8.count > Limits.wordByteCountMax { word.unicodeScalars.removeLast() }
+            guard !word.isEmpty, !words.contains(where: { $0.utf8.elementsEqual(word.utf8) })
+            else { continue }
+            words.append(word)
         }
         return words.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 
-    private static func add(_ word: inout String, to words: inout Set<String>) {
-        defer { word = "" }
-        guard !word.isEmpty, words.count < Limits.wordCountMax else { return }
-        words.insert(cut(word))
+    private static func beginsPart(at place: Int, of kinds: [Kind]) -> Bool {
+        let (before, first) = (kinds[place - 1], kinds[place])
+        if before == .cjk || first == .cjk { return true }
+        let part = kinds[place...].prefix(partLengthMin)
+        guard part.count == partLengthMin,
+            part.allSatisfy({ ($0 == .digit) == (first == .digit) })
+        else { return false }
+        if before == .digit || first == .digit { return before != first }
+        // The last capital of an abbreviation begins the next part, as in "PDFReader".
+        return first == .upper && (before == .lower || kinds[place + 1] == .lower)
     }
 
-    private static func cut(_ word: String) -> String {
-        var scalars = word.unicodeScalars
-        while String(scalars).utf8.count > Limits.wordByteCountMax { scalars.removeLast() }
-        return String(scalars)
-    }
-
-    /// Whether the character can be part of a word. The ranges are fixed here, because Unicode
-    /// properties may change, and all replicas must always agree.
-    private static func isPart(_ scalar: Unicode.Scalar) -> Bool {
+    private static func kind(of scalar: Unicode.Scalar) -> Kind {
         switch scalar.value {
-        case 0x30...0x39, 0x61...0x7a: true
+        case 0x30...0x39: .digit
+        case 0x41...0x5a: .upper
+        case ..<0x80: .lower
+        case _ where Names.isCJK(scalar): .cjk
+        // As with `Names.folded`, the mappings of existing characters don't change.
+        default: scalar.properties.lowercaseMapping.unicodeScalars.first == scalar ? .lower : .upper
+        }
+    }
+
+    /// The ranges are fixed here, because Unicode's categories may change, and all replicas must
+    /// always agree.
+    private static func isInWord(_ scalar: Unicode.Scalar) -> Bool {
+        switch scalar.value {
+        case 0x30...0x39, 0x41...0x5a, 0x61...0x7a, 0x3005...0x3007: true
         case 0...0xa9, 0xab...0xb4, 0xb6...0xb9, 0xbb...0xbf: false  // ASCII and Latin-1 signs
-        case 0x2000...0x206f, 0x3000...0x303f: false  // punctuation, also of East Asia
+        case 0x2000...0x206f, 0x3000...0x303f, 0x30fb: false  // punctuation, also of East Asia
+        case 0xff00...0xff0f, 0xff1a...0xff20, 0xff3b...0xff40, 0xff5b...0xff65: false  // full width
         default: true
         }
     }

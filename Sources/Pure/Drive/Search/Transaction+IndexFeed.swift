@@ -12,7 +12,8 @@ extension Transaction {
         let head = try feedHead()
         guard let start = query.position else {
             let latest = IndexPosition(feed: head, text: drive.textLast ?? 0, head: head)
-            return IndexChangesAnswer(position: latest, hasMore: false)
+            return IndexChangesAnswer(
+                position: latest, hasMore: false, language: drive.searchLanguage)
         }
         try requireFollowable(start)
         let arrivals = try textArrivals(after: start.text)
@@ -28,7 +29,14 @@ extension Transaction {
         return IndexChangesAnswer(
             entries: entries,
             position: IndexPosition(feed: position, text: arrivals.last, head: head),
-            hasMore: arrivals.hasMore || position.sequence < head.sequence)
+            hasMore: arrivals.hasMore || position.sequence < head.sequence,
+            language: drive.searchLanguage)
+    }
+
+    func setSearchLanguage(_ set: SetSearchLanguage) throws(Failure) -> DriveResult {
+        guard isOwner else { throw refusal(.noDrive) }
+        drive.searchLanguage = set.language
+        return DriveResult()
     }
 
     func indexItems(_ query: IndexItemsQuery) throws(Failure) -> IndexItemsAnswer {

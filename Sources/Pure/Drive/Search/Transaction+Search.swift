@@ -114,7 +114,7 @@ extension Transaction {
 
     /// Returns results in the order of the index rows.
     private func found(_ query: SearchQuery) throws(Failure) -> SearchAnswer {
-        let words = SearchTokenizer.words(of: query.text ?? "")
+        let words = SearchTokenizer.words(ofQuery: query.text ?? "")
         if !words.isEmpty {
             return try found(query, words)
         }

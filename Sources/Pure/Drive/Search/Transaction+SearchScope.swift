@@ -123,7 +123,7 @@ extension Transaction {
     // MARK: Hits
 
     func checkHits(_ query: CheckHitsQuery) throws(Failure) -> CheckHitsAnswer {
-        let words = SearchTokenizer.words(of: query.filters.text ?? "")
+        let words = SearchTokenizer.words(ofQuery: query.filters.text ?? "")
         var answer = CheckHitsAnswer(examinedCount: 0)
         var (paths, pathByteCount) = ([:] as [UInt64: String], 0)
         for file in query.files {

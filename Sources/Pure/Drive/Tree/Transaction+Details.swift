@@ -104,15 +104,16 @@ extension Transaction {
         left.utf8.elementsEqual(right.utf8)
     }
 
-    /// Stores an image's BlurHash placeholder, which the server sets on behalf of any viewer. Sync
+    /// Stores an image's placeholder and facts, which the server sets on behalf of any viewer. Sync
     /// devices aren't notified.
     func setBlurHash(_ set: SetBlurHash) throws(Failure) -> DriveResult {
         let walk = try visible(set.item)
         guard walk.isInTree || finishedJob != nil else { throw refusal(.noItem, item: walk.number) }
-        var entry = try entry(of: walk)
+        let entry = try entry(of: walk)
         if entry.version == set.version, entry.blurHash == nil {
-            entry.blurHash = set.blurHash
-            try putEntry(entry, walk.item)
+            var described = entry
+            (described.blurHash, described.media) = (set.blurHash, set.media)
+            try replaceEntry(of: walk.number, walk.item, entry, with: described)
         }
         return result(walk.number, walk.item.name, entry)
     }

@@ -97,6 +97,7 @@ extension Transaction {
         try putEntry(entry, item, isNew: true)
         try index(number, nil, item)
         try indexType(of: number, nil, entry.type)
+        try indexPhoto(nil, entry)
         try enterFolder(number, item, entry)
         if let original = item.accessOf { try countCopy(of: original, 1) }
     }
@@ -110,6 +111,7 @@ extension Transaction {
         try putItem(newItem, number)
         try putEntry(newEntry, newItem, isNew: true)
         try index(number, item, newItem)
+        try indexPhoto(entry, newEntry)
         if newItem.parent == item.parent {
             try replaceOrderRows(of: number, item, entry, with: newItem, newEntry)
             try renameInKeyIndex(item, to: newItem, entry)
@@ -128,6 +130,7 @@ extension Transaction {
         try removeItem(number)
         try index(number, item, nil)
         try indexType(of: number, entry.type, nil)
+        try indexPhoto(entry, nil)
         try leaveFolder(number, item, entry)
         if let original = item.accessOf { try countCopy(of: original, -1) }
     }
@@ -179,6 +182,7 @@ extension Transaction {
     ) throws(Failure) {
         try putEntry(new, item)
         try indexType(of: number, old.type, new.type)
+        try indexPhoto(old, new)
         let hasMoved = ListOrder.stored.contains { $0.sortKey(old) != $0.sortKey(new) }
         if hasMoved { try replaceOrderRows(of: number, item, old, with: item, new) }
     }

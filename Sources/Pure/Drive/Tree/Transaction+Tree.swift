@@ -18,7 +18,12 @@ extension Transaction {
         entry.setMode(create.mode)
         if let content = create.content {
             guard create.kind == .file else { throw refusal(.notAFile, item: entry.item) }
-            try setCurrent(version(of: content, modified: entry.modified), in: &entry)
+            let number = try create.moved.map { (moved) throws(Failure) in
+                try checked(movedNumber: moved.number)
+            }
+            try setCurrent(
+                version(of: content, modified: entry.modified), in: &entry, number: number)
+            entry.replacedCount = create.moved?.replacedCount.map { min($0, number ?? 0) }
         }
         if create.kind == .file { try notifyOfLinkUpload(into: parent) }
         return try add(ItemRow(parent: parent.number, name: name), entry)
@@ -97,7 +102,7 @@ extension Transaction {
             try charge(content.byteCount)
             try setCurrent(content, in: &entry)
             entry.modified = original.modified
-            entry.blurHash = original.blurHash
+            (entry.blurHash, entry.media) = (original.blurHash, original.media)
         }
         return try add(
             ItemRow(parent: parent, name: name), entry, grants: inheritedDenials(on: original.item))

@@ -30,7 +30,7 @@ package struct WebPage: Sendable {
         while let prefix = prefixes.popLast() {
             for name in try SmallFile.names(in: "\(folder)/\(prefix)") {
                 let path = prefix + name
-                if [".html", ".css", ".js"].contains(where: name.hasSuffix) {
+                if name.hasSuffix(".html") || Self.type(of: name) != nil {
                     sources[path] = try SmallFile.text(at: "\(folder)/\(path)")
                 } else if !name.contains(".") {
                     prefixes.append(path + "/")
@@ -58,12 +58,20 @@ package struct WebPage: Sendable {
         notFound = document("not-found.html")
         let assets = sorted.filter { !$0.key.hasSuffix(".html") }
         for (name, text) in assets {
-            let type = name.hasSuffix(".css") ? "text/css" : "text/javascript"
-            items[folder + name] = item(type, text)
+            items[folder + name] = item(Self.type(of: name) ?? "text/plain", text)
         }
         // The service worker caches these files.
-        let own = assets.map(\.key).filter { !$0.hasPrefix("vendor/") }
+        let own = assets.map(\.key).filter {
+            !$0.hasPrefix("vendor/") && !$0.hasPrefix("languages/")
+        }
         items[folder + "contents.txt"] = item("text/plain", own.joined(separator: "\n"))
+    }
+
+    private static func type(of name: String) -> String? {
+        [
+            "css": "text/css", "js": "text/javascript", "json": "application/json",
+            "svg": "image/svg+xml",
+        ][name.split(separator: ".").dropFirst().last ?? ""]
     }
 
     private static func compress(_ bytes: [UInt8]) -> [(encoding: String, bytes: [UInt8])] {

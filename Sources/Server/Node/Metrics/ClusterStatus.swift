@@ -118,6 +118,7 @@ extension NodeServer {
         let storage = report?.storage
         return object([
             ("node", number(item.node)), ("name", .string(item.row.name)),
+            ("zone", item.row.zone.map { .string($0) } ?? .null),
             ("state", .string("\(item.row.state)")), ("reachable", .boolean(report != nil)),
             ("problems", array((report.map(sentences) ?? []).map { JSONValue(.string($0)) })),
             ("led_groups", array(groups)), ("led_group_count", number(report?.ledGroupCount ?? 0)),

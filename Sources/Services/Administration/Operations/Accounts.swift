@@ -166,11 +166,17 @@ extension AdminRequest {
         let regions = try await control.regions()
         var accounts = found.map { API.Account($0, regions) }
         let deadline = authenticator.clock.now() + .seconds(3)
-        await withTaskGroup(of: (Int, Int?).self) { tasks in
-            for (index, account) in found.enumerated() {
-                tasks.addTask { (index, await byteCountUsed(by: account, until: deadline)) }
+        try await withThrowingTaskGroup(of: (Int, Int?, Bool).self) { tasks in
+            for (index, one) in found.enumerated() {
+                tasks.addTask {
+                    let id = AccountID(rawValue: one.account.account)
+                    let isInvited = try await authenticator.isInvited(id)
+                    return (index, await byteCountUsed(by: one, until: deadline), isInvited)
+                }
             }
-            for await (index, used) in tasks { accounts[index].used = used }
+            for try await (index, used, isInvited) in tasks {
+                (accounts[index].used, accounts[index].isInvited) = (used, isInvited ? true : nil)
+            }
         }
         return accounts
     }

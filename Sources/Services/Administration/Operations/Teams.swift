@@ -29,11 +29,12 @@ extension API.CreateTeam: AdminOperation {
             return .createTeam(
                 Schema.CreateTeam(
                     name: name, manager: account.rawValue, byteCountMax: quota.map { UInt64($0) },
-                    region: try await request.region(named: region)))
+                    region: try await request.region(named: region), displayName: displayName))
         }
         let first = AccountID(rawValue: row.team?.firstManager ?? 0)
         var output = API.Team()
         (output.name, output.quota) = (team.name, Int(clamping: team.quota))
+        output.displayName = team.displayName
         output.root = "\(String(team.drive.rawValue, radix: 16))-\(WellKnownItem.root)"
         output.role = first == request.caller.account ? .owner : nil
         output.managers = [await request.control.userName(of: first) ?? "\(first)"]
@@ -56,7 +57,8 @@ extension API.ConvertAccountToTeam: AdminOperation {
 
 extension API.UpdateTeam: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.NoContent {
-        try await request.updateTeam(name, quota: UInt64(quota))
+        try await request.updateTeam(
+            name, displayName: displayName, quota: quota.map { UInt64($0) })
     }
 }
 
@@ -80,12 +82,17 @@ extension AdminRequest {
         } catch let error as ServiceError where error == Team.notFound { return nil }
     }
 
-    fileprivate func updateTeam(_ name: String, quota: UInt64? = nil, isDeleted: Bool? = nil)
+    fileprivate func updateTeam(
+        _ name: String, displayName: String? = nil, quota: UInt64? = nil, isDeleted: Bool? = nil
+    )
         async throws -> API.NoContent
     {
         _ = try await changeTeam {
             let number = try await authenticator.team(named: name).id.rawValue
-            return .updateTeam(UpdateTeam(team: number, byteCountMax: quota, isDeleted: isDeleted))
+            return .updateTeam(
+                UpdateTeam(
+                    team: number, byteCountMax: quota, isDeleted: isDeleted,
+                    displayName: displayName))
         }
         return API.NoContent()
     }

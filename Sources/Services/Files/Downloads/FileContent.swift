@@ -1,6 +1,6 @@
 package import Crypto
 package import Identity
-internal import Schema
+package import Schema
 
 /// A version of a file that the caller may read.
 package struct FileContent: Sendable {
@@ -54,13 +54,10 @@ extension Files {
             hasBlurHash: info.entry.blurHash != nil, firstPage: page)
     }
 
-    /// Stores an image's BlurHash placeholder, unless the file has a newer version by now.
-    package func setBlurHash(_ blurHash: String, of content: FileContent, for caller: Caller)
-        async throws
+    /// Stores an image's placeholder and facts, unless the file has a newer version by now.
+    package func setBlurHash(_ set: SetBlurHash, in drive: DriveID, for caller: Caller) async throws
     {
-        let set = SetBlurHash(
-            item: content.id.reference, version: content.version, blurHash: blurHash)
-        _ = try await change(.setBlurHash(set), in: content.id.drive, caller)
+        _ = try await change(.setBlurHash(set), in: drive, caller)
     }
 
     /// Returns the page of a manifest that contains the byte at `offset`, or else the first page.

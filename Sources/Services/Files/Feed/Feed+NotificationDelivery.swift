@@ -1,3 +1,4 @@
+internal import Control
 internal import Drive
 package import Identity
 package import Schema
@@ -46,6 +47,13 @@ extension Feed {
             }
         }
         var notice = notice
+        if notice.item == WellKnownItem.root, let drive = notice.drive,
+            case let owner = DriveID(rawValue: drive).owner,
+            await files.directory.userName(of: owner)?.hasPrefix(TeamMark.prefix) == true
+        {
+            notice.name = await files.directory.name(of: owner)
+            if notice.user == owner.rawValue { notice.user = nil }
+        }
         if let other = notice.otherUser {
             notice.detail = await files.directory.userName(of: AccountID(rawValue: other))
         }
@@ -58,7 +66,9 @@ extension NoticeRow {
         let item = "\"\(name ?? "")\""
         let text =
             switch kind {
+            case .shared where self.user == nil: "You are now a member of the team \(item)"
             case .shared: "\(user) shared \(item) with you"
+            case .commented where isMention == true: "\(user) mentioned you in a comment on \(item)"
             case .commented: "\(user) commented on \(item)"
             case .conflict: "\(item) was saved as a conflicted copy"
             case .quota where name != nil: "The team drive \(item) is 90% full"

@@ -19,6 +19,8 @@ package struct Item: Sendable {
         package let digest: Digest?
         package let saved: WallTime
         package let blurHash: String?
+        /// The size of a photo or a video in pixels, and when it was taken.
+        package let media: (width: Int, height: Int, taken: WallTime?)?
         /// Nil if the version has no verdict, and scanning is off.
         package let scan: ScanStatus?
         let text: VersionText?
@@ -128,6 +130,9 @@ extension Item.File {
             hashes: ContentHashes(entry.hashes),
             digest: entry.contentDigest.map { Digest(bytes: $0.bytes) },
             saved: WallTime(stored: tag.saved), blurHash: entry.blurHash,
+            media: entry.media.map {
+                (Int($0.width), Int($0.height), $0.taken.map { WallTime(stored: $0) })
+            },
             scan: entry.scan.map(ScanStatus.init), text: entry.text)
     }
 }

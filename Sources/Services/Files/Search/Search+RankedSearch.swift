@@ -95,7 +95,7 @@ private struct NameQuery {
     }
 
     private static func words(of text: String) -> [Substring] {
-        Names.folded(text).split { !$0.isLetter && !$0.isNumber }
+        Names.unaccented(text).split { !$0.isLetter && !$0.isNumber }
     }
 }
 

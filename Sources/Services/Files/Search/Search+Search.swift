@@ -136,7 +136,7 @@ extension Search {
             countSoFar: place.count)
     }
 
-    private func found(
+    func found(
         _ question: DriveQueryQuestion, in drive: DriveID, mayBeGone: Bool, _ caller: Caller
     ) async throws -> SearchAnswer {
         do {

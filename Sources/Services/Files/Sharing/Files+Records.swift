@@ -86,7 +86,7 @@ extension Files {
             let comment = ItemComment(
                 id: info.number ?? 0, author: AccountID(rawValue: row.user), text: row.text,
                 created: WallTime(stored: row.created), edited: date(row.changed),
-                replyTo: row.replyTo)
+                replyTo: row.replyTo, resolvedBy: row.resolvedBy.map { AccountID(rawValue: $0) })
             return record(.comment(comment), by: row.user, at: row.created)
         case .grant(let row):
             let name = await directory.name(of: row.principal)

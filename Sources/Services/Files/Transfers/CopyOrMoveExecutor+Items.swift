@@ -105,10 +105,13 @@ extension CopyOrMoveExecutor {
                 operations.append(DriveOperation(action: .copy(copy)))
                 continue
             }
-            let create = CreateItem(
+            var create = CreateItem(
                 parent: parent, name: name, kind: entry.kind, onClash: onClash,
                 modified: entry.modified, type: entry.type, content: draft.content, mode: entry.mode
             )
+            if state.isMove, let number = entry.version {
+                create.moved = MovedVersion(number: number, replacedCount: entry.replacedCount)
+            }
             operations.append(DriveOperation(action: .create(create)))
             guard let details = draft.details else { continue }
             let set = SetDetails(
@@ -133,7 +136,7 @@ extension CopyOrMoveExecutor {
     // MARK: Reading the source
 
     /// The item was deleted or hidden after its folder was listed.
-    private struct SourceItemDeleted: ServiceErrorConvertible {
+    struct SourceItemDeleted: ServiceErrorConvertible {
         var serviceError: ServiceError { DriveError(code: .noItem).serviceError }
     }
 
@@ -157,11 +160,22 @@ extension CopyOrMoveExecutor {
                 state.isMove ? stat.details : DetailsRow(properties: stat.details.properties)
         }
         guard info.entry.version != nil else { return draft }
-        let first = try await manifest(ManifestQuery(item: number, page: 0))
+        return try await self.draft(draft, ofVersion: nil, into: folder)
+    }
+
+    /// Adds the content of a version, or of the current one. `folder` is the target of its upload.
+    mutating func draft(_ start: PreparedItem, ofVersion version: UInt64?, into folder: UInt64)
+        async throws -> PreparedItem?
+    {
+        var draft = start
+        let number = draft.info.entry.item
+        let first = try await manifest(
+            ManifestQuery(
+                item: number, version: version, page: 0, wantsOrigin: state.isMove ? true : nil))
         try files.recordRead(
             of: ItemID(drive: sourceDrive, number: number), version: first.version,
             as: .copy(to: targetDrive), by: caller)
-        draft.info.entry = first.info?.entry ?? info.entry
+        draft.info.entry = first.info?.entry ?? draft.info.entry
         let chunks = ChunkList.decoded(first.chunks)
         // Invariant 3: a checksum that may be false stays out of other users' drives.
         let checksum = chunks.count <= 1 || targetDrive == caller.drive ? first.checksum : nil
@@ -181,7 +195,9 @@ extension CopyOrMoveExecutor {
             draft.content = Content(
                 checksum: checksum, source: .inlineChunks(ShortContent(chunks: first.chunks)))
         } else {
-            if state.copy != nil, let found = try await existingCopy(of: draft.info, in: folder) {
+            if version == nil, state.copy != nil,
+                let found = try await existingCopy(of: draft.info, in: folder)
+            {
                 throw found
             }
             guard let upload = try await declare(first, of: number, in: folder) else { return nil }
@@ -190,6 +206,7 @@ extension CopyOrMoveExecutor {
         }
         draft.content?.hashes = first.hashes
         draft.content?.headers = first.headers
+        draft.content?.origin = first.origin
         return draft
     }
 
@@ -200,7 +217,7 @@ extension CopyOrMoveExecutor {
         return answer
     }
 
-    private func read(_ question: DriveQueryQuestion) async throws -> DriveQueryAnswerAnswer {
+    func read(_ question: DriveQueryQuestion) async throws -> DriveQueryAnswerAnswer {
         do { return try await files.query(question, in: sourceDrive, caller) } catch let error
             as DriveError where [.noItem, .noVersion, .forbidden].contains(error.code)
         { throw SourceItemDeleted() }
@@ -311,7 +328,7 @@ extension CopyOrMoveExecutor {
 }
 
 extension CopyOrMoveExecutor.PreparedItem {
-    fileprivate var upload: UInt64? {
+    var upload: UInt64? {
         guard case .upload(let reference) = content?.source else { return nil }
         return reference.number
     }

@@ -4,7 +4,8 @@ internal import Schema
 internal import World
 
 /// One request's part of a copy or move. A transfer surveys the source, creates the top of the copy,
-/// fills it folder by folder, and at last moves the source of a move to the trash.
+/// fills it folder by folder, and at last moves the source of a move to the trash. A move also takes
+/// the items' history along, as `CopyOrMoveExecutor+History` says.
 ///
 /// 1. The survey finds most reasons for a refusal, such as a full quota, before anything is created.
 /// 2. Every step can be repeated. The top of the copy is created under the transfer's idempotency
@@ -88,11 +89,17 @@ struct CopyOrMoveExecutor {
             return try await files.item(copyID, for: caller)
         }
         var hasProgressed = false
-        while state.copy == nil || !state.pending.isEmpty {
+        while state.copy == nil || !state.pending.isEmpty || !state.histories.isEmpty {
             if isSpent { return nil }
             let before = state
             do {
-                if state.pending.isEmpty { try await copyTop() } else { try await visitPage() }
+                if !state.histories.isEmpty {
+                    try await carryHistory()
+                } else if state.pending.isEmpty {
+                    try await copyTop()
+                } else {
+                    try await visitPage()
+                }
             } catch {
                 guard state.copy != nil else { throw error }
                 state = before
@@ -143,6 +150,7 @@ struct CopyOrMoveExecutor {
                     subfolders.append(TransferFolder(child.entry.item, to: copy))
                 }
             }
+            if state.isMove { try await noteMoved(page.items, as: copies) }
         }
         work += 1 + page.items.count / 20
         state.pending.removeLast()
@@ -202,6 +210,9 @@ struct CopyOrMoveExecutor {
         let hasChildren = survey.total.itemCount > 1
         state.copied = hasChildren ? TransferCounts(itemCount: 1, byteCount: 0) : survey.total
         state.pending = hasChildren ? [TransferFolder(state.source, to: copy)] : []
+        guard state.isMove else { return }
+        state.histories = [TransferHistory(source: state.source, target: copy, version: .max)]
+        state.linked = state.histories
     }
 
     private func finish() async throws -> Item {
@@ -223,9 +234,15 @@ struct CopyOrMoveExecutor {
         let unchanged = Expectation(
             item: source, revision: state.survey.revision, changeLast: state.survey.changeLast)
         do {
-            _ = try await files.change(
-                .trash(TrashItem(item: source)), expecting: [unchanged], in: sourceDrive, caller,
-                request: key.part(1))
+            try await forwardingLinks { links in
+                // The forwards come first, because items in the trash can't be changed.
+                let row = ForwardRow(drive: state.targetDrive, item: copyID.number)
+                var operations = [forward(state.source, to: row)] + links
+                operations[0].expectations = [unchanged]
+                operations.append(DriveOperation(action: .trash(TrashItem(item: source))))
+                _ = try await files.change(
+                    operations, in: sourceDrive, caller, request: key.part(1))
+            }
         } catch let error as DriveError where [.changed, .noItem, .forbidden].contains(error.code) {
             throw incomplete("the original or your access to it changed during the move")
         } catch let error as DriveError where error.code == .locked {

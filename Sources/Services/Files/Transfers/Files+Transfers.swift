@@ -49,8 +49,8 @@ extension Files {
         return try await begin(source, parent, name, isMove: false, Precondition(), caller)
     }
 
-    /// Copies an item with its description and tags, and then moves the original to the trash. The
-    /// original keeps the old versions, comments and shares.
+    /// Copies an item with its details, versions and comments, and then moves the original to the
+    /// trash. Its shares end.
     package func moveToAnotherDrive(
         _ source: ItemID, _ update: ItemUpdate, if precondition: Precondition = Precondition(),
         for caller: Caller
@@ -63,6 +63,23 @@ extension Files {
                 "a move to another drive can change only the name; make other changes afterwards")
         }
         return try await begin(source, parent, update.name, isMove: true, precondition, caller)
+    }
+
+    /// Finds an item that has moved to another drive, by a former id.
+    package func movedItem(_ id: ItemID, for caller: Caller) async throws -> Item {
+        var current = id
+        for _ in 0..<Authenticator.forwardCountMax {
+            let question = ForwardQuery(item: current.number)
+            guard let next = try await authenticator.forward(question, in: current.drive) else {
+                break
+            }
+            current = ItemID(drive: DriveID(rawValue: next.drive), number: next.item)
+        }
+        // The error mustn't tell where a hidden item is.
+        do { if current != id { return try await item(current, for: caller) } } catch let error
+            as DriveError where error.isMissingItem
+        {}
+        throw DriveError(code: .noItem, item: id.number)
     }
 
     /// Does the next part of a transfer. A token can be used again, also after an error.

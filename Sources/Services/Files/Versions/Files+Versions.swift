@@ -29,13 +29,13 @@ package struct FileVersion: Sendable {
         number = stored.number
         byteCount = row.byteCount
         byteCountCharged = row.byteCountCharged
-        saved = WallTime(stored: row.created)
-        savedBy = AccountID(rawValue: row.user)
+        saved = WallTime(stored: row.origin?.created ?? row.created)
+        savedBy = AccountID(rawValue: row.origin?.user ?? row.user)
         modified = WallTime(stored: row.modified)
         tag = EntityTag(FileTag(item: file.number, version: number, saved: row.created))
         checksum = row.checksum.map { Digest(bytes: $0.bytes) }
         self.digest = digest
-        device = row.device.map { ($0, deviceName) }
+        device = row.origin == nil ? row.device.map { ($0, deviceName) } : nil
         isKept = stored.isKept
         scan = row.scan.map { ScanStatus($0.state) }
     }

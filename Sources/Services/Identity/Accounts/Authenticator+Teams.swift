@@ -7,6 +7,7 @@ package import World
 package struct Team: Sendable {
     package let id: AccountID
     package let name: String
+    package let displayName: String
     package let quota: UInt64
     package let created: WallTime
     /// When the team was deleted, if it can still be restored.
@@ -20,6 +21,7 @@ package struct Team: Sendable {
         else { return nil }
         id = AccountID(rawValue: info.account)
         self.name = name
+        displayName = info.row.displayName.isEmpty ? name : info.row.displayName
         quota = info.row.byteCountMax ?? defaultQuota
         created = WallTime(stored: info.row.created)
         deleted = info.row.status == .active ? nil : WallTime(stored: mark.changed)

@@ -12,6 +12,14 @@ package struct Invitation: Sendable {
         self.password = password
     }
 
+    /// Follows the expiry in a password that its user has requested. No drawn password has a `~`.
+    static let resetMark = "~"
+
+    static func isReset(_ password: String) -> Bool {
+        password.utf8.dropFirst(5).starts(with: resetMark.utf8)
+    }
+
+    package var isReset: Bool { Self.isReset(password) }
     package var expires: WallTime { WallTime(stored: TemporaryPassword.end(of: password)) }
 
     /// Returns the invitation's login URL. `page` is the base URL of the web interface.

@@ -67,22 +67,57 @@ extension Authenticator {
             PublicLinkSecret, LinkRow
         )
     {
-        guard let code = PublicLinkSecret(text) else { throw Self.noLink }
-        let query = DriveQueryQuestion.link(LinkQuery(token: code.token))
-        let answer = try await groups.query(
-            drive: code.drive, by: Schema.Actor(user: 0, policy: policy), query, after: point,
-            until: deadline)
-        guard case .link(let found) = answer else { throw Self.noLink }
+        guard var code = PublicLinkSecret(text) else { throw Self.noLink }
+        var found = try await storedLink(code.token, in: code.drive, policy, after: point)
+        for _ in 0..<Self.forwardCountMax where found == nil {
+            let question = ForwardQuery(link: code.token)
+            guard let next = try await forward(question, in: DriveID(rawValue: code.drive)) else {
+                break
+            }
+            code.drive = next.drive
+            found = try await storedLink(code.token, in: code.drive, policy)
+        }
+        guard let found else { throw Self.noLink }
         // Invariant 4: refuse a link that has reached its download limit. The drive has already
         // refused disabled and expired links.
-        if let limit = found.link.downloadCountMax, found.link.downloadCount >= limit,
-            found.link.isUploadOnly != true
+        if let limit = found.downloadCountMax, found.downloadCount >= limit,
+            found.isUploadOnly != true
         {
             throw ServiceError(
                 .forbidden, "link_exhausted",
                 "the link has reached its download limit; ask whoever sent it for another one")
         }
-        return (code, found.link)
+        return (code, found)
+    }
+
+    private func storedLink(
+        _ token: FixedBytes<32>, in drive: UInt64, _ policy: DrivePolicy? = nil,
+        after point: ReadPoint? = nil
+    ) async throws -> LinkRow? {
+        let answer = try await groups.query(
+            drive: drive, by: Schema.Actor(user: 0, policy: policy), .link(LinkQuery(token: token)),
+            after: point, until: deadline)
+        return if case .link(let found) = answer { found.link } else { nil }
+    }
+
+    /// Returns a link with the hash of its password, unless it has stopped working.
+    package func workingLink(_ token: FixedBytes<32>, in drive: DriveID) async throws -> LinkRow? {
+        guard let row = try await storedLink(token, in: drive.rawValue),
+            let maker = try await account(AccountQuery(account: row.grantedBy)),
+            allows(row, in: drive.rawValue, by: maker)
+        else { return nil }
+        return row
+    }
+
+    /// An address or a link still works after this many moves between drives.
+    package static let forwardCountMax = 8
+
+    /// Where an item or a link went from this drive. It checks no rights.
+    package func forward(_ question: ForwardQuery, in drive: DriveID) async throws -> ForwardRow? {
+        let answer = try await groups.query(
+            drive: drive.rawValue, by: Schema.Actor(user: 0), .forward(question), after: nil,
+            until: deadline)
+        return if case .forward(let found) = answer { found } else { nil }
     }
 
     /// Authenticates the link of a request. A request that reads the link's drive needs only one

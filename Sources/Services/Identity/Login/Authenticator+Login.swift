@@ -36,7 +36,7 @@ extension Authenticator {
         }
         let attempt = Attempt(
             password: login.password, code: login.code, replacesPassword: login.newPassword != nil)
-        let checked = try await check(attempt, of: AccountQuery(name: login.name), for: guest)
+        let checked = try await check(attempt, of: AccountQuery(login: login.name), for: guest)
         let (account, row) = (checked.account.account, checked.account.row)
         let token = try BearerToken.draw(from: random.bytes)
         var change = ChangeAccount(
@@ -51,6 +51,7 @@ extension Authenticator {
             change.password = SetPassword(
                 account: account, revision: row.revision,
                 password: try await checker.hash(password, for: guest.client))
+            if Invitation.isReset(login.password) { change.password?.revokesTokens = true }
             if let name = login.newDisplayName, name != row.visibleName {
                 // The account update is applied before the password change, so only the update
                 // checks the revision.

@@ -9,6 +9,8 @@ package struct LoginOptions: Sendable {
     package let provider: String?
     package let isProviderRequired: Bool
     package let offersPasskeys: Bool
+    /// Whether a user who has forgotten their password can get a link by mail.
+    package let offersReset: Bool
 }
 
 /// The ways in which one account can log in.
@@ -23,10 +25,12 @@ extension Authenticator {
         let settings = try await settings()
         let provider = try await storedProvider()
         let site = SiteAddress(settings[.clusterURL])
+        let isProviderRequired = provider != nil && settings[.ssoRequired]
         return LoginOptions(
             url: site?.origin, provider: provider.map { $0.label ?? "single sign-on" },
-            isProviderRequired: provider != nil && settings[.ssoRequired],
-            offersPasskeys: site?.allowsPasskeys == true)
+            isProviderRequired: isProviderRequired,
+            offersPasskeys: site?.allowsPasskeys == true,
+            offersReset: settings.sendsMail && !isProviderRequired)
     }
 
     package func loginMethods(for caller: Caller) async throws -> LoginMethods {

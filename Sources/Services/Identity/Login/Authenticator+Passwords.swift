@@ -74,6 +74,15 @@ extension Authenticator {
         throw Self.wrongPassword
     }
 
+    /// Whether the account's only way to log in is a password that an administrator has drawn.
+    package func isInvited(_ account: AccountID) async throws -> Bool {
+        let question = CredentialsQuery(account: AccountQuery(account: account.rawValue))
+        guard case .credentials(let found) = try await directory.ask(.credentials(question)),
+            found.account.row.identity == nil, found.account.row.status == .active
+        else { return false }
+        return found.credentials.password?.isTemporary == true && found.credentials.passkeys.isEmpty
+    }
+
     /// Compares a password with the account's hash. This takes as long for an unknown account as
     /// for a wrong password.
     func compare(_ password: String, of account: AccountQuery, for caller: Caller) async throws
@@ -82,6 +91,10 @@ extension Authenticator {
         let answer = try await directory.ask(.credentials(CredentialsQuery(account: account)))
         var found: CredentialsAnswer?
         if case .credentials(let credentials) = answer { found = credentials }
+        if let account = found?.account, try await isResetPassword(password, of: account) {
+            found?.credentials.password?.isTemporary = true
+            return (found, true)
+        }
         let verifier = found?.credentials.password
         let isRight = try await checker.matches(password, verifier, for: caller.client)
         let isOver =

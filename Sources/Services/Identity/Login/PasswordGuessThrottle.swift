@@ -14,6 +14,10 @@ final class PasswordGuessThrottle: Sendable {
         /// Password attempts for one public link, from anywhere. The link is identified by the hash
         /// of its code.
         case link([UInt8])
+        /// The links for a new password that anyone requests for one account.
+        case resets(UInt64)
+        /// One user's changes of their name, address or search language.
+        case changes(UInt64)
 
         /// The token bucket's size and refill interval. A link's bucket is larger than a network's
         /// and refills as fast, so one network can't empty it.
@@ -22,6 +26,8 @@ final class PasswordGuessThrottle: Sendable {
             case .logins: (10, .seconds(2))
             case .links: (10, .seconds(10))
             case .link: (100, .seconds(10))
+            case .resets: (3, .seconds(1_200))
+            case .changes: (6, .seconds(600))
             }
         }
     }
@@ -41,9 +47,9 @@ final class PasswordGuessThrottle: Sendable {
                 continue
             }
             giveBack(Array(keys[..<index]))
-            throw ServiceError(
-                .tooManyRequests, "too_many_attempts",
-                "there were too many wrong passwords; try again in a few seconds")
+            var text = "there were too many wrong passwords; try again in a few seconds"
+            if case .changes = key { text = "there were too many changes; try again in 10 minutes" }
+            throw ServiceError(.tooManyRequests, "too_many_attempts", text)
         }
     }
 

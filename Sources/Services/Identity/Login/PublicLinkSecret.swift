@@ -8,7 +8,8 @@ package import World
 /// Its hash finds the link, whose row has the secret only in encrypted form.
 package struct PublicLinkSecret: Sendable {
     package let text: String
-    let drive: UInt64
+    /// The drive that the text names, until a lookup finds that the link has moved.
+    var drive: UInt64
 
     package var token: FixedBytes<32> {
         let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)

@@ -9,8 +9,8 @@ package import Schema
 //
 // 1. The control group stores each notification with its change, until the drive has it. Repeating
 //    a delivery adds no second notification.
-// 2. Mail goes only to the account's address, which only administrators set. So no user can make
-//    the cluster write to strangers.
+// 2. Mail goes to the account's address. Only the confirmation of a new one can reach a stranger. It
+//    has a fixed text, and an account gets few of them.
 extension Notifier {
     /// Delivers a stored notification, and then clears it.
     package func deliver(_ pending: PendingNotice) async throws {
@@ -105,6 +105,28 @@ extension Notifier {
             Invitation(account: id, password: String(decoding: $0, as: UTF8.self))
         }
     }
+
+    /// Queues the mail with which a user confirms a new address.
+    func mailConfirmation(_ code: String, to address: String, of owner: AccountAnswer) async throws
+    {
+        let sealed = try await authenticator.sealer().seal(
+            Array("\(code) \(address)".utf8), context: Self.confirmationContext)
+        let put = PutJob(subject: MailSubject.confirmation, payload: sealed, delay: 0)
+        try await send(
+            .job(JobCommand(drive: owner.drive, kind: .mail, step: .put(put))), toDriveOf: owner)
+    }
+
+    /// The payload of a job that `mailConfirmation` has queued.
+    package func confirmation(in payload: [UInt8]) async throws -> (code: String, address: String)?
+    {
+        let opened = try await authenticator.sealer().open(
+            payload, context: Self.confirmationContext)
+        let parts = String(decoding: opened ?? [], as: UTF8.self).split(
+            separator: " ", maxSplits: 1)
+        return parts.count == 2 ? (String(parts[0]), String(parts[1])) : nil
+    }
+
+    private static let confirmationContext = Array("new address".utf8)
 
     package func sendsMail() async throws -> Bool { try await authenticator.settings().sendsMail }
 

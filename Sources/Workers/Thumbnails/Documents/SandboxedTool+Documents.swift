@@ -137,7 +137,7 @@ extension SandboxedTool {
             outputByteCountMax: 2 * textByteCountMax)
     }()
 
-    private static func shell(_ script: String) -> [String] { ["/usr/bin/sh", "-c", script] }
+    static func shell(_ script: String) -> [String] { ["/usr/bin/sh", "-c", script] }
 
     private static func renderer(of page: Int, _ options: [String]) -> [String] {
         ["/usr/bin/pdftoppm", "-q", "-cropbox", "-singlefile", "-f", "\(page)", "-l", "\(page)"]

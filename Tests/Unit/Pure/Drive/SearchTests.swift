@@ -39,6 +39,29 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
+    @Test(arguments: [
+        ("Report", "QuarterlyReport.pptx"), ("quarterlyrep", "QuarterlyReport.pptx"),
+        ("2027", "Budget2027.xlsx"), ("reader", "PDFReader"), ("ubersicht", "Übersicht.txt"),
+        ("zoe RESUME", "Résumé Zoë.bin"), ("U\u{308}ber", "Übersicht.txt"), ("预算", "年度预算计划表.bin"),
+        ("議事録", "第3回定例議事録.bin"), ("отчет", "ГодовойОтчёт"),
+    ])
+    func `a name is found by its parts, without accents`(text: String, name: String) throws {
+        var shard = try Shard()
+        for name in [name, "eporter 12027", "预计算"] { _ = try shard.file(name) }
+        #expect(try Self.names(shard, text) == [name])
+        #expect(try shard.problems() == [])
+    }
+
+    @Test func `names are listed in their natural order`() throws {
+        let names = [
+            "0", "00", "a", "Ä", "ab", "note 02.txt", "note 2.txt", "Note 10.txt", "note 99999999",
+            "note 100000000", "note 999999999", "note 1000000000", "note a", "Zoo",
+        ]
+        var shard = try Shard()
+        for name in names.reversed() { _ = try shard.file(name) }
+        #expect(try shard.names(countMax: 3) == names)
+    }
+
     @Test func `a page that ends at a name found already is followed by the next`() throws {
         var limits = Limits()
         limits.searchedRowCountMax = 3

@@ -4,7 +4,8 @@ internal import Identity
 
 /// A story's copy of a file or folder, or its move to the other drive.
 ///
-/// 1. A complete copy has all items that the caller can see, once each, and no other.
+/// 1. A complete copy has all items that the caller can see, once each, and no other. A move
+///    takes their versions along.
 /// 2. The source of a move goes to the trash only if the copy has its final state. Otherwise the move
 ///    is refused, and the source is intact.
 /// 3. A transfer never replaces an item, and never takes a different item for its own copy.
@@ -89,6 +90,9 @@ final class StoryTransfer: @unchecked Sendable {
             } else {
                 try await story.put(story.pick([source, folder]) + "/" + name)
             }
+        }
+        for path in story.paths(from: source) where story.expected[path]?.isFolder == false {
+            while isMove, story.chance(0.3) { try await story.put(path) }
         }
         if source.side == target.side, story.chance(0.6) { try await fillSource() }
         try story.verify()
@@ -266,7 +270,7 @@ final class StoryTransfer: @unchecked Sendable {
         for path in story.paths(from: source) where !story.hidden.contains(path) {
             guard let old = story.expected[path] else { continue }
             var copy = ExpectedItem(mode: old.mode, description: isMove ? old.description : nil)
-            if !old.isFolder { copy.versions = [1: old.bytes] }
+            if !old.isFolder { copy.versions = isMove ? old.versions : [1: old.bytes] }
             if source.side != target.side { copy.modified = old.modified }
             story.expected[copied(path)] = copy
             if isMove { story.expected[path] = nil }

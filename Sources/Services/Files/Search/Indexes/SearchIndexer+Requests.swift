@@ -25,7 +25,8 @@ extension SearchIndexer {
         else { return nil }
         requestCount += 1
         defer { requestCount -= 1 }
-        let query = TextQuery(request.text, language: layout.language)
+        let own = try cursor(of: drive) == nil ? nil : store?.ownLanguage(of: drive.rawValue)
+        let query = TextQuery(request.text, language: own ?? layout.language)
         switch request.question {
         case .matches(let asked):
             guard timeShares.admits(asked.actor.user, at: now) else { return nil }

@@ -14,6 +14,7 @@ internal import World
 // 3. The feed doesn't name the descendants of a deleted folder, so a comparison removes them.
 // 4. A text that can't be read for long is skipped, and a later comparison tries again.
 // 5. The words of removed texts are erased after `erasureDelay`, because that rewrites the index.
+// 6. If the drive chooses another language, its index is built again.
 extension SearchIndexer {
     enum UpdateOutcome {
         case hasMore
@@ -65,17 +66,23 @@ extension SearchIndexer {
 
     /// Begins the comparison of invariant 2.
     private func startOver(_ drive: DriveID, after stored: [UInt8]?) async throws -> UpdateOutcome {
+        let head = try await changes(of: drive, after: nil)
         let cursor = IndexCursor(
-            position: try await changes(of: drive, after: nil).position, compared: 0,
+            position: head.position, compared: 0,
             isIncomplete: true, isStale: stored != nil, hasOrphans: false, lacksText: false)
-        var update = Update(drive: drive, stored: stored, cursor: cursor)
-        try commit(&update)
+        try store?.apply(
+            [], cursor: encoded(cursor), after: stored, to: drive.rawValue,
+            ownLanguage: head.language)
         return .hasMore
     }
 
     private func advance(_ start: Update) async throws -> UpdateOutcome {
         var update = start
         let page = try await changes(of: update.drive, after: update.cursor.position)
+        guard try store?.ownLanguage(of: update.drive.rawValue) == page.language else {
+            try store?.remove(update.drive.rawValue)
+            return .hasMore
+        }
         update.cursor.position.head = page.position.head
         try await apply(page.entries, to: &update)
         update.cursor.position = page.position
