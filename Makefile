@@ -87,11 +87,12 @@ dist-test: cairn ## Install Cairn in every way that the guides show; needs root 
 
 SWIFT_SOURCES = Package.swift Sources Simulation Tests
 
-lint: ## Check the code's layout, the web page's types, the deployment files, the mutants and the coverage lists
+lint: ## Check the code's layout, the web page's types and texts, the deployment files, the mutants and the coverage lists
 	@$(INSTALL) python3-venv
 	swift format lint --strict -r -p $(SWIFT_SOURCES)
 	@Tests/EndToEnd/run --install
 	Tests/EndToEnd/web/check-types
+	.build/python/bin/deno run --allow-read Tests/EndToEnd/web/check-languages.js
 	@cluster/check
 	@Simulation/Coverage/report --check
 	@for patch in Simulation/Mutants/*.patch Simulation/Mutants/unfound/*.patch; do \

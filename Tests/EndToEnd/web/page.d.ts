@@ -41,3 +41,14 @@ interface Element extends HTMLOrSVGElement {}
 
 // Debian's libraries define these.
 declare var CodeMirror: any, DOMPurify: any, marked: any, Prism: any;
+
+// The functions of `base/messages.js` need a value for each placeholder of their text.
+type Placeholder<Text> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholder<Rest> : never;
+type Values<Name extends string> = [Name] extends [never] ? [values?: object] : [values: Record<Name, any> & Record<string, any>];
+type Translate<Result> = <Text extends string>(text: Text, ...values: Values<Placeholder<Text>>) => Result;
+type TranslatePlural = <Text extends string>(
+    count: number,
+    one: string,
+    other: Text,
+    ...values: Values<Exclude<Placeholder<Text>, "count">>
+) => string;

@@ -57,7 +57,7 @@ LAYOUT_PROBLEMS = """() => {
     const pane = [...(layer ?? document).querySelectorAll(".details")]
         .find((pane) => !pane.hidden && getComputedStyle(pane).position === "fixed");
     const problems = document.documentElement.scrollWidth > innerWidth ? ["the page scrolls sideways"] : [];
-    for (const element of (pane ?? layer ?? document).querySelectorAll("button, a, input, select, textarea, h1, h2, h3, .label")) {
+    for (const element of (pane ?? layer ?? document).querySelectorAll("button, a, input, select, textarea:not(.CodeMirror *), h1, h2, h3, .label")) {
         const box = element.getBoundingClientRect();
         if (box.width <= 1 || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
         const name = element.ariaLabel ?? (element.textContent || element.name);

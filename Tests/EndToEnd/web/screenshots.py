@@ -84,7 +84,7 @@ def test_files(open_page, link):
 
 def test_link(open_page, link):
     page = open_page(link, user=None, **WINDOW)
-    page.get_by_role("button", name="Grid view").click()
+    expect(page.locator(".tile").first).to_be_visible()
     expect(page.get_by_role("button", name="Download all")).to_be_visible()
     save(page, "link.webp")
 

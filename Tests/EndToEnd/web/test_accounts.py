@@ -1,10 +1,7 @@
 """Login, invitations and account settings."""
 
 import base64
-import hashlib
-import hmac
 import io
-import time
 import urllib.parse
 import uuid
 
@@ -15,13 +12,8 @@ from PIL import Image
 from playwright.sync_api import expect
 
 from harness.cluster import User
+from harness.one_time_codes import one_time_code
 from web.pages import answer_as_to_an_older_session, url
-
-
-def code(secret):
-    step = int(time.time() // 30).to_bytes(8)
-    hashed = hmac.digest(base64.b32decode(secret), step, hashlib.sha1)
-    return f"{int.from_bytes(hashed[hashed[19] & 15:][:4]) & 0x7FFFFFFF:010}"[-6:]
 
 
 def test_administration_is_for_administrators_only(open_page, anna, bob):
@@ -49,7 +41,7 @@ def test_two_factor_authentication_is_set_up_and_required_at_the_next_login(open
     address = urllib.parse.urlparse(found.text)
     assert address[:3] == ("otpauth", "totp", "/cora")
     secret = urllib.parse.parse_qs(address.query)["secret"][0]
-    page.get_by_label("Verification code").fill(code(secret))
+    page.get_by_label("Verification code").fill(one_time_code(secret))
     page.get_by_role("dialog").get_by_label("Password").fill(cora.password)
     page.get_by_role("button", name="Turn on").click()
     codes = page.locator(".codes")

@@ -2,6 +2,7 @@
 
 import datetime
 import mimetypes
+import re
 import subprocess
 import uuid
 from pathlib import Path
@@ -11,6 +12,8 @@ from playwright.sync_api import expect
 
 from harness.cluster import User, cluster, create_team
 from harness.machine import require
+from harness.mailbox import Mailbox
+from harness.waiting import eventually
 from web.pages import expect_sound, row, url
 
 SAMPLES = Path("/usr/share/forensics-samples/original-files")
@@ -63,6 +66,26 @@ def test_documents_and_photos_of_all_shapes_fit_the_grid(visit, anna, folder):
     page.get_by_role("button", name="Grid view").click()
     expect(row(page, "a-text.pdf").locator("img")).to_have_js_property("naturalHeight", 400)
     expect_sound(page, "grid")
+
+
+def test_picked_files_are_uploaded_renamed_and_restored(visit, anna, folder):
+    put_samples(anna, folder)
+    page = visit(f"/drive/folder/{folder}")
+    page.get_by_role("button", name="New", exact=True).click()
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("menuitem", name="Upload files").click()
+    chooser.value.set_files([SAMPLES / "text1/a-text.pdf", SAMPLES / "movie1/VID_20191220_170832.mp4"])
+    expect(page.locator(".upload.complete")).to_be_visible()
+    expect_sound(page, "uploaded")
+    choose(page, "a-text.pdf", "Rename")
+    page.keyboard.type("contract\n")
+    eventually(lambda: "contract.pdf" in anna.names(folder))
+    row(page, "contract.pdf").press("Delete")
+    eventually(lambda: "contract.pdf" not in anna.names(folder))
+    page.locator(".toast").get_by_role("button", name="Undo").last.click()
+    expect(row(page, "contract.pdf")).to_be_visible()
+    [video] = [item for item in anna.items(folder) if item["name"].endswith(".mp4")]
+    assert anna.api("GET", f"files/{video['file_id']}/download") == (SAMPLES / "movie1/VID_20191220_170832.mp4").read_bytes()
 
 
 def test_five_colleagues_are_found_by_the_names_that_one_knows(visit, anna, folder):
@@ -179,6 +202,92 @@ def test_the_details_of_the_open_folder_share_it(visit, anna, folder):
     expect(page.get_by_role("dialog")).to_contain_text(anna.api("GET", f"files/{folder}")["name"])
 
 
+def test_the_title_of_the_open_folder_has_its_menu(visit, anna, folder):
+    anna.put(folder, "selected.txt", b"x")
+    page = visit(f"/drive/folder/{folder}")
+    row(page, "selected.txt").locator(".select-box").click()
+    page.get_by_role("button", name="Folder menu").click()
+    expect_sound(page, "folder-menu")
+    page.get_by_role("menuitem", name="Share").click()
+    expect(page.get_by_role("dialog")).to_contain_text(anna.api("GET", f"files/{folder}")["name"])
+
+
+def test_a_folder_is_renamed_from_inside(open_page, anna, folder):
+    page = open_page(f"/drive/folder/{anna.create_folder('Old', folder)}")
+    page.get_by_role("button", name="Folder menu").click()
+    page.get_by_role("menuitem", name="Rename").click()
+    page.get_by_label("Name", exact=True).fill("New")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("heading", level=1)).to_have_text("New")
+    assert anna.names(folder) == ["New"]
+
+
+def test_photos_are_picked_on_a_phone_and_become_a_guest_s_gallery(open_page):
+    user = person("Mia")
+    put_samples(user, "root", "pic1/debian_logo.png", "pic1/IMG_1054.JPG", "pic2/d-debian.jpg", "pic1/empty.jpg")
+    page = open_page("/drive/photos", user=user, **DEVICES["phone"])
+    row(page, "debian_logo.png").locator(".select-box").tap()
+    for name in "IMG_1054.JPG", "d-debian.jpg":
+        row(page, name).tap()
+    expect_sound(page, "picked")
+    page.get_by_role("toolbar").get_by_role("button", name="More actions").tap()
+    page.get_by_role("menuitem", name="Copy to…").tap()
+    page.get_by_role("button", name="New folder").tap()
+    page.keyboard.type("Album\n")
+    page.get_by_role("button", name="Copy to “Album”").tap()
+    album = user.api("GET", "files?path=/Album")["file_id"]
+    eventually(lambda: len(user.names(album)) == 3)
+    guest = open_page(user.api("POST", "shares/public", {"resource_id": album})["share_link"], user=None, **DEVICES["phone"])
+    expect(guest.locator(".tile")).to_have_count(3)
+    expect_sound(guest, "gallery")
+
+
+def test_a_leaver_s_files_are_kept_and_a_member_leaves_the_team(open_page):
+    administrator, leaver, heir = person("Ada"), person("Lea"), person("Hugo")
+    cluster.admin("user", "set", administrator.name, "--administrator")
+    leaver.put("root", "contract.txt", b"x")
+    page = open_page("/drive/admin/people", user=administrator)
+    page.get_by_label("Search people").fill(leaver.name)
+    page.get_by_role("button", name=f"Edit {leaver.name}").click()
+    page.get_by_role("button", name="Delete account, keep files").click()
+    page.get_by_label("Username of its manager").fill(administrator.name)
+    expect_sound(page, "leaver")
+    page.get_by_role("button", name="Delete account", exact=True).click()
+    root = eventually(lambda: administrator.api("GET", f"teams/{leaver.name}-archive"), ignoring=AssertionError)["root_folder_id"]
+    eventually(lambda: administrator.api("POST", "shares", {"resource_id": root, "share_with": [heir.name], "permission": "write"}),
+               ignoring=AssertionError)
+    eventually(lambda: heir.api("GET", "notifications")["items"])
+    page = open_page("/drive/notifications", user=heir)
+    expect(page.get_by_text("You are now a member of the team")).to_be_visible()
+    page.goto(f"{url()}/drive/folder/{root}")
+    expect(row(page, "contract.txt")).to_be_visible()
+    page.get_by_role("button", name="Folder menu").click()
+    page.get_by_role("menuitem", name="Share").click()
+    page.get_by_role("button", name=f"{heir.title}: Editor").click()
+    page.get_by_role("menuitem", name="Remove access").click()
+    page.get_by_role("button", name="Remove access").click()
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
+    assert not [team for team in heir.api("GET", "teams")["items"] if team["root_folder_id"] == root]
+
+
+def test_files_from_another_app_are_uploaded_to_a_chosen_folder(visit):
+    user = person("Mia")
+    folder = user.create_folder("Receipts")
+    page = visit(user=user, bypass_csp=True)  # the share sheet isn't bound by the page's policy
+    page.wait_for_function("() => navigator.serviceWorker.controller")
+    page.evaluate("""() => {
+        const form = Object.assign(document.createElement("form"), { action: "/drive/receive", method: "post", enctype: "multipart/form-data" });
+        form.append(Object.assign(document.createElement("input"), { type: "file", name: "files", id: "shared" }));
+        document.body.append(form);
+    }""")
+    page.locator("#shared").set_input_files({"name": "bill.txt", "mimeType": "text/plain", "buffer": b"12 euros"})
+    page.locator("#shared").evaluate("(input) => input.form.submit()")
+    page.get_by_role("option", name="Receipts").click()
+    expect_sound(page, "received")
+    page.get_by_role("button", name="Upload to “Receipts”").click()
+    eventually(lambda: user.names(folder) == ["bill.txt"])
+
+
 def test_every_button_of_the_viewer_has_a_name(visit, anna, folder):
     page = visit(f"/drive/folder/{folder}?view={anna.put(folder, 'A long name for a short note.txt', b'text')}")
     expect(page.get_by_role("button", name="Edit")).to_be_visible()
@@ -195,7 +304,7 @@ def test_the_sidebar_and_the_folder_picker_know_the_teams(open_page, anna, folde
     choose(page, "draft.txt", "Move to…")
     page.get_by_role("option", name=name).click()
     page.get_by_role("button", name=f"Move to “{name}”").click()
-    expect(page.get_by_text("Old versions, comments, shares and links stay")).to_be_visible()
+    expect(page.get_by_text("Versions and comments move too")).to_be_visible()
     page.get_by_role("button", name="Move", exact=True).click()
     expect(row(page, "draft.txt")).to_have_count(0)
     page.locator(".sidebar").get_by_role("link", name=name).click()
@@ -285,3 +394,170 @@ def test_an_administrator_sets_up_address_quota_and_roles_without_a_shell(visit)
     page.get_by_role("button", name="Save").click()
     expect(page.get_by_role("row", name=ben.title)).to_contain_text("administrator")
     assert ben.api("GET", "me")["is_administrator"]
+
+
+def test_mail_is_set_up_and_a_forgotten_password_is_replaced(visit):
+    administrator, user, mailbox = person("Ada"), person("Ben"), Mailbox()
+    user.email = f"{user.name}@example.org"
+    cluster.admin("user", "set", administrator.name, "--administrator")
+    cluster.admin("user", "set", user.name, "--email", user.email)
+    cluster.admin("settings", "set", "cluster.url", url())
+
+    def link(mark):
+        return eventually(lambda: [word for mail in mailbox.mails(user) for word in mail.get_content().split() if mark in word])[0]
+
+    try:
+        page = visit("/drive/admin/settings", user=administrator)
+        page.get_by_role("button", name="Set up mail").click()
+        page.get_by_label("Server, such as").fill(f"smtp://127.0.0.1:{mailbox.port}")
+        page.get_by_label("Sender's address").fill("cairn@example.org")
+        page.get_by_role("button", name="Save").click()
+        expect(page.get_by_text("Mail is sent from")).to_be_visible()
+
+        page = visit(user=None)
+        page.get_by_label("Username").fill(user.email)
+        expect(page.get_by_role("button", name="Forgot password?")).to_be_visible()
+        expect_sound(page, "login")
+        page.get_by_role("button", name="Forgot password?").click()
+        page.get_by_role("button", name="Send link").click()
+        expect(page.get_by_text("Check your email")).to_be_visible()
+        page.goto(link("/welcome#"))
+        for label in "New password", "Confirm password":
+            page.get_by_label(label).fill("a password that I will remember")
+        page.get_by_role("button", name="Set password").click()
+        expect(page.get_by_text("This folder is empty")).to_be_visible()
+
+        page.goto(f"{url()}/drive/settings")
+        page.get_by_role("button", name="Change your name").click()
+        page.keyboard.type("Benjamin\n")
+        expect(page.get_by_role("main").get_by_text("Benjamin")).to_be_visible()
+        user.email = f"new-{user.email}"
+        page.get_by_role("button", name="Change your email address").click()
+        page.keyboard.type(f"{user.email}\n")
+        confirmation = link("#confirm=")
+        page.goto("about:blank")
+        page.goto(confirmation)
+        expect(page.get_by_role("listitem").filter(has_text="Email address")).to_contain_text(user.email)
+        expect_sound(page, "profile")
+    finally:
+        cluster.admin("mail", "disable")
+        cluster.admin("settings", "reset", "cluster.url")
+        mailbox.stop()
+
+
+def test_backups_are_set_up_and_people_invited_without_a_shell(visit, tmp_path):
+    administrator, name = person("Ada"), f"carla.{uuid.uuid4().hex[:6]}"
+    cluster.admin("user", "set", administrator.name, "--administrator")
+    page = visit("/drive/admin", user=administrator)
+    expect(page.locator(".zone .card")).to_have_count(3)
+    page.locator(".zones").scroll_into_view_if_needed()
+    expect_sound(page, "cluster")
+    page.get_by_role("link", name="Turn on backups").click()
+    page.get_by_role("button", name="Back up to a folder").click()
+    page.get_by_label("Folder on this server").fill("/proc/nowhere")
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Create and download a key").click()
+    download.value.save_as(tmp_path / "key")
+    (tmp_path / "key").chmod(0o600)
+    page.get_by_role("button", name="Test and turn on").click()
+    expect(page.get_by_text("can't use the archive")).to_be_visible()
+    expect_sound(page, "backup-form")
+    page.get_by_label("Folder on this server").fill(str(tmp_path / "backups"))
+    page.get_by_role("button", name="Test and turn on").click()
+    try:
+        expect(page.get_by_text("Up to date")).to_be_visible(timeout=180_000)
+        expect_sound(page, "backups")
+    finally:
+        page.get_by_role("button", name="Turn off").click()
+        page.get_by_role("dialog").get_by_role("button", name="Turn off").click()
+        expect(page.get_by_text("Not scheduled")).to_be_visible()
+    cluster.admin("backup", "list", "--backups", tmp_path / "backups", "--key-file", tmp_path / "key")
+
+    page.get_by_role("link", name="People").click()
+    page.get_by_role("button", name="Invite several").click()
+    page.keyboard.type(f"Carla Díaz <{name}@example.org>\nanna@example.net")
+    page.get_by_role("button", name="Invite", exact=True).click()
+    expect(page.get_by_label("Results")).to_have_value(re.compile(rf"\({name}\): https://.*\nanna@example.net: This name is already"))
+    expect_sound(page, "invitations")
+    page.keyboard.press("Escape")
+    page.get_by_label("Search people").fill(name)
+    expect(page.get_by_role("row", name=name)).to_contain_text("Invited")
+
+
+def test_a_colleague_is_mentioned_and_the_draft_moves_to_the_team_with_its_history(visit, anna):
+    author, colleague = person("Dora"), person("Emil")
+    team, root = create_team(anna, author, write=colleague)
+    anna.api("PATCH", f"teams/{team}", {"display_name": "Sales & Marketing"})
+    for text in b"first draft", b"second draft":
+        file = author.put("root", "QuarterlyReport.txt", text)
+    author.api("POST", "shares", {"resource_id": file, "share_with": [colleague.name], "permission": "comment"})
+    page = visit(f"/drive?view={file}", user=author)
+    page.get_by_role("button", name="Details and comments").click()
+    page.get_by_role("textbox", name="Comment").press_sequentially(f"Ready, @{colleague.name[:9]}")
+    expect(page.get_by_role("button", name=colleague.title).last).to_be_visible()
+    expect_sound(page, "mention")
+    page.locator(".mentions").get_by_role("button", name=colleague.title).click()
+    page.get_by_role("button", name="Comment", exact=True).click()
+    page.get_by_role("button", name="Resolve").click()
+    expect(page.get_by_text(f"Resolved by {author.title}")).to_be_visible()
+
+    page.goto(f"{url()}/drive/search?q=report")
+    choose(page, "QuarterlyReport.txt", "Move to…")
+    page.get_by_role("option", name="Sales & Marketing").click()
+    page.get_by_role("button", name="New folder").click()
+    page.keyboard.type("Reports\n")
+    expect_sound(page, "picker")
+    page.get_by_role("button", name="Move to “Reports”").click()
+    expect(page.get_by_role("dialog")).to_contain_text(f"It is shared with: {colleague.title}.")
+    page.get_by_role("button", name="Move", exact=True).click()
+    expect(page.get_by_text("moved to Reports.")).to_be_visible()
+
+    page = visit(user=colleague)
+    page.get_by_role("link", name="Notifications").click()
+    expect(page.get_by_text("mentioned you in a comment")).to_be_visible()
+    expect_sound(page, "notifications")
+    page.goto(f"{url()}/drive?view={file}")
+    expect(page.get_by_role("dialog")).to_contain_text("second draft")
+    page.get_by_role("button", name="Details and comments").click()
+    expect(page.get_by_text(f"Resolved by {author.title}")).to_be_visible()
+    expect(page.locator(".versions li")).to_have_count(2)
+
+
+def test_the_family_s_photos_are_shown_by_date_taken_and_a_guest_sees_the_album(visit, anna):
+    require("bwrap", "vipsheader", "ffprobe")
+    mother, child = person("Mia"), person("Leo")
+    _, root = create_team(anna, mother, read=child)
+    album = mother.create_folder("Holidays", root)
+    files = put_samples(mother, album, "pic1/IMG_20200827_231612.jpg", "pic2/IMG_20191224_234846.jpg", "movie1/VID_20191220_170832.mp4")
+    own = put_samples(child, "root", "pic2/IMG_20200124_231153.jpg")
+    page = visit("/drive/photos", user=child)
+    expect(page.locator(".month")).to_have_text(["August 2020", "January 2020", "December 2019"], timeout=180_000)
+    eventually(lambda: all("taken_at" in child.api("GET", f"files/{file}") for file in files + own))
+    expect(page.locator(".photo")).to_have_count(4)
+    expect_sound(page, "photos")
+    guest = visit(mother.api("POST", "shares/public", {"resource_id": album})["share_link"], user=None)
+    guest.get_by_role("button", name="Timeline view").click()
+    expect(guest.locator(".month")).to_have_text(["August 2020", "December 2019"])
+    expect_sound(guest, "album")
+
+
+@pytest.mark.parametrize("extension", ["xlsx", "ods"])
+def test_a_workbook_is_a_table_with_tabs(visit, anna, folder, tmp_path, extension):
+    require("soffice")
+    (tmp_path / "Budget.csv").write_text("Item,Due,Share\nRent & <heat>,2027-03-01,25%\n\nMüsli,,\n")
+    subprocess.run(["soffice", f"-env:UserInstallation=file://{tmp_path}/profile", "--infilter=CSV:44,34,76,1,,1033,false,true",
+                    "--convert-to", extension, "Budget.csv"], cwd=tmp_path, check=True, capture_output=True)
+    file = anna.put(folder, f"Budget.{extension}", (tmp_path / f"Budget.{extension}").read_bytes(), "application/octet-stream")
+    page = visit(f"/drive/folder/{folder}?view={file}")
+    expect(page.locator(".sheet tr")).to_have_text(["1ItemDueShare", re.compile(r"2Rent & <heat>.*27.*25(\.00)?%"), "3", "4Müsli"])
+    expect_sound(page, "workbook")
+
+
+def test_an_upload_from_another_device_shows_its_progress(visit, anna, folder):
+    upload = anna.api("POST", "files/upload/init", {
+        "name": "film.mp4", "size": 50_000_000, "parent_folder_id": folder, "chunk_hashes": [f"{number:064x}" for number in range(12)]})
+    page = visit(f"/drive/folder/{folder}")
+    expect(page.get_by_role("list", name="Arriving files")).to_contain_text("film.mp40 bytes of 50 MB")
+    expect_sound(page, "arriving")
+    anna.api("DELETE", f"uploads/{upload['upload_id']}")
+    expect(page.get_by_text("film.mp4")).to_be_hidden()

@@ -13,6 +13,7 @@ from web.pages import row
 
 def test_a_manager_tightens_policies_and_the_link_dialog_and_the_audit_log_show_them(open_page, anna):
     name = f"t{uuid.uuid4().hex[:8]}"
+    anna.api("POST", "me/confirm", {"password": anna.password})  # her login may be old
     root = anna.api("POST", "teams", {"name": name})["root_folder_id"]
     anna.put(root, "plan.txt", b"x")
     page = open_page("/drive/teams")

@@ -18,7 +18,7 @@ def test_duplicates_old_versions_and_the_trash_are_cleaned_up(open_page):
     user.api("PATCH", f"files/{plan}/versions/2", {"keep_forever": True})
     page = open_page(user=user)
     expect(row(page, "<b>copy.txt")).to_be_visible()
-    page.get_by_role("link", name="Storage").click()
+    page.locator(".storage-meter").click()
     trash, duplicates, versions = (page.locator(".card", has_text=title) for title in ("trash", "duplicates", "versions"))
     expect(duplicates).to_contain_text("5.0 kB")
     expect(versions).to_contain_text("4.0 kB")

@@ -7,14 +7,11 @@ import {
 } from "../../../Sources/Protocols/Web/Page/admin/health.js";
 import { accessText } from "../../../Sources/Protocols/Web/Page/sharing/access.js";
 import { decodeBlurHash } from "../../../Sources/Protocols/Web/Page/photos/blurhash.js";
-import { countText, kindOf, sizeText } from "../../../Sources/Protocols/Web/Page/base/format.js";
+import { kindOf, sizeText } from "../../../Sources/Protocols/Web/Page/base/format.js";
+import { plural } from "../../../Sources/Protocols/Web/Page/base/messages.js";
 import { MonthLayout } from "../../../Sources/Protocols/Web/Page/list/layouts.js";
 import { Listing } from "../../../Sources/Protocols/Web/Page/list/listing.js";
 import { Selection } from "../../../Sources/Protocols/Web/Page/list/selection.js";
-import {
-    modificationTime,
-    parseCaptureTime,
-} from "../../../Sources/Protocols/Web/Page/uploads/exif.js";
 import { PhotoListing } from "../../../Sources/Protocols/Web/Page/photos/photo-listing.js";
 import { placeOf } from "../../../Sources/Protocols/Web/Page/navigation/places.js";
 import { searchFiltersOf } from "../../../Sources/Protocols/Web/Page/navigation/search-filters.js";
@@ -159,7 +156,8 @@ Deno.test("sizes, counts and kinds have plain names", () => {
         "1.2 MB",
         "16 GB",
     ]);
-    assertEqual([countText(1, "file"), countText(2481, "file")], ["1 file", "2,481 files"]);
+    const filesText = (count) => plural(count, "{count} file", "{count} files");
+    assertEqual([filesText(1), filesText(2481)], ["1 file", "2,481 files"]);
     assertEqual([file("a.swift"), file("a", { mime_type: "image/png" }), folder("a")].map(kindOf), [
         "code",
         "image",
@@ -176,72 +174,64 @@ Deno.test("requested rows arrive even if the listing is refreshed meanwhile", as
     assertEqual(listing.items[2000]?.name, "entry 2000");
 });
 
-const taken = (name, time) => file(name, { modified_at: time, mime_type: "image/jpeg" });
-
 Deno.test("a timeline has a heading above each month, and the cursor keeps its column when it moves up or down", () => {
-    const items = [
-        folder("z"),
-        ...["c", "b", "a"].map((name) => taken(name, "2026-05-20T12:00:00Z")),
-        undefined, // not loaded yet
-        taken("old", "2024-12-31T12:00:00Z"),
-    ];
-    const layout = new MonthLayout(items, "modified_at", 2, 100, 40);
+    const items = [...Array(3).fill("2026-05-20"), "2024-12-31"].map((day) => ({ photo_at: day }));
+    const layout = new MonthLayout(items, 2, 100, 40);
     const lines = Array.from({ length: layout.lineCount }, (_, line) => [
         layout.titleOf(line),
         layout.startOf(line),
         layout.topOf(line),
     ]);
     assertEqual(lines, [
-        ["Folders", 0, 0],
+        ["May 2026", 0, 0],
         [null, 0, 40],
-        ["May 2026", 1, 140],
-        [null, 1, 180],
+        [null, 2, 140],
+        ["December 2024", 3, 240],
         [null, 3, 280],
-        ["December 2024", 5, 380],
-        [null, 5, 420],
     ]);
-    assertEqual([layout.height, layout.lineAt(279), layout.lineOf(4)], [520, 3, 4]);
-    assertEqual([layout.move(2, 1), layout.move(4, 1), layout.move(5, -9)], [4, 5, 0]);
-    assertEqual(layout.years.map(({ year, line }) => [year, line]), [[2026, 2], [2024, 5]]);
+    assertEqual([layout.height, layout.lineAt(139), layout.lineOf(2)], [380, 1, 2]);
+    assertEqual([layout.move(1, 1), layout.move(2, 1), layout.move(3, -9)], [2, 3, 0]);
+    assertEqual([layout.monthAbove(2), layout.lineOfMonth("2024-12")], ["2026-05", 3]);
 });
 
-// Fakes the search API, which returns pages of 1000 in upload order.
+// Fakes the API of the timeline. `photos` has the newest first.
 function servePhotos(photos) {
     const requests = [];
     const load = (query) => {
-        const values = new URLSearchParams(query);
         requests.push(query);
-        const found = photos.filter((item) => item.mime_type.startsWith(values.get("type")));
-        const start = Number(values.get("cursor") ?? 0);
-        const cursor = start + 1000 < found.length ? String(start + 1000) : null;
-        return Promise.resolve({
-            results: structuredClone(found.slice(start, start + 1000)),
-            cursor,
-        });
+        const { order, start, cursor } = Object.fromEntries(new URLSearchParams(query));
+        const [bound, position] = JSON.parse(cursor ?? JSON.stringify([start, 0]));
+        const month = (index) => photos[index]?.taken_at.slice(0, 7);
+        const found = {
+            desc: photos.filter((item) => !bound || item.taken_at < bound),
+            asc: photos.filter((item) => item.taken_at >= bound).reverse(),
+            monthly: photos.filter((_, index) => month(index) !== month(index - 1)),
+        }[order];
+        const end = position + 200;
+        const next = end < found.length ? JSON.stringify([bound, end]) : null;
+        return Promise.resolve({ items: found.slice(position, end), cursor: next });
     };
     return { requests, load };
 }
 
-Deno.test("photos are sorted by date, and deleted ones disappear", async () => {
+Deno.test("a jump to a month takes one request, and the timeline grows from there in both directions", async () => {
     const photos = Array.from(
         { length: 2500 },
-        (_, index) => taken(`p${index}`, new Date(1e12 + (index * 7919 % 2500) * 1e9).toJSON()),
+        (_, day) => file(`p${day}`, { taken_at: new Date(1.6e12 - day * 864e5).toJSON() }),
     );
     const { requests, load } = servePhotos(photos);
     const listing = new PhotoListing(load);
     await listing.refresh();
-    assertEqual(listing.isLoaded, true);
-    await listing.loadAll();
-    const times = listing.items.map((item) => item.modified_at);
-    assertEqual([times.length, times], [2500, times.toSorted().reverse()]);
-
-    photos.splice(2400, 1);
+    assertEqual([listing.count, listing.months.length, requests.length], [200, 83, 2]);
+    await listing.jumpTo("2017-03");
+    assertEqual([listing.items[0].photo_at.slice(0, 10), requests.length], ["2017-03-31", 3]);
+    await listing.loadRange(0, 30);
+    const shown = listing.items[200].name;
+    photos.splice(photos.findIndex(({ name }) => name === shown) + 1, 1);
     await listing.refresh();
-    await new Promise((resolve) => {
-        listing.onchange = resolve;
-    });
-    assertEqual(listing.indexOf("p2400"), -1);
-    assertEqual(requests.length <= 12, true);
+    assertEqual(listing.items[200].name, shown);
+    await listing.loadAll();
+    assertEqual(listing.items.map(({ name }) => name), photos.map(({ name }) => name));
 });
 
 // Fakes the parts of CacheStorage that the service worker uses.
@@ -349,55 +339,6 @@ Deno.test("the latest page opens offline, and older versions are deleted", async
             if (own[name]) Object.defineProperty(globalThis, name, own[name]);
         }
     }
-});
-
-// Builds a JPEG file with these Exif tags and strings.
-function photoTaken(texts, isLittleEndian = true) {
-    const view = new DataView(new ArrayBuffer(300));
-    const letters = (at, text) =>
-        [...text].forEach((letter, index) => view.setUint8(at + index, letter.charCodeAt(0)));
-    view.setUint32(0, 0xffd8ffe1);
-    view.setUint16(4, 290);
-    letters(6, "Exif");
-    const start = 12;
-    letters(start, isLittleEndian ? "II" : "MM");
-    const uint16 = (at, value) => view.setUint16(start + at, value, isLittleEndian);
-    const uint32 = (at, value) => view.setUint32(start + at, value, isLittleEndian);
-    uint32(4, 8);
-    uint16(8, 1);
-    uint16(10, 0x8769);
-    uint32(18, 30);
-    uint16(30, texts.length);
-    texts.forEach(([tag, text], index) => {
-        uint16(32 + 12 * index, tag);
-        uint32(36 + 12 * index, text.length + 1);
-        uint32(40 + 12 * index, 100 + 50 * index);
-        letters(start + 100 + 50 * index, text);
-    });
-    return view.buffer;
-}
-
-Deno.test("the capture time is read from Exif, and malformed data gives null", () => {
-    const texts = [[0x9003, "2019:06:12 14:20:05"], [0x9011, "+02:00"]];
-    for (const isLittleEndian of [true, false]) {
-        const photo = photoTaken(texts, isLittleEndian);
-        assertEqual(parseCaptureTime(photo), "2019-06-12T12:20:05.000Z");
-        for (let length = 0; length < photo.byteLength; length += 1) {
-            parseCaptureTime(photo.slice(0, length)); // must not throw
-        }
-    }
-    assertEqual(parseCaptureTime(photoTaken([[0x9003, "0000:00:00 00:00:00"]])), null);
-    assertEqual(parseCaptureTime(photoTaken([])), null);
-});
-
-Deno.test("only recently modified photos use their capture time", async () => {
-    const photo = photoTaken([[0x9003, "2019:06:12 14:20:05"], [0x9011, "+02:00"]]);
-    const timeOf = (lastModified, type = "image/jpeg") =>
-        modificationTime(new File([photo], "a.jpg", { type, lastModified }));
-    const now = Date.now();
-    assertEqual(await timeOf(now), "2019-06-12T12:20:05.000Z");
-    assertEqual(await timeOf(now, "text/plain"), new Date(now));
-    assertEqual(await timeOf(now - 86_400_000), new Date(now - 86_400_000));
 });
 
 Deno.test("only first pages are cached, and nothing about sessions or other users", () => {

@@ -6,6 +6,7 @@ import { h, iconButton, logo } from "./base/dom.js";
 import { workerURL } from "./assets.js";
 import { canWriteHere } from "./actions/file-commands.js";
 import { listenForShortcuts, run } from "./base/commands.js";
+import { t } from "./base/messages.js";
 import { connectionBanner, showLoadError, watchConnection } from "./api/connection.js";
 import { detailsPane, setUpDetails } from "./list/details.js";
 import { listenToDrops } from "./actions/drag-and-drop.js";
@@ -30,6 +31,8 @@ import { setUpSharing } from "./sharing/share-commands.js";
 import { api } from "./api/client.js";
 import {
     applyTheme,
+    bell,
+    bottomTabs,
     refreshTeams,
     refreshUser,
     showAccount,
@@ -40,6 +43,8 @@ import { savePreference, state, update, watch } from "./base/state.js";
 import { drawer, showInterrupted, showUploads } from "./uploads/upload-panel.js";
 import { isFinished, offerInterrupted, startUpload, watchUploads } from "./uploads/uploads.js";
 import { closeViewer, viewFromURL } from "./viewer/open-viewer.js";
+import { watchIncomingUploads } from "./uploads/incoming.js";
+import { followMove } from "./navigation/moved.js";
 import { go, setNavigation } from "./navigation/go.js";
 
 const mainView = h(
@@ -48,17 +53,19 @@ const mainView = h(
     h(
         "header.top",
         {},
-        iconButton("menu", "Main menu", () => sidebar.togglePopover(), {
+        iconButton("menu", t("Main menu"), () => sidebar.togglePopover(), {
             class: "icon-button places-button",
         }),
         logo(),
         breadcrumbs,
         searchForm,
+        bell,
     ),
     connectionBanner,
     searchFilters,
     filesView,
     panelView,
+    bottomTabs,
 );
 
 function navigate(place, isReplaced) {
@@ -127,6 +134,7 @@ function setUp() {
         showUploads(upload);
         if (isFinished(upload)) refreshUser();
     }, refreshFolders);
+    watchIncomingUploads(() => !drawer.hidden);
     watchConnection();
     watch(["section", "teams"], showPlaces);
     watch(["user"], () => {
@@ -168,13 +176,20 @@ function registerServiceWorker() {
         .catch(() => {});
 }
 
+const hasReceivedFiles = location.hash === "#received";
+
 // Does the startup work that can wait until the first listing is shown.
 async function finishStartup() {
     registerServiceWorker();
     renewPush().catch(() => {});
     refreshTeams().catch(() => {});
+    await followMove();
     viewFromURL();
     if (state.user) offerInterrupted(showInterrupted);
+    if (state.user && hasReceivedFiles) {
+        history.replaceState(history.state, "", "/drive");
+        import("./uploads/received.js").then(({ offerReceivedFiles }) => offerReceivedFiles());
+    }
     if (await refreshRoutes().catch(() => false)) {
         showPlaces();
         showSearch();
@@ -204,7 +219,7 @@ async function showStandaloneScreen() {
     const screens = await Promise.all([
         import("./account/login.js"),
         import("./account/authorize.js"),
-    ]).catch(() => showLoadError("Couldn't load the login page."));
+    ]).catch(() => showLoadError(t("Couldn't load the login page.")));
     if (!screens) return;
     if (isProviderReturn()) return screens[0].logIn();
     document.body.append(h("cairn-authorize"));
@@ -219,7 +234,7 @@ async function showLogin() {
     clearSessionData();
     document.body.classList.add("logged-out");
     const login = await import("./account/login.js")
-        .catch(() => showLoadError("Couldn't load the login page."));
+        .catch(() => showLoadError(t("Couldn't load the login page.")));
     if (!login) return;
     await login.logIn();
     document.body.classList.remove("logged-out");

@@ -8,6 +8,7 @@
 // 3. The viewer's libraries are not cached, since file contents aren't available offline.
 const pageCache = "cairn-page";
 const pageURL = "/drive";
+const receivePath = "/drive/receive";
 const timeoutMilliseconds = 5000;
 // These addresses never show the page. Some serve users' files, which must not be cached as the
 // page, and whose download must not end at the timeout.
@@ -21,6 +22,7 @@ addEventListener("install", (event) => {
         rule("/api/*", "network"),
         rule("/web/*", "network"),
         rule("/kept/*", "cache"),
+        rule(receivePath, "fetch-event"),
         rule("/*", "race-network-and-fetch-handler"),
     ]);
     skipWaiting();
@@ -34,11 +36,31 @@ addEventListener("fetch", (event) => {
     const { origin, pathname, search } = new URL(request.url);
     if (origin !== location.origin) return;
     if (pathname.startsWith("/kept/")) event.respondWith(caches.match(request));
+    else if (pathname === receivePath && request.method === "POST") receiveFiles(event);
     else if (
         request.mode === "navigate" && !otherPaths.test(pathname) && !signedQuery.test(search)
     ) {
         event.respondWith(openPage(event));
     }
+});
+
+// Takes files from a phone's share sheet, and hands them to the page once it asks, which is after
+// the login. They are kept in memory only.
+function receiveFiles(event) {
+    const form = event.request.formData();
+    event.respondWith(form.then(() => Response.redirect(`${pageURL}#received`, 303)));
+    const handedOver = new Promise((resolve) => {
+        handOver = async (page) => resolve(page.postMessage((await form).getAll("files")));
+    });
+    event.waitUntil(handedOver);
+}
+
+let handOver = null;
+
+addEventListener("message", ({ ports: [page] }) => {
+    if (handOver) handOver(page);
+    else page.postMessage([]);
+    handOver = null;
 });
 
 async function openPage(event) {

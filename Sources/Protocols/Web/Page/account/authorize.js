@@ -4,6 +4,7 @@ import { h, logo } from "../base/dom.js";
 import { api } from "../api/client.js";
 import { errorMessage, request } from "../api/request.js";
 import { form } from "../base/dialogs.js";
+import { t } from "../base/messages.js";
 import { clearSessionData } from "../api/offline-cache.js";
 import { logIn } from "./login.js";
 
@@ -11,7 +12,7 @@ customElements.define(
     "cairn-authorize",
     class extends HTMLElement {
         connectedCallback() {
-            document.title = "Connect an app – Cairn";
+            document.title = `${t("Connect an app")} – Cairn`;
             addEventListener("hashchange", () => location.reload());
             this.#start();
         }
@@ -24,12 +25,12 @@ customElements.define(
             } catch (error) {
                 if (error.code === "login_flow_expired") {
                     return this.#show(
-                        "This request has expired",
-                        "Start the login again in the app.",
+                        t("This request has expired"),
+                        t("Start the login again in the app."),
                     );
                 }
-                const retry = form([], "Try again", () => this.#start());
-                this.#show("Couldn't open this request", errorMessage(error), retry);
+                const retry = form([], t("Try again"), () => this.#start());
+                this.#show(t("Couldn't open this request"), errorMessage(error), retry);
             }
         }
 
@@ -50,25 +51,27 @@ customElements.define(
             const grant = async () => {
                 await api("POST", "me/login-flows", { flow });
                 this.#show(
-                    "Access granted",
-                    "You can close this window and return to the app. " +
-                        "To revoke its access later, open your settings.",
+                    t("Access granted"),
+                    t(
+                        "You can close this window and return to the app. " +
+                            "To revoke its access later, open your settings.",
+                    ),
                 );
             };
             const switchAccount = async () => {
                 await request("POST", "logout").catch(() => {});
                 this.#start();
             };
-            const deny = () => this.#show("Access not granted", "You can close this window.");
+            const deny = () => this.#show(t("Access not granted"), t("You can close this window."));
             const button = (title, onclick) =>
                 h("button.command", { type: "button", onclick }, title);
-            const facts = [["App", app.app_name], ["IP address", app.address], [
-                "Account",
+            const facts = [[t("App"), app.app_name], [t("IP address"), app.address], [
+                t("Account"),
                 user.name,
             ]];
             this.#show(
-                "Connect this app?",
-                "It will be able to read, change, delete and share all your files.",
+                t("Connect this app?"),
+                t("It will be able to read, change, delete and share all your files."),
                 h(
                     "dl",
                     {},
@@ -77,15 +80,17 @@ customElements.define(
                 h(
                     "p",
                     {},
-                    "Continue only if you started this login yourself. " +
-                        "If someone sent you this link, cancel.",
+                    t(
+                        "Continue only if you started this login yourself. " +
+                            "If someone sent you this link, cancel.",
+                    ),
                 ),
-                form([], "Grant access", grant),
+                form([], t("Grant access"), grant),
                 h(
                     "footer",
                     {},
-                    button("Cancel", deny),
-                    button("Use another account", switchAccount),
+                    button(t("Cancel"), deny),
+                    button(t("Use another account"), switchAccount),
                 ),
             );
         }

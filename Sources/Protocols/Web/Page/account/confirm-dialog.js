@@ -2,6 +2,7 @@
 // logs in again here. The dialog is loaded on demand.
 import { field, form, openDialog } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { codeField, loginChoices } from "./confirm.js";
 import { canUsePasskeys, usePasskey } from "./passkeys.js";
 import { confirmAtProvider } from "./provider-login.js";
@@ -18,25 +19,31 @@ export async function confirmLogin() {
             dialog.close();
         };
         const fields = [
-            field("Your password", {
+            field(t("Your password"), {
                 name: "password",
                 type: "password",
                 autocomplete: "current-password",
             }),
             user.has_two_factor && codeField(),
         ];
-        const dialog = openDialog("Confirm that it's you", [
-            h("p", {}, "This change needs you to log in again."),
+        const dialog = openDialog(t("Confirm that it's you"), [
+            h("p", {}, t("This change needs you to log in again.")),
             methods.has_password &&
-            form(fields, "Confirm", (values) => api("POST", "me/confirm", values).then(done)),
+            form(fields, t("Confirm"), (values) => api("POST", "me/confirm", values).then(done)),
             loginChoices([
                 methods.has_sso && options.url === location.origin &&
-                [`Continue with ${options.sso}`, () => confirmAtProvider().then(done)],
+                [
+                    t("Continue with {provider}", { provider: options.sso }),
+                    () => confirmAtProvider().then(done),
+                ],
                 methods.passkeys.length > 0 && canUsePasskeys(options) &&
-                ["Use a passkey", () => usePasskey("me/confirm/passkey").then(done)],
+                [t("Use a passkey"), () => usePasskey("me/confirm/passkey").then(done)],
             ]),
         ]);
-        dialog.addEventListener("close", () => reject({ message: "This needs a recent login." }));
+        dialog.addEventListener(
+            "close",
+            () => reject({ message: t("This needs a recent login.") }),
+        );
     });
 }
 

@@ -1,10 +1,11 @@
 // Parts of the forms in which a user logs in, or confirms a login.
 import { field } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { errorMessage } from "../api/request.js";
 
 export function codeField() {
-    return field("Two-factor or recovery code", {
+    return field(t("Two-factor or recovery code"), {
         name: "code",
         autocomplete: "one-time-code",
         autocapitalize: "none",

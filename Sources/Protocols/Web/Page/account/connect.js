@@ -2,25 +2,26 @@
 // on demand.
 import { field, form, openDialog } from "../base/dialogs.js";
 import { h, iconButton } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { drawQRCode } from "./qr-code.js";
 import { api } from "../api/client.js";
 
 const kinds = {
     nextcloud: {
-        title: "Nextcloud or ownCloud app",
-        hint: "Syncs on Windows, macOS, Linux, Android and iOS.",
+        title: t("Nextcloud or ownCloud app"),
+        hint: t("Syncs on Windows, macOS and Linux. On phones, its Auto upload saves your photos."),
         path: "me/tokens",
         steps: syncAppSteps,
     },
     webdav: {
-        title: "File manager (WebDAV)",
-        hint: "Finder, Windows Explorer, GNOME Files, rclone.",
+        title: t("File manager (WebDAV)"),
+        hint: t("Finder, Windows Explorer, GNOME Files, rclone."),
         path: "me/tokens",
         steps: webDAVSteps,
     },
     s3: {
-        title: "Backup program (S3)",
-        hint: "restic, rclone, the AWS command line and SDKs.",
+        title: t("Backup program (S3)"),
+        hint: t("restic, rclone, the AWS command line and SDKs."),
         path: "me/access-keys",
         steps: s3Steps,
     },
@@ -28,12 +29,12 @@ const kinds = {
 
 // `onCreated` is called once the credentials exist.
 export function openConnectDialog(onCreated) {
-    openDialog("Connect a device", (close) =>
+    openDialog(t("Connect a device"), (close) =>
         form(
             [
                 h(
                     "div.choices",
-                    { role: "radiogroup", "aria-label": "Kind of app" },
+                    { role: "radiogroup", "aria-label": t("Kind of app") },
                     Object.entries(kinds).map(([value, { title, hint }], index) =>
                         h(
                             "label.check",
@@ -48,15 +49,15 @@ export function openConnectDialog(onCreated) {
                         )
                     ),
                 ),
-                field("Device name", { name: "name", placeholder: "My phone" }),
+                field(t("Device name"), { name: "name", placeholder: t("My phone") }),
                 h(
                     "label.check",
                     {},
                     h("input", { type: "checkbox", name: "is_read_only" }),
-                    "Read-only",
+                    t("Read-only"),
                 ),
             ],
-            "Continue",
+            t("Continue"),
             async ({ kind, name, is_read_only }) => {
                 const { title, path, steps } = kinds[kind];
                 const user = await api("GET", "me");
@@ -71,7 +72,7 @@ export function openConnectDialog(onCreated) {
                     h(
                         "p.hint",
                         {},
-                        "The secret won't be shown again. You can revoke it in Settings.",
+                        t("The secret won't be shown again. You can revoke it in Settings."),
                     ),
                 ], "connect");
             },
@@ -80,11 +81,11 @@ export function openConnectDialog(onCreated) {
 
 function syncAppSteps(origin, name, { token }) {
     return [
-        h("p", {}, "In the Nextcloud app, enter the server address and choose Log in."),
-        copyable("Server address", origin),
-        h("p", {}, "The ownCloud app asks for these as well:"),
-        copyable("User name", name),
-        copyable("App password", token),
+        h("p", {}, t("In the Nextcloud app, enter the server address and choose Log in.")),
+        copyable(t("Server address"), origin),
+        h("p", {}, t("The ownCloud app asks for these as well:")),
+        copyable(t("User name"), name),
+        copyable(t("App password"), token),
         phoneLogin(`nc://login/user:${name}&password:${token}&server:${origin}`),
         snippets({
             nextcloudcmd: "mkdir -p ~/Cairn && " +
@@ -99,8 +100,8 @@ function phoneLogin(url) {
         return h(
             "details",
             {},
-            h("summary", {}, "Log in with a QR code on a phone"),
-            drawQRCode(url, "QR code for the Nextcloud app"),
+            h("summary", {}, t("Log in with a QR code on a phone")),
+            drawQRCode(url, t("QR code for the Nextcloud app")),
         );
     } catch {
         return null;
@@ -110,12 +111,12 @@ function phoneLogin(url) {
 function webDAVSteps(origin, name, { token }) {
     const url = `${origin}/dav`;
     return [
-        copyable("Address", url),
-        copyable("User name", name),
-        copyable("App password", token),
+        copyable(t("Address"), url),
+        copyable(t("User name"), name),
+        copyable(t("App password"), token),
         snippets({
-            "GNOME Files (Other Locations)": url.replace(/^http(s?):\/\//, `dav$1://${name}@`),
-            "Windows (Command Prompt)": `net use Z: ${url} /user:${name} ${token}`,
+            [t("GNOME Files (Other Locations)")]: url.replace(/^http(s?):\/\//, `dav$1://${name}@`),
+            [t("Windows (Command Prompt)")]: `net use Z: ${url} /user:${name} ${token}`,
             rclone: `rclone config create cairn webdav vendor=nextcloud user=${name} ` +
                 `pass=${token} url=${origin}/remote.php/dav/files/${name} --obscure`,
             curl: `curl --fail-with-body -u ${name}:${token} -T notes.txt ${url}/`,
@@ -126,10 +127,10 @@ function webDAVSteps(origin, name, { token }) {
 function s3Steps(url, _name, { access_key_id: id, secret_access_key: secret }) {
     const variables = `export AWS_ACCESS_KEY_ID=${id} AWS_SECRET_ACCESS_KEY=${secret}`;
     return [
-        h("p", {}, "Buckets are the folders at the top of your drive. Any region works."),
-        copyable("Endpoint", url),
-        copyable("Access key ID", id),
-        copyable("Secret access key", secret),
+        h("p", {}, t("Buckets are the folders at the top of your drive. Any region works.")),
+        copyable(t("Endpoint"), url),
+        copyable(t("Access key ID"), id),
+        copyable(t("Secret access key"), secret),
         snippets({
             rclone: `rclone config create cairn-s3 s3 provider=Other endpoint=${url} ` +
                 `access_key_id=${id} secret_access_key=${secret}`,
@@ -143,13 +144,15 @@ function snippets(lines) {
     return h(
         "details",
         {},
-        h("summary", {}, "Commands to copy"),
+        h("summary", {}, t("Commands to copy")),
         Object.entries(lines).map(([title, line]) => copyable(title, line)),
         h(
             "p.hint",
             {},
-            "If a program doesn't trust the server's certificate, ask your administrator for the " +
-                "CA's certificate, and install it on that device.",
+            t(
+                "If a program doesn't trust the server's certificate, ask your administrator for the " +
+                    "CA's certificate, and install it on that device.",
+            ),
         ),
     );
 }
@@ -161,7 +164,16 @@ function copyable(label, value) {
         part.querySelector("input").select();
         status.replaceChildren();
         // Without HTTPS there is no clipboard, and the text stays selected for Ctrl+C.
-        await navigator.clipboard?.writeText(value).then(() => status.append("Copied."), () => {});
+        await navigator.clipboard?.writeText(value).then(
+            () => status.append(t("Copied.")),
+            () => {},
+        );
     };
-    return h("div.copyable", {}, part, status, iconButton("copy", `Copy ${label}`, copy));
+    return h(
+        "div.copyable",
+        {},
+        part,
+        status,
+        iconButton("copy", t("Copy {label}", { label }), copy),
+    );
 }

@@ -2,6 +2,7 @@
 import { confirmAction, promptForText } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
+import { t } from "../base/messages.js";
 import { canUsePasskeys, createPasskey } from "./passkeys.js";
 import { goToProvider } from "./provider-login.js";
 import { api } from "../api/client.js";
@@ -31,7 +32,7 @@ export function loginMethodSections(passwordSections) {
         }
     };
     load().catch((error) => {
-        if (error.status !== 401) showError("Couldn't load your passkeys.", error);
+        if (error.status !== 401) showError(t("Couldn't load your passkeys."), error);
     });
     return [...passwordSections, passkeys, provider];
 }
@@ -47,15 +48,15 @@ function passkeyParts(options, methods, reload) {
     const row = ({ passkey_id, name, created_at, used_at }) => {
         const onclick = () =>
             confirmAction(
-                "Remove passkey?",
-                `“${name}” will no longer log you in.`,
-                "Remove",
+                t("Remove passkey?"),
+                t("“{name}” will no longer log you in.", { name }),
+                t("Remove"),
                 async () => {
                     await api("DELETE", `me/passkeys/${passkey_id}`);
                     await reload();
                 },
             );
-        const use = used_at ? `last used ${timeText(used_at)}` : "never used";
+        const use = used_at ? t("last used {time}", { time: timeText(used_at) }) : t("never used");
         return h(
             "li",
             {},
@@ -63,23 +64,34 @@ function passkeyParts(options, methods, reload) {
                 "div",
                 {},
                 h("p", {}, name),
-                h("p.hint", {}, `Created ${timeText(created_at)}, ${use}`),
+                h("p.hint", {}, t("Created {time}", { time: timeText(created_at) }), `, ${use}`),
             ),
             h(
                 "button.command",
-                { type: "button", "aria-label": `Remove ${name}`, onclick },
-                "Remove",
+                { type: "button", "aria-label": t("Remove {name}", { name }), onclick },
+                t("Remove"),
             ),
         );
     };
     return [
-        h("h2", {}, "Passkeys"),
-        h("p.hint", {}, "Log in with your fingerprint, face or PIN, without a password or code."),
+        h("h2", {}, t("Passkeys")),
+        h(
+            "p.hint",
+            {},
+            t("Log in with your fingerprint, face or PIN, without a password or code."),
+        ),
         h("ul.panel-list", {}, methods.passkeys.map(row)),
         canUsePasskeys(options)
             ? button(
-                "Add a passkey",
-                () => promptForText("Add a passkey", "Name", "My passkey", "Continue", add),
+                t("Add a passkey"),
+                () =>
+                    promptForText(
+                        t("Add a passkey"),
+                        t("Name"),
+                        t("My passkey"),
+                        t("Continue"),
+                        add,
+                    ),
             )
             : elsewhere(options),
     ];
@@ -89,29 +101,29 @@ function providerParts(options, methods, reload) {
     const link = () =>
         api("POST", "me/sso").then(
             goToProvider,
-            (error) => showError("Couldn't link your account.", error),
+            (error) => showError(t("Couldn't link your account."), error),
         );
     const unlink = () =>
         confirmAction(
-            "Unlink your account?",
-            "You will log in with your password.",
-            "Unlink",
+            t("Unlink your account?"),
+            t("You will log in with your password."),
+            t("Unlink"),
             async () => {
                 await api("DELETE", "me/sso");
                 await reload();
             },
         );
     const text = methods.has_sso
-        ? `Linked. You can log in with ${options.sso}.`
-        : `Link your account to log in to it with ${options.sso}.`;
+        ? t("Linked. You can log in with {provider}.", { provider: options.sso })
+        : t("Link your account to log in to it with {provider}.", { provider: options.sso });
     /** @type {HTMLElement[]} */
-    const parts = [h("h2", {}, "Single sign-on"), h("p.hint", {}, text)];
+    const parts = [h("h2", {}, t("Single sign-on")), h("p.hint", {}, text)];
     if (!methods.has_sso) {
         parts.push(
-            options.url === location.origin ? button("Link account", link) : elsewhere(options),
+            options.url === location.origin ? button(t("Link account"), link) : elsewhere(options),
         );
     } else if (methods.has_password && !options.is_sso_required) {
-        parts.push(button("Unlink", unlink));
+        parts.push(button(t("Unlink"), unlink));
     }
     return parts;
 }
@@ -120,6 +132,8 @@ function elsewhere({ url }) {
     return h(
         "p.hint",
         {},
-        `To set this up, open ${url ?? "Cairn's main address"} in a current browser.`,
+        t("To set this up, open {address} in a current browser.", {
+            address: url ?? t("Cairn's main address"),
+        }),
     );
 }

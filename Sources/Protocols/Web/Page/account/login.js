@@ -2,6 +2,7 @@
 import { h, logo } from "../base/dom.js";
 import { errorMessage, request } from "../api/request.js";
 import { field, form } from "../base/dialogs.js";
+import { t } from "../base/messages.js";
 import { hasLoginLink, isProviderReturn } from "../navigation/places.js";
 import { loginChoices } from "./confirm.js";
 import { canUsePasskeys, usePasskey } from "./passkeys.js";
@@ -39,39 +40,64 @@ customElements.define(
             };
             const showPasswordStep = () =>
                 show(
-                    "Welcome to Cairn",
-                    "Log in to see your files.",
+                    t("Welcome to Cairn"),
+                    t("Log in to see your files."),
                     [
-                        field("Username", {
+                        field(t("Username or email address"), {
                             name: "name",
                             autocomplete: "username",
                             autocapitalize: "none",
                             spellcheck: "false",
                             required: true,
                         }),
-                        field("Password", {
+                        field(t("Password"), {
                             name: "password",
                             type: "password",
                             autocomplete: "current-password",
                             required: true,
                         }),
                     ],
-                    "Log in",
+                    t("Log in"),
                     async (values) => {
                         try {
                             await attempt(values);
                         } catch (error) {
                             if (error.status !== 401) throw error;
-                            throw { message: "Incorrect username or password." };
+                            throw { message: t("Incorrect username or password.") };
                         }
+                    },
+                );
+            const showResetStep = () =>
+                show(
+                    t("Forgot your password?"),
+                    t("You'll get a link by email, to choose a new one."),
+                    [
+                        field(t("Username or email address"), {
+                            name: "name",
+                            value: view.querySelector("input").value,
+                            autocomplete: "username",
+                            autocapitalize: "none",
+                            required: true,
+                        }),
+                    ],
+                    t("Send link"),
+                    async ({ name }) => {
+                        await request("POST", "login/reset", { body: { name: name.trim() } });
+                        show(
+                            t("Check your email"),
+                            t("If this account has an email address, a link is on its way. It works for an hour. If nothing arrives, ask your administrator."),
+                            [],
+                            t("Continue"),
+                            () => location.reload(),
+                        );
                     },
                 );
             const showCodeStep = (values) =>
                 show(
-                    "Two-factor authentication",
-                    "Enter the code from your authenticator app, or one of your recovery codes.",
+                    t("Two-factor authentication"),
+                    t("Enter the code from your authenticator app, or one of your recovery codes."),
                     [
-                        field("Code", {
+                        field(t("Code"), {
                             name: "code",
                             autocomplete: "one-time-code",
                             autocapitalize: "none",
@@ -79,25 +105,26 @@ customElements.define(
                             required: true,
                         }),
                     ],
-                    "Continue",
+                    t("Continue"),
                     async ({ code }) => {
                         try {
                             await attempt({ ...values, code });
                         } catch (error) {
                             if (error.status !== 401) throw error;
                             throw {
-                                message:
+                                message: t(
                                     "This code is incorrect or was already used. Try the next one.",
+                                ),
                             };
                         }
                     },
                 );
             const showNewPasswordStep = (values) =>
                 show(
-                    "Set a new password",
-                    "Your temporary password works only once.",
+                    t("Set a new password"),
+                    t("Your temporary password works only once."),
                     newPasswordFields(values.name),
-                    "Set password",
+                    t("Set password"),
                     async (typed) => attempt({ ...values, new_password: newPasswordIn(typed) }),
                 );
             const openLoginLink = async () => {
@@ -108,12 +135,12 @@ customElements.define(
                 } catch (error) {
                     const isEnded = error.code === "login_link_expired";
                     return show(
-                        isEnded ? "This link has expired" : "Couldn't open this link",
+                        isEnded ? t("This link has expired") : t("Couldn't open this link"),
                         isEnded
-                            ? "It can be used once, within a week. Log in with your password, or ask the sender for a new link."
+                            ? t("It works once, and only for a while. Log in with your password, or ask for a new link.")
                             : errorMessage(error),
                         [],
-                        isEnded ? "Continue" : "Try again",
+                        isEnded ? t("Continue") : t("Try again"),
                         // If the login link is no longer valid, go to the drive: the user may be
                         // logged in already.
                         isEnded ? () => location.assign("/drive") : openLoginLink,
@@ -122,17 +149,17 @@ customElements.define(
                 const { name, display_name } = account;
                 const password = code.slice(code.indexOf("-") + 1);
                 show(
-                    "Set your password",
-                    `Your username is “${name}”.`,
+                    t("Set your password"),
+                    t("Your username is “{name}”.", { name }),
                     [
-                        field("Display name", {
+                        field(t("Display name"), {
                             name: "display_name",
                             value: display_name,
                             autocomplete: "name",
                         }),
                         ...newPasswordFields(name),
                     ],
-                    "Set password",
+                    t("Set password"),
                     async (typed) => {
                         const new_password = newPasswordIn(typed);
                         const display_name = typed.display_name.trim() || name;
@@ -164,17 +191,17 @@ customElements.define(
             else if (isProviderReturn()) {
                 returnFromProvider(sessionFields()).catch((error) =>
                     show(
-                        "Couldn't log in",
+                        t("Couldn't log in"),
                         errorMessage(error),
                         [],
-                        "Continue",
+                        t("Continue"),
                         () => location.assign("/drive"),
                     )
                 );
             } else {
                 showPasswordStep();
                 // The password form works even if this request fails.
-                offerOtherLogins(view.querySelector("form"), finish).catch(() => {});
+                offerOtherLogins(view.querySelector("form"), finish, showResetStep).catch(() => {});
             }
         }
     },
@@ -185,22 +212,28 @@ function sessionFields() {
 }
 
 // Adds single sign-on and passkeys to the password form, if the cluster offers them.
-async function offerOtherLogins(passwordForm, finish) {
+async function offerOtherLogins(passwordForm, finish, reset) {
     const options = await request("GET", "login/options");
-    const provider = options.sso && [`Continue with ${options.sso}`, async () => {
-        // The provider returns only to the cluster's main address, so the login must begin there.
-        if (options.url && options.url !== location.origin) {
-            return location.assign(location.href.replace(location.origin, options.url));
-        }
-        goToProvider(await request("POST", "login/sso"));
-    }];
-    const passkey = canUsePasskeys(options) && ["Use a passkey", async () => {
+    if (options.offers_password_reset) {
+        passwordForm.querySelector(".form-end").after(
+            h("button.quiet", { type: "button", onclick: reset }, t("Forgot password?")),
+        );
+    }
+    const provider = options.sso &&
+        [t("Continue with {provider}", { provider: options.sso }), async () => {
+            // The provider returns only to the cluster's main address, so the login must begin there.
+            if (options.url && options.url !== location.origin) {
+                return location.assign(location.href.replace(location.origin, options.url));
+            }
+            goToProvider(await request("POST", "login/sso"));
+        }];
+    const passkey = canUsePasskeys(options) && [t("Use a passkey"), async () => {
         await usePasskey("login/passkey", sessionFields());
         finish();
     }];
     if (!options.is_sso_required) return passwordForm.after(loginChoices([provider, passkey]));
     const choices = loginChoices([provider]);
-    const local = h("details", {}, h("summary", {}, "Administrator login"));
+    const local = h("details", {}, h("summary", {}, t("Administrator login")));
     passwordForm.replaceWith(choices, local);
     local.append(passwordForm, loginChoices([passkey]));
     local.parentNode.querySelector(".login-choices button").focus();
@@ -210,13 +243,13 @@ async function offerOtherLogins(passwordForm, finish) {
 function newPasswordFields(name) {
     return [
         h("input", { type: "hidden", name: "name", autocomplete: "username", value: name }),
-        field("New password", {
+        field(t("New password"), {
             name: "new_password",
             type: "password",
             autocomplete: "new-password",
             required: true,
         }),
-        field("Confirm password", {
+        field(t("Confirm password"), {
             name: "repeated",
             type: "password",
             autocomplete: "new-password",
@@ -227,7 +260,7 @@ function newPasswordFields(name) {
 
 function newPasswordIn({ new_password, repeated }) {
     if (new_password === repeated) return new_password;
-    throw { message: "The passwords don't match." };
+    throw { message: t("The passwords don't match.") };
 }
 
 // Returns the name under which the session is listed, such as "Firefox on Linux".
@@ -237,7 +270,7 @@ function browserName() {
     const browser = find([["Firefox/", "Firefox"], ["Edg/", "Edge"], ["Chrome/", "Chrome"], [
         "Safari/",
         "Safari",
-    ]]) ?? "Browser";
+    ]]) ?? t("Browser");
     const system = find([
         ["Android", "Android"],
         ["iPhone", "iPhone"],
@@ -246,5 +279,5 @@ function browserName() {
         ["Mac OS", "Mac"],
         ["Linux", "Linux"],
     ]);
-    return system ? `${browser} on ${system}` : browser;
+    return system ? t("{browser} on {system}", { browser, system }) : browser;
 }

@@ -1,31 +1,35 @@
 // The section of the settings in which users choose the notifications that are sent to them.
 import { h } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { api } from "../api/client.js";
 import { showError } from "../base/toasts.js";
 
 const kindNames = {
-    shared: "Items shared with me",
-    commented: "Comments",
-    access_requested: "Access requests",
-    link_upload: "Uploads through my links",
-    conflict: "Conflicted copies",
-    quota: "Storage almost full",
-    infected: "Viruses found",
-    damaged: "Damaged files",
-    security: "Security alerts",
+    shared: t("Items shared with me"),
+    commented: t("Comments"),
+    access_requested: t("Access requests"),
+    link_upload: t("Uploads through my links"),
+    conflict: t("Conflicted copies"),
+    quota: t("Storage almost full"),
+    infected: t("Viruses found"),
+    damaged: t("Damaged files"),
+    security: t("Security alerts"),
 };
-const channelNames = { mail: "Email", push: "Browser" };
+const channelNames = { mail: t("Email"), push: t("Browser") };
 
 function mailHint({ sends_mail: sendsMail, email }) {
-    if (!sendsMail) return "This server doesn't send email.";
-    if (!email) return "Your account has no email address. Ask an administrator to add one.";
-    return `Notifications that you haven't seen are sent to ${email}. Security alerts are always sent.`;
+    if (!sendsMail) return t("This server doesn't send email.");
+    if (!email) return t("Your account has no email address. Ask an administrator to add one.");
+    return t(
+        "Notifications that you haven't seen are sent to {email}. Security alerts are always sent.",
+        { email },
+    );
 }
 
 export function notificationSettingsSection() {
     const hint = h("p.hint", {});
     const rows = h("tbody", {});
-    const titles = ["Notify me about", ...Object.values(channelNames)];
+    const titles = [t("Notify me about"), ...Object.values(channelNames)];
     const table = h(
         "table.notification-kinds",
         { hidden: true },
@@ -40,7 +44,7 @@ export function notificationSettingsSection() {
         );
         saving = saving.then(() => api("PATCH", "me/notification-settings", { [channel]: kinds }))
             .catch((error) => {
-                showError("Couldn't save the change.", error);
+                showError(t("Couldn't save the change."), error);
                 return show();
             });
     };
@@ -72,9 +76,9 @@ export function notificationSettingsSection() {
             );
             table.hidden = false;
         } catch (error) {
-            showError("Couldn't load your notification settings.", error);
+            showError(t("Couldn't load your notification settings."), error);
         }
     };
     show();
-    return h("section", {}, h("h2", {}, "Notifications"), hint, table);
+    return h("section", {}, h("h2", {}, t("Notifications")), hint, table);
 }

@@ -4,27 +4,42 @@ import { openRewind } from "../base/lazy-dialogs.js";
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
 import { timeText } from "../base/format.js";
+import { t, tParts } from "../base/messages.js";
 import { api } from "../api/client.js";
-import { refreshUser } from "../navigation/sidebar.js";
+import { state } from "../base/state.js";
+import { refreshTeams, refreshUser } from "../navigation/sidebar.js";
 import { openByID } from "../navigation/panels.js";
 import { showError } from "../base/toasts.js";
 
-const messagePrefixes = {
-    shared: ({ user_name }) => `${user_name} shared `,
-    commented: ({ user_name }) => `${user_name} commented on `,
-    conflict: () => "Two versions were saved at the same time. The conflicted copy is ",
-    quota: ({ file_id }) =>
-        file_id
-            ? "A team drive is 90% full: "
-            : "Your storage is 90% full. Empty the trash to free up space.",
+// `item` is a button that opens the item.
+const messages = {
+    shared: ({ user_name: user, file_id }, item) =>
+        file_id.endsWith("-1")
+            ? tParts("You are now a member of the team {item}", { item })
+            : tParts("{user} shared {item}", { user, item }),
+    commented: ({ user_name: user, text }, item) =>
+        text.startsWith(`${user} mentioned you `)
+            ? tParts("{user} mentioned you in a comment on {item}", { user, item })
+            : tParts("{user} commented on {item}", { user, item }),
+    conflict: (_, item) =>
+        tParts("Two versions were saved at the same time. The conflicted copy is {item}", { item }),
+    quota: (_, item) =>
+        item
+            ? tParts("A team drive is 90% full: {item}", { item })
+            : t("Your storage is 90% full. Empty the trash to free up space."),
     // Show the username too, because anyone can choose any display name.
-    access_requested: ({ user_name, share_with: name = user_name }) =>
-        `${user_name}${name === user_name ? "" : ` (${name})`} requested access to `,
-    infected: () => "A virus was found in ",
-    damaged: ({ text }) => `${text}. `,
-    security: ({ text }) => `${text}.`,
-    link_upload: () => "Files were uploaded through a link to ",
+    access_requested: ({ user_name, share_with: name = user_name }, item) =>
+        tParts("{user} requested access to {item}", {
+            user: name === user_name ? name : `${user_name} (${name})`,
+            item,
+        }),
+    infected: (_, item) => tParts("A virus was found in {item}", { item }),
+    damaged: ({ text }, item) => [`${text}. `, item],
+    security: ({ text }, item) => [`${text}.`, item],
+    link_upload: (_, item) => tParts("Files were uploaded through a link to {item}", { item }),
 };
+
+const teamOf = ({ file_id }) => state.teams.find((team) => team.root_folder_id === file_id);
 
 customElements.define(
     "cairn-notifications",
@@ -32,13 +47,16 @@ customElements.define(
         async connectedCallback() {
             this.className = "panel";
             try {
-                const { items } = await api("GET", "notifications");
-                const rows = items.filter(({ type }) => type in messagePrefixes).map(this.#row);
+                const [{ items }] = await Promise.all([
+                    api("GET", "notifications"),
+                    refreshTeams().catch(() => {}),
+                ]);
+                const rows = items.filter(({ type }) => type in messages).map(this.#row);
                 this.replaceChildren(
                     rows.length > 0 ? h("ul.panel-list.notifications", {}, rows) : h(
                         "p",
                         {},
-                        "No notifications. Shares, comments and access requests appear here.",
+                        t("No notifications. Shares, comments and access requests appear here."),
                     ),
                 );
                 if (items.every(({ is_read }) => is_read)) return;
@@ -61,32 +79,38 @@ customElements.define(
                     h(
                         "p",
                         {},
-                        messagePrefixes[item.type](item),
-                        item.file_id && h("button.item-link", {
-                            type: "button",
-                            onclick: () => openByID(item.file_id),
-                        }, item.name),
+                        messages[item.type](
+                            item,
+                            item.file_id && h("button.item-link", {
+                                type: "button",
+                                onclick: () => openByID(item.file_id),
+                            }, teamOf(item)?.display_name ?? item.name),
+                        ),
                     ),
                     h("p.hint", {}, timeText(item.time)),
                     item.share_with && this.#actions(item),
                     item.alert?.kind === "mass_change" && item.alert.item &&
                         this.#rewindButton(item.alert),
                 ),
-                !item.is_read && h("span.badge", {}, "New"),
+                !item.is_read && h("span.badge", {}, t("New|notification")),
             );
 
         // An old alert shows the changes first, because the account may have done real work since.
         #rewindButton({ item, since, time, user, user_id }) {
             const onclick = () =>
-                openRewind(item, `Undo changes by ${user ?? "guests"}`, {
-                    to: since,
-                    by: `user:${user_id ?? 0}`,
-                    dry_run: Date.now() - Date.parse(time) > 3_600_000,
-                });
+                openRewind(
+                    item,
+                    user ? t("Undo changes by {user}", { user }) : t("Undo changes by guests"),
+                    {
+                        to: since,
+                        by: `user:${user_id ?? 0}`,
+                        dry_run: Date.now() - Date.parse(time) > 3_600_000,
+                    },
+                );
             return h(
                 "button.command.outlined",
                 { type: "button", onclick },
-                `Rewind to ${timeText(since)}`,
+                t("Rewind to {time}", { time: timeText(since) }),
             );
         }
 
@@ -98,10 +122,12 @@ customElements.define(
                         share_with: [name],
                         permission,
                     });
-                    actions.replaceChildren(`Shared. ${name} ${permissionPhrases[permission]}.`);
+                    actions.replaceChildren(
+                        `${t("Shared.")} ${permissionPhrases[permission](name)}.`,
+                    );
                     actions.focus();
                 } catch (error) {
-                    showError("Couldn't share this item.", error);
+                    showError(t("Couldn't share this item."), error);
                 }
             };
             const button = (title, permission) =>
@@ -113,8 +139,8 @@ customElements.define(
             const actions = h(
                 "p.button-row",
                 { tabindex: "-1" },
-                button("Share as viewer", "read"),
-                button("Share as editor", "write"),
+                button(t("Share as viewer"), "read"),
+                button(t("Share as editor"), "write"),
             );
             return actions;
         }

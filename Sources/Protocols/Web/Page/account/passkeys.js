@@ -1,5 +1,6 @@
 // Creates and uses passkeys. WebAuthn's binary values travel in Base64URL.
 import { request } from "../api/request.js";
+import { t } from "../base/messages.js";
 
 const es256 = -7;
 const rs256 = -257;
@@ -26,7 +27,7 @@ function askBrowser(method, publicKey) {
     return navigator.credentials[method]({ publicKey }).catch((error) => {
         if (error.name !== "NotAllowedError") throw error;
         throw {
-            message: "The passkey prompt was cancelled, or this device has no suitable passkey.",
+            message: t("The passkey prompt was cancelled, or this device has no suitable passkey."),
         };
     });
 }

@@ -1,6 +1,7 @@
 // The browser's side of single sign-on. The provider sends the browser back to /login/sso. Only the
 // tab that began the login has its ticket, so a link from someone else logs nobody in.
 import { request } from "../api/request.js";
+import { t } from "../base/messages.js";
 
 const channelName = "cairn.sso";
 const stateOf = (url) => new URL(url).searchParams.get("state");
@@ -24,7 +25,7 @@ export async function returnFromProvider(fields) {
         channel.onmessage = ({ data }) => data.isReceived && globalThis.close();
         channel.postMessage({ url });
         await new Promise((resolve) => setTimeout(resolve, 1000));
-        throw { message: "This login has expired, or began in another tab. Start it again." };
+        throw { message: t("This login has expired, or began in another tab. Start it again.") };
     }
     await finish(begun.ticket, url, fields);
     location.replace(begun.back);
@@ -33,7 +34,7 @@ export async function returnFromProvider(fields) {
 // Logs in again in a pop-up, so that the page keeps its state.
 export async function confirmAtProvider() {
     const popup = globalThis.open("", "", "popup,width=520,height=680");
-    if (!popup) throw { message: "Allow pop-ups for this site, and try again." };
+    if (!popup) throw { message: t("Allow pop-ups for this site, and try again.") };
     const channel = new BroadcastChannel(channelName);
     try {
         const { url, ticket } = await request("POST", "me/confirm/sso");
@@ -53,7 +54,11 @@ export async function confirmAtProvider() {
 function finish(ticket, url, fields = {}) {
     const { code, state, error, error_description } = Object.fromEntries(new URL(url).searchParams);
     if (!code) {
-        throw { message: `The identity provider refused the login: ${error_description ?? error}` };
+        throw {
+            message: t("The identity provider refused the login: {reason}", {
+                reason: error_description ?? error,
+            }),
+        };
     }
     return request("POST", "login/sso/finish", { body: { ticket, state, code, ...fields } });
 }

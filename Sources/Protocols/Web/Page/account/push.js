@@ -4,10 +4,11 @@
 // turned notifications on here, so that the page can subscribe again after a session has expired.
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { savePreference } from "../base/state.js";
 import { api } from "../api/client.js";
 
-const blockedText = "Notifications are blocked. Allow them in your browser's site settings.";
+const blockedText = t("Notifications are blocked. Allow them in your browser's site settings.");
 
 // Returns undefined if the browser lacks web push, or has refused the service worker.
 async function pushManager() {
@@ -28,7 +29,7 @@ async function subscribe(manager, { public_key: applicationServerKey }) {
     await (await manager.getSubscription())?.unsubscribe();
     const subscription = await manager.subscribe({ userVisibleOnly: true, applicationServerKey })
         .catch(() => {
-            throw { message: "Your browser couldn't reach its push service. Try again later." };
+            throw { message: t("Your browser couldn't reach its push service. Try again later.") };
         });
     const { endpoint, keys } = subscription.toJSON();
     await api("POST", "me/push", { endpoint, p256dh: keys.p256dh, auth: keys.auth });
@@ -46,8 +47,9 @@ export async function renewPush() {
 export function pushSection() {
     const hint = h("p.hint", { role: "status" });
     const toggle = h("input", { type: "checkbox", role: "switch", disabled: true });
-    const usualText =
-        "Get notifications on this device until you log out, even if Cairn is closed.";
+    const usualText = t(
+        "Get notifications on this device until you log out, even if Cairn is closed.",
+    );
 
     async function turnOn(manager, status) {
         if (await Notification.requestPermission() !== "granted") throw { message: blockedText };
@@ -63,10 +65,14 @@ export function pushSection() {
 
     async function load() {
         const status = await api("GET", "me/push");
-        if (!status.public_key) throw { message: "Desktop notifications are off on this server." };
+        if (!status.public_key) {
+            throw { message: t("Desktop notifications are off on this server.") };
+        }
         const manager = await pushManager();
         if (!manager) {
-            throw { message: "This needs a browser with web push, and a trusted HTTPS address." };
+            throw {
+                message: t("This needs a browser with web push, and a trusted HTTPS address."),
+            };
         }
         toggle.checked = await isSubscribed(manager, status);
         toggle.disabled = false;
@@ -77,7 +83,7 @@ export function pushSection() {
         toggle.onchange = async () => {
             const isOn = toggle.checked;
             isBusy = true;
-            hint.textContent = "Saving…";
+            hint.textContent = t("Saving…");
             try {
                 await (isOn ? turnOn : turnOff)(manager, status);
                 hint.textContent = usualText;
@@ -93,8 +99,8 @@ export function pushSection() {
     return h(
         "section",
         {},
-        h("h2", {}, "Desktop notifications"),
-        h("label.check", {}, toggle, "Show notifications on this device"),
+        h("h2", {}, t("Desktop notifications")),
+        h("label.check", {}, toggle, t("Show notifications on this device")),
         hint,
     );
 }

@@ -7,20 +7,46 @@ import { blockedUsersSection } from "./blocked-users.js";
 import { codeField } from "./confirm.js";
 import { loginMethodSections } from "./login-methods.js";
 import { notificationSettingsSection } from "./notification-settings.js";
+import { profileSection } from "./profile.js";
+import { searchLanguageField } from "./search-language.js";
 import { pushSection } from "./push.js";
 import { drawQRCode } from "./qr-code.js";
 import { takeoutSection } from "./takeout.js";
 import { unfinishedUploadsSection } from "./unfinished-uploads.js";
 import { run } from "../base/commands.js";
+import { languageNames, t, tParts } from "../base/messages.js";
 import { loadPreference, savePreference, state } from "../base/state.js";
 import { applyTheme } from "../navigation/sidebar.js";
 import { api } from "../api/client.js";
 import { showError, showToast } from "../base/toasts.js";
 
-const themeNames = { system: "System", light: "Light", dark: "Dark" };
+const themeNames = { system: t("System"), light: t("Light"), dark: t("Dark") };
+
+function languageSection() {
+    const onchange = () => {
+        savePreference("language", select.value);
+        location.reload();
+    };
+    const select = h(
+        "select",
+        { onchange },
+        h("option", { value: "" }, t("Same as the browser")),
+        Object.entries(languageNames).map(([value, name]) =>
+            h("option", { value, lang: value }, name)
+        ),
+    );
+    select.value = loadPreference("language", "");
+    return h(
+        "section",
+        {},
+        h("h2", {}, t("Language")),
+        h("label.field", {}, h("span", {}, t("Language of this page")), select),
+        h("p.hint", {}, t("The translations haven't been reviewed by native speakers yet.")),
+    );
+}
 
 function currentPasswordField() {
-    return field("Password", {
+    return field(t("Password"), {
         name: "password",
         type: "password",
         autocomplete: "current-password",
@@ -37,15 +63,23 @@ customElements.define(
             this.devices = h("ul.panel-list", {});
             this.secondFactor = h("div", {});
             this.replaceChildren(
+                profileSection(),
                 this.#themeSection(),
+                languageSection(),
+                h("section", {}, h("h2", {}, t("Search")), searchLanguageField()),
                 notificationSettingsSection(),
                 pushSection(),
                 ...loginMethodSections([
                     this.#passwordSection(),
-                    h("section", {}, h("h2", {}, "Two-factor authentication"), this.secondFactor),
+                    h(
+                        "section",
+                        {},
+                        h("h2", {}, t("Two-factor authentication")),
+                        this.secondFactor,
+                    ),
                 ]),
-                h("section", {}, h("h2", {}, "Active sessions"), this.sessions),
-                h("section", {}, h("h2", {}, "Linked devices"), this.devices),
+                h("section", {}, h("h2", {}, t("Active sessions")), this.sessions),
+                h("section", {}, h("h2", {}, t("Linked devices")), this.devices),
                 unfinishedUploadsSection(),
                 blockedUsersSection(),
                 this.#auditSection(),
@@ -53,11 +87,11 @@ customElements.define(
                 h(
                     "section",
                     {},
-                    h("h2", {}, "Access tokens"),
+                    h("h2", {}, t("Access tokens")),
                     h(
                         "p.hint",
                         {},
-                        "Scripts and apps use a token or an access key instead of your password.",
+                        t("Scripts and apps use a token or an access key instead of your password."),
                     ),
                     this.tokens,
                     h(
@@ -67,14 +101,14 @@ customElements.define(
                             onclick: () => run("connect"),
                         },
                         icon("link"),
-                        "Connect a device",
+                        t("Connect a device"),
                     ),
                     " ",
                     h(
                         "button.command.outlined",
                         { type: "button", onclick: () => this.#createToken() },
                         icon("plus"),
-                        "New token",
+                        t("New token"),
                     ),
                 ),
             );
@@ -90,10 +124,10 @@ customElements.define(
             return h(
                 "section",
                 {},
-                h("h2", {}, "Theme"),
+                h("h2", {}, t("Theme")),
                 h(
                     "div.segments",
-                    { role: "radiogroup", "aria-label": "Theme" },
+                    { role: "radiogroup", "aria-label": t("Theme") },
                     Object.entries(themeNames).map(([name, title]) =>
                         h(
                             "label",
@@ -118,12 +152,12 @@ customElements.define(
             const codeSlot = h("div", { hidden: true });
             const part = form(
                 [
-                    field("Current password", {
+                    field(t("Current password"), {
                         name: "password",
                         type: "password",
                         autocomplete: "current-password",
                     }),
-                    field("New password", {
+                    field(t("New password"), {
                         name: "new_password",
                         type: "password",
                         autocomplete: "new-password",
@@ -133,10 +167,10 @@ customElements.define(
                         "label.check",
                         {},
                         h("input", { type: "checkbox", name: "revoke_tokens" }),
-                        "Also revoke my access tokens, passkeys and linked single sign-on",
+                        t("Also revoke my access tokens, passkeys and linked single sign-on, and remove an email address that I have changed"),
                     ),
                 ],
-                "Change password",
+                t("Change password"),
                 async (values) => {
                     const revokes = Boolean(values.revoke_tokens);
                     try {
@@ -145,16 +179,16 @@ customElements.define(
                         if (error.code !== "code_required") throw error;
                         codeSlot.replaceChildren(codeField());
                         codeSlot.hidden = false;
-                        throw { message: "Enter your two-factor code as well." };
+                        throw { message: t("Enter your two-factor code as well.") };
                     }
                     part.reset();
                     codeSlot.replaceChildren();
                     codeSlot.hidden = true;
-                    showToast("Password changed. Your other sessions were logged out.");
+                    showToast(t("Password changed. Your other sessions were logged out."));
                     this.reload();
                 },
             );
-            return h("section", {}, h("h2", {}, "Password"), part);
+            return h("section", {}, h("h2", {}, t("Password")), part);
         }
 
         async #showSecondFactor() {
@@ -164,33 +198,37 @@ customElements.define(
                     "p.hint",
                     {},
                     isOn
-                        ? "On. Logging in requires a code from your authenticator app."
-                        : "Off. Protect your account by also requiring a code from an authenticator app.",
+                        ? t("On. Logging in requires a code from your authenticator app.")
+                        : t("Off. Protect your account by also requiring a code from an authenticator app."),
                 ),
                 h("button.command.outlined", {
                     type: "button",
                     onclick: () => isOn ? this.#removeSecondFactor() : this.#addSecondFactor(),
-                }, isOn ? "Turn off" : "Set up"),
+                }, isOn ? t("Turn off") : t("Set up")),
             );
         }
 
         async #addSecondFactor() {
             try {
                 const { secret, uri: url } = await api("POST", "me/two-factor");
-                openDialog("Set up two-factor authentication", (close) => [
-                    h("p", {}, "Scan this QR code with your authenticator app:"),
-                    drawQRCode(url, "QR code for the authenticator app"),
-                    h("p.hint", {}, "Or enter this setup key: ", h("code", {}, secret)),
+                openDialog(t("Set up two-factor authentication"), (close) => [
+                    h("p", {}, t("Scan this QR code with your authenticator app:")),
+                    drawQRCode(url, t("QR code for the authenticator app")),
+                    h(
+                        "p.hint",
+                        {},
+                        tParts("Or enter this setup key: {key}", { key: h("code", {}, secret) }),
+                    ),
                     form(
                         [
-                            field("Verification code", {
+                            field(t("Verification code"), {
                                 name: "code",
                                 inputmode: "numeric",
                                 autocomplete: "one-time-code",
                             }),
                             currentPasswordField(),
                         ],
-                        "Turn on",
+                        t("Turn on"),
                         async (values) => {
                             const response = await api("PUT", "me/two-factor", {
                                 secret,
@@ -198,11 +236,11 @@ customElements.define(
                             });
                             close();
                             this.#showSecondFactor();
-                            openDialog("Your recovery codes", [
+                            openDialog(t("Your recovery codes"), [
                                 h(
                                     "p",
                                     {},
-                                    "If you lose your phone, you can log in once with each code. Print them or store them safely. They won't be shown again.",
+                                    t("If you lose your phone, you can log in once with each code. Print them or store them safely. They won't be shown again."),
                                 ),
                                 h("pre.codes", {}, response.recovery_codes.join("\n")),
                             ]);
@@ -210,15 +248,15 @@ customElements.define(
                     ),
                 ]);
             } catch (error) {
-                showError("Couldn't save the change.", error);
+                showError(t("Couldn't save the change."), error);
             }
         }
 
         #removeSecondFactor() {
-            openDialog("Turn off two-factor authentication", (close) =>
+            openDialog(t("Turn off two-factor authentication"), (close) =>
                 form(
                     [currentPasswordField(), codeField()],
-                    "Turn off",
+                    t("Turn off"),
                     async (values) => {
                         await api("POST", "me/two-factor/remove", values);
                         close();
@@ -228,13 +266,17 @@ customElements.define(
         }
 
         #auditSection() {
-            const onclick = () => openAuditLog("Activity log", "audit");
+            const onclick = () => openAuditLog(t("Activity log"), "audit");
             return h(
                 "section",
                 {},
-                h("h2", {}, "Activity log"),
-                h("p.hint", {}, "See who has shared or permanently deleted your files, and when."),
-                h("button.command.outlined", { type: "button", onclick }, "Show activity log"),
+                h("h2", {}, t("Activity log")),
+                h(
+                    "p.hint",
+                    {},
+                    t("See who has shared or permanently deleted your files, and when."),
+                ),
+                h("button.command.outlined", { type: "button", onclick }, t("Show activity log")),
             );
         }
 
@@ -242,7 +284,7 @@ customElements.define(
             const forget = (device) =>
                 api("DELETE", `devices/${device.device_id}`).then(
                     () => this.#showDevices(),
-                    (error) => showError("Couldn't save the change.", error),
+                    (error) => showError(t("Couldn't save the change."), error),
                 );
             const rows = (await api("GET", "devices")).items.map((device) =>
                 h(
@@ -256,18 +298,20 @@ customElements.define(
                             "p.hint",
                             {},
                             device.last_sync_at
-                                ? `Last synced ${timeText(device.last_sync_at)}`
-                                : `Linked ${timeText(device.last_seen_at)}, never synced`,
+                                ? t("Last synced {time}", { time: timeText(device.last_sync_at) })
+                                : t("Linked {time}, never synced", {
+                                    time: timeText(device.last_seen_at),
+                                }),
                         ),
                     ),
                     h("button.command", {
                         type: "button",
-                        "aria-label": `Unlink ${device.device_name}`,
+                        "aria-label": t("Unlink {name}", { name: device.device_name }),
                         onclick: () => forget(device),
-                    }, "Unlink"),
+                    }, t("Unlink")),
                 )
             );
-            const none = h("li.hint", {}, "None.");
+            const none = h("li.hint", {}, t("None."));
             replaceKeepingFocus(this.devices, rows.length > 0 ? rows : [none], this.parentElement);
         }
 
@@ -284,39 +328,39 @@ customElements.define(
                         .map((item) => this.#row(item, isSession));
                 replaceKeepingFocus(this.sessions, rows(true));
                 const tokens = rows(false);
-                const none = h("li.hint", {}, "None.");
+                const none = h("li.hint", {}, t("None."));
                 replaceKeepingFocus(
                     this.tokens,
                     tokens.length > 0 ? tokens : [none],
                     this.parentElement,
                 );
             } catch (error) {
-                showError("Couldn't load your sessions.", error);
+                showError(t("Couldn't load your sessions."), error);
             }
         }
 
         #row(item, isSession) {
             const notes = [
-                `Created ${timeText(item.created_at)}`,
-                item.address && `from ${item.address}`,
-                item.expires_at && `expires ${timeText(item.expires_at)}`,
-                item.kind === "access_key" && "S3 access key",
-                item.is_read_only && "read-only",
-                !isSession && item.scope === "administration" && "for administration",
-                item.is_blocked && "blocked, because it was created without a second factor",
+                t("Created {time}", { time: timeText(item.created_at) }),
+                item.address && t("from {address}", { address: item.address }),
+                item.expires_at && t("expires {time}", { time: timeText(item.expires_at) }),
+                item.kind === "access_key" && t("S3 access key"),
+                item.is_read_only && t("read-only"),
+                !isSession && item.scope === "administration" && t("for administration"),
+                item.is_blocked && t("blocked, because it was created without a second factor"),
             ];
             const revoke = async () => {
                 await api("DELETE", `me/tokens/${item.token_id}`);
-                showToast(`Access revoked for “${item.name}”.`);
+                showToast(t("Access revoked for “{name}”.", { name: item.name }));
                 this.reload();
             };
             const confirmAndRevoke = () =>
                 isSession
-                    ? revoke().catch((error) => showError("Couldn't save the change.", error))
+                    ? revoke().catch((error) => showError(t("Couldn't save the change."), error))
                     : confirmAction(
-                        `Revoke “${item.name}”?`,
-                        "Apps that use this token will lose access immediately.",
-                        "Revoke",
+                        t("Revoke “{name}”?", { name: item.name }),
+                        t("Apps that use this token will lose access immediately."),
+                        t("Revoke"),
                         revoke,
                     );
             return h(
@@ -328,38 +372,40 @@ customElements.define(
                     h("p", {}, item.name),
                     h("p.hint", {}, notes.filter(Boolean).join(", ")),
                 ),
-                item.is_current ? h("span.badge", {}, "This session") : h("button.command", {
+                item.is_current ? h("span.badge", {}, t("This session")) : h("button.command", {
                     type: "button",
-                    "aria-label": `${isSession ? "Log out" : "Revoke"} ${item.name}`,
+                    "aria-label": isSession
+                        ? t("Log out {name}", { name: item.name })
+                        : t("Revoke {name}", { name: item.name }),
                     onclick: confirmAndRevoke,
-                }, isSession ? "Log out" : "Revoke"),
+                }, isSession ? t("Log out") : t("Revoke")),
             );
         }
 
         async #createToken() {
             const user = await api("GET", "me").catch(() => state.user);
-            openDialog("New token", (close) =>
+            openDialog(t("New token"), (close) =>
                 form(
                     [
-                        field("Token name", { name: "name", placeholder: "Laptop backup" }),
+                        field(t("Token name"), { name: "name", placeholder: t("Laptop backup") }),
                         h(
                             "label.check",
                             {},
                             h("input", { type: "checkbox", name: "is_read_only" }),
-                            "Read-only",
+                            t("Read-only"),
                         ),
                         Boolean(user.is_administrator || user.is_auditor) &&
                         h(
                             "label.check",
                             {},
                             h("input", { type: "checkbox", name: "administers" }),
-                            "Also read administrative data, for 90 days",
+                            t("Also read administrative data, for 90 days"),
                         ),
                     ],
-                    "Create",
+                    t("Create"),
                     async ({ name, is_read_only, administers }) => {
                         if (!name.trim()) {
-                            throw { message: "Enter a name for the token." };
+                            throw { message: t("Enter a name for the token.") };
                         }
                         const { token } = await api("POST", "me/tokens", {
                             name: name.trim(),
@@ -368,9 +414,9 @@ customElements.define(
                         });
                         close();
                         this.reload();
-                        openDialog("Your new token", [
-                            h("p", {}, "Copy the token now. It won't be shown again."),
-                            field("Token", {
+                        openDialog(t("Your new token"), [
+                            h("p", {}, t("Copy the token now. It won't be shown again.")),
+                            field(t("Token"), {
                                 value: token,
                                 readonly: true,
                                 onfocus: (event) => event.target.select(),

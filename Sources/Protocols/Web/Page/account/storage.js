@@ -3,7 +3,9 @@
 import { errorMessage } from "../api/request.js";
 import { confirmAction } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
-import { countText, sizeText } from "../base/format.js";
+import { sizeText } from "../base/format.js";
+import { plural, t } from "../base/messages.js";
+import { state, watch } from "../base/state.js";
 import { api } from "../api/client.js";
 import { openByID } from "../navigation/panels.js";
 import { refreshUser } from "../navigation/sidebar.js";
@@ -20,15 +22,30 @@ function section(title, hint, ...content) {
     return h("section", {}, h("h2", {}, title), h("p.hint", {}, hint), content);
 }
 
-function card(title, { count, frees }, noun) {
+function card(title, { count, frees }, countLabel) {
     return h(
         "div.card",
         {},
         h("h2", {}, title),
         h("p.card-value", {}, sizeText(frees)),
-        h("p.hint", {}, countText(count, noun)),
+        h("p.hint", {}, countLabel(count)),
     );
 }
+
+// Phones have no sidebar, so they show the usage here.
+const usage = h("p.phone-only", {});
+
+function showUsage() {
+    const { used, metadata, total } = state.user?.quota ?? {};
+    if (!total) return;
+    const sizes = { used: sizeText(used + metadata), total: sizeText(total) };
+    usage.textContent = t("{used} of {total} used", sizes);
+}
+
+showUsage();
+watch(["user"], showUsage);
+
+const fileCountText = (count) => plural(count, "{count} file", "{count} files");
 
 function add(total, count, frees) {
     total.count += count;
@@ -85,7 +102,7 @@ customElements.define(
 
         #load = async () => {
             this.#advice = null;
-            this.#replace(h("p", { role: "status" }, "Examining your files…"));
+            this.#replace(h("p", { role: "status" }, t("Examining your files…")));
             try {
                 this.#advice = await api("GET", "storage/advice");
                 this.#show();
@@ -97,7 +114,7 @@ customElements.define(
                     h(
                         "button.command.outlined",
                         { type: "button", onclick: this.#load },
-                        "Try again",
+                        t("Try again"),
                     ),
                 ));
             }
@@ -117,17 +134,22 @@ customElements.define(
                 h(
                     "section",
                     {},
+                    usage,
                     h(
                         "div.cards",
                         {},
-                        card("In the trash", totals.trash, "file"),
-                        card("In duplicates", totals.duplicates, "file"),
-                        card("In old versions", totals.old_versions, "version"),
+                        card(t("In the trash"), totals.trash, fileCountText),
+                        card(t("In duplicates"), totals.duplicates, fileCountText),
+                        card(
+                            t("In old versions"),
+                            totals.old_versions,
+                            (count) => plural(count, "{count} version", "{count} versions"),
+                        ),
                     ),
                     partial.length > 0 && h(
                         "p.hint",
                         {},
-                        "You have too many files to examine them all, so more could be freed.",
+                        t("You have too many files to examine them all, so more could be freed."),
                     ),
                     h(
                         "p.button-row",
@@ -135,41 +157,42 @@ customElements.define(
                         totals.trash.count > 0 && h("button.command.outlined", {
                             type: "button",
                             onclick: this.#emptyTrash,
-                        }, "Empty trash"),
+                        }, t("Empty trash")),
                         h("button.command.outlined", {
                             type: "button",
                             onclick: this.#load,
-                        }, hasMore ? "Show more" : "Refresh"),
+                        }, hasMore ? t("Show more") : t("Refresh")),
                     ),
                 ),
                 section(
-                    "Duplicates",
+                    t("Duplicates"),
                     totals.duplicates.count > 0
-                        ? "These files have the same content. The oldest of each set comes first."
-                        : "No duplicates.",
+                        ? t("These files have the same content. The oldest of each set comes first.")
+                        : t("No duplicates."),
                     duplicates.map((set) => [
                         h(
                             "h3",
                             {},
-                            `${set.count} copies: keeping only the oldest frees ${
-                                sizeText(set.frees)
-                            }`,
+                            t("{count} copies: keeping only the oldest frees {size}", {
+                                count: set.count,
+                                size: sizeText(set.frees),
+                            }),
                         ),
                         list(set.files.map(this.#fileRow)),
                     ]),
                 ),
                 section(
-                    "Old versions",
+                    t("Old versions"),
                     totals.old_versions.count > 0
-                        ? "Versions that you keep forever aren't counted."
-                        : "No old versions take up space.",
+                        ? t("Versions that you keep forever aren't counted.")
+                        : t("No old versions take up space."),
                     list(old_versions.map(this.#versionsRow)),
                 ),
                 section(
-                    "Largest files",
+                    t("Largest files"),
                     large_files.length > 0
-                        ? "Sizes include all versions. Files use storage until they leave the trash."
-                        : "No files.",
+                        ? t("Sizes include all versions. Files use storage until they leave the trash.")
+                        : t("No files."),
                     list(large_files.map(this.#fileRow)),
                 ),
             );
@@ -197,22 +220,32 @@ customElements.define(
             this.#row(
                 file,
                 file.path,
-                button("Move to trash", `Move to trash: ${file.path}`, () => this.#trash(file)),
+                button(t("Move to trash"), t("Move to trash: {path}", { path: file.path }), () =>
+                    this.#trash(file)),
             );
 
         #versionsRow = (file) =>
             this.#row(
                 file,
-                `${countText(file.count, "old version")} of ${file.path}`,
+                plural(
+                    file.count,
+                    "{count} old version of {path}",
+                    "{count} old versions of {path}",
+                    { path: file.path },
+                ),
                 button(
-                    "Delete versions",
-                    `Delete versions of ${file.path}`,
+                    t("Delete versions"),
+                    t("Delete versions of {path}", { path: file.path }),
                     () =>
                         confirmAction(
-                            "Delete old versions?",
-                            `${countText(file.count, "old version")} of “${file.name}” will be ` +
-                                "deleted forever. Only a rewind can undo this, for a limited time.",
-                            "Delete forever",
+                            t("Delete old versions?"),
+                            plural(
+                                file.count,
+                                "{count} old version of “{name}” will be deleted forever. Only a rewind can undo this, for a limited time.",
+                                "{count} old versions of “{name}” will be deleted forever. Only a rewind can undo this, for a limited time.",
+                                { name: file.name },
+                            ),
+                            t("Delete forever"),
                             () => this.#deleteOldVersions(file),
                         ),
                 ),
@@ -237,16 +270,19 @@ customElements.define(
             const undo = () =>
                 api("POST", `${path}/restore`, {}).then(
                     () => this.isConnected && this.#load(),
-                    (error) => showError("Couldn't restore this file.", error),
+                    (error) => showError(t("Couldn't restore this file."), error),
                 );
             try {
                 await this.#change(
                     () => api("DELETE", path),
                     (advice) => noteTrashed(advice, file),
                 );
-                showToast(`“${file.name}” moved to trash.`, { title: "Undo", run: undo });
+                showToast(t("“{name}” moved to trash.", { name: file.name }), {
+                    title: t("Undo"),
+                    run: undo,
+                });
             } catch (error) {
-                showError("Couldn't move this file to the trash.", error);
+                showError(t("Couldn't move this file to the trash."), error);
             }
             this.#trashing.delete(path);
         }
@@ -271,10 +307,12 @@ customElements.define(
 
         #emptyTrash = () =>
             confirmAction(
-                "Empty trash?",
-                "Everything in the trash will be deleted forever, including all versions. " +
-                    "Only a rewind can undo this, for a limited time.",
-                "Empty trash",
+                t("Empty trash?"),
+                t(
+                    "Everything in the trash will be deleted forever, including all versions. " +
+                        "Only a rewind can undo this, for a limited time.",
+                ),
+                t("Empty trash"),
                 () =>
                     this.#change(() => api("DELETE", "trash"), (advice) => {
                         advice.totals.trash = { count: 0, frees: 0 };

@@ -1,7 +1,7 @@
 // Drag and drop uploads local files and moves items of the page. An element with `data-drop` is a
 // drop target; the value is a folder ID or "trash".
 import { h } from "../base/dom.js";
-import { countText } from "../base/format.js";
+import { plural } from "../base/messages.js";
 import { moveItems, trashItems } from "./operations.js";
 import { collectDrop, handlesOfDrop } from "../uploads/collect-files.js";
 import { startUpload } from "../uploads/uploads.js";
@@ -32,7 +32,9 @@ function startDrag(event) {
     const badge = h(
         "div.drag-badge",
         {},
-        draggedItems.length === 1 ? first.name : countText(draggedItems.length, "item"),
+        draggedItems.length === 1
+            ? first.name
+            : plural(draggedItems.length, "{count} item", "{count} items"),
     );
     document.body.append(badge);
     event.dataTransfer.setDragImage(badge, -8, -8);

@@ -9,10 +9,11 @@ import {
     restoreItems,
 } from "./operations.js";
 import { starItems, trashItems } from "./operations.js";
-import { defineCommands, listShortcuts } from "../base/commands.js";
+import { defineCommands, listShortcuts, shortcutText } from "../base/commands.js";
 import { h } from "../base/dom.js";
-import { countText, itemsText } from "../base/format.js";
+import { itemsText } from "../base/format.js";
 import { openRewind, pickFolder } from "../base/lazy-dialogs.js";
+import { plural, t } from "../base/messages.js";
 import { placeKinds } from "../navigation/places.js";
 import { pickFiles } from "../uploads/collect-files.js";
 import { showError, showToast, undoLast } from "../base/toasts.js";
@@ -78,19 +79,23 @@ function paste() {
 
 function putOnClipboard(items, isCut) {
     update({ clipboard: { items, isCut } });
-    showToast(`${itemsText(items)} ${isCut ? "cut" : "copied"}. Open a folder and paste.`);
+    showToast(
+        isCut
+            ? t("{items} cut. Open a folder and paste.", { items: itemsText(items) })
+            : t("{items} copied. Open a folder and paste.", { items: itemsText(items) }),
+    );
 }
 
 function showShortcuts() {
     const rows = [
-        ["Select previous or next", "↑ ↓"],
-        ["Extend selection", "Shift+↑ ↓"],
-        ["Toggle selection", "Space"],
-        ["Jump to a name", "A … Z"],
-        ["Jump to a year in Photos", "2019"],
+        [t("Select previous or next"), "↑ ↓"],
+        [t("Extend selection"), shortcutText("Shift+↑ ↓")],
+        [t("Toggle selection"), t("Space")],
+        [t("Jump to a name"), "A … Z"],
+        [t("Jump to a year in Photos"), "2019"],
     ].map(([title, keys]) => ({ title, keys: [keys] })).concat(listShortcuts());
     openDialog(
-        "Keyboard shortcuts",
+        t("Keyboard shortcuts"),
         h(
             "dl.shortcuts",
             {},
@@ -109,27 +114,27 @@ function showShortcuts() {
 export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
     defineCommands({
         open: {
-            title: "Open",
+            title: t("Open"),
             icon: "eye",
             keys: ["Enter"],
             isEnabled: (items) => hasItems(items) && items.length === 1,
             run: ([item]) => open(item),
         },
         download: {
-            title: "Download",
+            title: t("Download"),
             icon: "download",
             keys: ["Ctrl+S"],
             isEnabled: hasDownloadableItems,
             run: download,
         },
         downloadAll: {
-            title: "Download all",
+            title: t("Download all"),
             icon: "download",
             isEnabled: () => state.place?.kind === "folder" && hasRoute("GET files/zip"),
             run: () => download([{ type: "folder", file_id: state.place.id, name: folderName() }]),
         },
         showInFolder: {
-            title: "Show file location",
+            title: t("Show file location"),
             icon: "folder",
             keys: ["Alt+O"],
             isEnabled: (items) =>
@@ -138,42 +143,55 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
             run: ([item]) => showInFolder(item),
         },
         rename: {
-            title: "Rename",
+            title: t("Rename"),
             icon: "pencil",
             keys: ["F2"],
             isEnabled: (items) => hasEditableItems(items) && items.length === 1,
             run: ([item]) => rename(item),
         },
         move: {
-            title: "Move to…",
+            title: t("Move to…"),
             icon: "move",
             keys: ["Alt+M"],
             isEnabled: (items) => hasEditableItems(items) && !state.guest,
             run: (items) =>
                 pickFolder(
-                    `Move ${itemsText(items)}`,
-                    "Move to",
+                    t("Move {items}", { items: itemsText(items) }),
+                    (name) => t("Move to “{name}”", { name }),
                     state.place.id ?? "root",
                     new Set(items.map((item) => item.file_id)),
                     (id, name) => moveItems(items, id, name),
                 ),
         },
+        copyTo: {
+            title: t("Copy to…"),
+            icon: "copy",
+            isEnabled: (items) => hasItems(items) && !state.guest,
+            run: (items) =>
+                pickFolder(
+                    t("Copy {items}", { items: itemsText(items) }),
+                    (name) => t("Copy to “{name}”", { name }),
+                    state.place.id ?? "root",
+                    new Set(items.map((item) => item.file_id)),
+                    (id, name) => copyItems(items, id, name),
+                ),
+        },
         copy: {
-            title: "Copy",
+            title: t("Copy"),
             icon: "copy",
             keys: ["Ctrl+C"],
             isEnabled: (items) => (state.guest ? hasEditableItems(items) : hasItems(items)),
             run: (items) => putOnClipboard(items, false),
         },
         cut: {
-            title: "Cut",
+            title: t("Cut"),
             icon: "move",
             keys: ["Ctrl+X"],
             isEnabled: hasEditableItems,
             run: (items) => putOnClipboard(items, true),
         },
         paste: {
-            title: "Paste",
+            title: t("Paste"),
             icon: "copy",
             keys: ["Ctrl+V"],
             isEvent: true,
@@ -183,29 +201,32 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
         star: {
             title: (
                 items,
-            ) => (items.every((item) => item.starred) ? "Remove from starred" : "Add to starred"),
-            shortcutTitle: "Add to starred",
+            ) => (items.every((item) => item.starred)
+                ? t("Remove from starred")
+                : t("Add to starred")),
+            shortcutTitle: t("Add to starred"),
             icon: "star",
             keys: ["Alt+S"],
             isEnabled: (items) => hasItems(items) && !state.guest,
             run: (items) => starItems(items, !items.every((item) => item.starred)),
         },
         trash: {
-            title: "Move to trash",
+            title: t("Move to trash"),
             icon: "trash",
             keys: ["Delete"],
-            isEnabled: hasEditableItems,
+            // In "Shared with me", users mean to remove the share, and not the owner's item.
+            isEnabled: (items) => hasEditableItems(items) && state.place.kind !== "shared",
             run: trashItems,
         },
         restore: {
-            title: "Restore",
+            title: t("Restore"),
             icon: "undo",
             keys: ["Enter"],
             isEnabled: (items) => items.length > 0 && isInTrash(),
             run: restoreItems,
         },
         deletePermanently: {
-            title: "Delete forever",
+            title: t("Delete forever"),
             icon: "trash",
             keys: ["Delete"],
             isDanger: true,
@@ -213,24 +234,26 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
                 items.length > 0 && isInTrash() && !items.some((item) => item.isInOwnersTrash),
             run: (items) =>
                 confirmAction(
-                    `Delete ${itemsText(items)} forever?`,
-                    "All versions will be deleted too. Only a rewind can undo this, for a limited time.",
-                    "Delete forever",
+                    t("Delete {items} forever?", { items: itemsText(items) }),
+                    t("All versions will be deleted too. Only a rewind can undo this, for a limited time."),
+                    t("Delete forever"),
                     () => deletePermanently(items),
                 ),
         },
         emptyTrash: {
-            title: "Empty trash",
+            title: t("Empty trash"),
             icon: "trash",
             isDanger: true,
             isEnabled: () => isInTrash() && ownTrashCount() > 0,
             run: () =>
                 confirmAction(
-                    "Empty trash?",
-                    `${
-                        countText(ownTrashCount(), "item")
-                    } will be deleted forever, including all versions. Only a rewind can undo this, for a limited time.`,
-                    "Empty trash",
+                    t("Empty trash?"),
+                    plural(
+                        ownTrashCount(),
+                        "{count} item will be deleted forever, including all versions. Only a rewind can undo this, for a limited time.",
+                        "{count} items will be deleted forever, including all versions. Only a rewind can undo this, for a limited time.",
+                    ),
+                    t("Empty trash"),
                     async () => {
                         await api("DELETE", placeKinds.trash.path(state.place));
                         state.listing.refresh();
@@ -238,7 +261,7 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
                 ),
         },
         rewind: {
-            title: "Rewind…",
+            title: t("Rewind…"),
             icon: "clock",
             isEnabled: (items) =>
                 canWriteHere() && !state.guest && state.permission === "owner" &&
@@ -247,71 +270,77 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
             run: ([item]) =>
                 openRewind(
                     item?.file_id ?? state.place.id,
-                    `Rewind “${item?.name ?? folderName()}”`,
+                    t("Rewind “{name}”", { name: item?.name ?? folderName() }),
                 ),
         },
         newFolder: {
-            title: "New folder",
+            title: t("New folder"),
             icon: "newFolder",
             keys: ["Alt+N"],
             isEnabled: canWriteHere,
             run: () =>
                 promptForText(
-                    "New folder",
-                    "Name",
+                    t("New folder"),
+                    t("Name"),
                     "",
-                    "Create",
+                    t("Create"),
                     (name) => createFolder(name, state.place.id),
                 ),
         },
         newTextFile: {
-            title: "New text file",
+            title: t("New text file"),
             icon: "text",
             isEnabled: canWriteHere,
             run: () =>
-                promptForText("New text file", "Name", "Untitled.md", "Create", async (name) => {
-                    edit(await createTextFile(name, state.place.id));
-                }),
+                promptForText(
+                    t("New text file"),
+                    t("Name"),
+                    t("Untitled.md"),
+                    t("Create"),
+                    async (name) => {
+                        edit(await createTextFile(name, state.place.id));
+                    },
+                ),
         },
         uploadFiles: {
-            title: "Upload files",
+            title: t("Upload files"),
             icon: "upload",
             keys: ["Alt+U"],
             isEnabled: canWriteHere,
             run: () => uploadHere(false),
         },
         uploadFolder: {
-            title: "Upload folder",
+            title: t("Upload folder"),
             icon: "upload",
             isEnabled: canWriteHere,
             run: () => uploadHere(true),
         },
         selectAll: {
-            title: "Select all",
+            title: t("Select all"),
             icon: "check",
             keys: ["Ctrl+A"],
             isEnabled: () => state.listing?.count > 0,
             run: () =>
                 state.selection.all().catch((error) =>
-                    showError("Couldn't select all items.", error)
+                    showError(t("Couldn't select all items."), error)
                 ),
         },
         clear: {
-            title: "Clear selection",
+            title: t("Clear selection"),
             icon: "close",
             keys: ["Escape"],
             isEnabled: (items) => items.length > 0,
             run: () => state.selection.clear(),
         },
-        undo: { title: "Undo", icon: "undo", keys: ["Ctrl+Z"], run: undoLast },
+        undo: { title: t("Undo"), icon: "undo", keys: ["Ctrl+Z"], run: undoLast },
         up: {
-            title: "Go to parent folder",
+            title: t("Go to parent folder"),
             icon: "up",
             keys: ["Alt+ArrowUp", "Backspace"],
             isEnabled: () => state.place?.kind === "folder",
             run: goUp,
         },
-        keys: { title: "Keyboard shortcuts", icon: "keyboard", keys: ["?"], run: showShortcuts },
+        keys: { title: t("Keyboard shortcuts"), icon: "keyboard", keys: ["?"], run: showShortcuts },
     });
 }
 
@@ -325,6 +354,7 @@ export const itemCommands = [
     null,
     "rename",
     "move",
+    "copyTo",
     "copy",
     "cut",
     "star",

@@ -1,14 +1,15 @@
 // The dialog for picking a folder.
 import { h, icon } from "../base/dom.js";
-import { openDialog } from "../base/dialogs.js";
-import { pathTo } from "../list/folder-cache.js";
+import { openDialog, promptForText } from "../base/dialogs.js";
+import { t } from "../base/messages.js";
+import { insertItems, pathTo } from "../list/folder-cache.js";
 import { errorMessage } from "../api/request.js";
 import { api } from "../api/client.js";
 import { state } from "../base/state.js";
 import { refreshTeams } from "../navigation/sidebar.js";
 
 // This entry lists the folders that others share with the user. It can't be picked itself.
-const shared = { file_id: "shared", name: "Shared with me", type: "folder" };
+const shared = { file_id: "shared", name: t("Shared with me"), type: "folder" };
 
 // Returns the items in a folder, and the path to it.
 async function contentsOf(id) {
@@ -24,7 +25,7 @@ async function contentsOf(id) {
     if (path.length > 0 || state.access) return [response.items, path];
     await refreshTeams();
     const teams = state.teams.filter(({ permission }) => ["write", "owner"].includes(permission))
-        .map(({ name, root_folder_id }) => ({
+        .map(({ display_name: name, root_folder_id }) => ({
             file_id: root_folder_id,
             name,
             type: "folder",
@@ -37,7 +38,7 @@ async function contentsOf(id) {
 // `excluded` are not listed.
 export function pickFolder(title, buttonTitle, start, excluded, run) {
     const breadcrumbs = h("p.picker-path", {});
-    const list = h("div.picker", { role: "listbox", "aria-label": "Folders", tabindex: "0" });
+    const list = h("div.picker", { role: "listbox", "aria-label": t("Folders"), tabindex: "0" });
     const button = h("button.primary", {
         type: "button",
         onclick: () => {
@@ -46,16 +47,25 @@ export function pickFolder(title, buttonTitle, start, excluded, run) {
             run(chosen?.file_id ?? folder, chosen?.name ?? name);
         },
     });
-    let [folder, name, folders, active] = [start, "Files", [], -1];
+    const createButton = h("button.command", {
+        type: "button",
+        onclick: () =>
+            promptForText(t("New folder"), t("Name"), "", t("Create"), async (name) => {
+                const created = await api("POST", "folders", { name, parent_folder_id: folder });
+                insertItems([created]);
+                open(created.file_id);
+            }),
+    }, t("New folder"));
+    let [folder, name, folders, active] = [start, t("Files"), [], -1];
     const dialog = openDialog(
         title,
-        [breadcrumbs, list, h("div.form-end", {}, button)],
+        [breadcrumbs, list, h("div.form-end", {}, createButton, button)],
         "picker-dialog",
     );
 
     const activate = (wanted) => {
         active = Math.min(folders.length - 1, wanted);
-        button.textContent = `${buttonTitle} “${folders[active]?.name ?? name}”`;
+        button.textContent = buttonTitle(folders[active]?.name ?? name);
         button.disabled = (folders[active]?.file_id ?? folder) === shared.file_id;
         [...list.children].forEach((option, index) => {
             option.ariaSelected = String(index === active);
@@ -66,6 +76,7 @@ export function pickFolder(title, buttonTitle, start, excluded, run) {
     };
     const open = async (id) => {
         folder = id;
+        createButton.disabled = id === shared.file_id;
         let path = [];
         try {
             const [items, found] = await contentsOf(id);
@@ -90,7 +101,7 @@ export function pickFolder(title, buttonTitle, start, excluded, run) {
                     h(
                         "div.option.none",
                         { role: "option", "aria-disabled": true },
-                        "No subfolders",
+                        t("No subfolders"),
                     ),
                 );
             }
@@ -103,8 +114,8 @@ export function pickFolder(title, buttonTitle, start, excluded, run) {
                 ),
             );
         }
-        name = path.at(-1)?.name ?? "Files";
-        const steps = [{ file_id: "root", name: "Files" }, ...path];
+        name = path.at(-1)?.name ?? t("Files");
+        const steps = [{ file_id: "root", name: t("Files") }, ...path];
         breadcrumbs.replaceChildren(...steps.flatMap((step, index) =>
             [
                 index > 0 && icon("right"),

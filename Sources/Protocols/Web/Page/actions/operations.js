@@ -1,7 +1,8 @@
 // Operations on files and folders. The page shows them optimistically, and rolls back with an error
 // message if the server rejects them.
 import { confirmAction } from "../base/dialogs.js";
-import { countText, itemsText } from "../base/format.js";
+import { itemsText } from "../base/format.js";
+import { numberText, plural, t } from "../base/messages.js";
 import {
     insertItems,
     refreshFolders,
@@ -40,17 +41,22 @@ function visibleItems(done) {
 
 function reportFailures(failed, verb) {
     if (failed.length === 0) return;
-    showError(
-        `Couldn't ${verb} ${itemsText(failed.map(({ item }) => item))}.`,
-        failed[0].error,
-    );
+    const items = itemsText(failed.map(({ item }) => item));
+    const summaries = {
+        move: t("Couldn't move {items}.", { items }),
+        copy: t("Couldn't copy {items}.", { items }),
+        delete: t("Couldn't delete {items}.", { items }),
+        restore: t("Couldn't restore {items}.", { items }),
+        update: t("Couldn't update {items}.", { items }),
+    };
+    showError(summaries[verb], failed[0].error);
 }
 
 // MARK: Moving
 
 // Sends a copy or a move, and returns the new item. A large one takes several requests, and a toast
 // shows its progress.
-async function transfer(verb, item, method, path, body) {
+async function transfer(title, method, path, body) {
     let response = await api(method, path, body);
     if (!response?.token) return response;
     const warn = (event) => event.preventDefault();
@@ -61,9 +67,12 @@ async function transfer(verb, item, method, path, body) {
             if (Date.now() - shownAt > progressMilliseconds) {
                 const { items_done: done, items_total: total } = response;
                 const progress = done > 0
-                    ? ` ${done.toLocaleString()} of ${countText(total, "item")}`
+                    ? " " +
+                        plural(total, "{done} of {count} item", "{done} of {count} items", {
+                            done: numberText(done),
+                        })
                     : "";
-                [dismiss, shownAt] = [showToast(`${verb} “${item.name}”…${progress}`), Date.now()];
+                [dismiss, shownAt] = [showToast(title + progress), Date.now()];
             }
             response = await api("POST", "transfers/continue", { token: response.token });
         }
@@ -87,9 +96,9 @@ export async function moveItems(items, folder, folderName) {
     if (moving.length === 0) return;
     if (!moving.every((item) => isInSameDrive(item, folder))) {
         return confirmAction(
-            `Move ${itemsText(moving)} to another drive?`,
-            "Old versions, comments, shares and links stay with the original, which goes to its owner's trash.",
-            "Move",
+            t("Move {items} to another drive?", { items: itemsText(moving) }),
+            await historyWarning(folder, folderName),
+            t("Move"),
             () => void moveToAnotherDrive(moving, folder, folderName),
         );
     }
@@ -97,9 +106,24 @@ export async function moveItems(items, folder, folderName) {
     if (done.length === 0) return;
     const origins = new Map(moving.map((item) => [item.file_id, item.parent_folder_id]));
     showUndoToast(
-        `${itemsText(done)} moved to ${folderName}.`,
+        t("{items} moved to {folder}.", { items: itemsText(done), folder: folderName }),
         () => sendMoves(done, (item) => origins.get(item.file_id)),
     );
+}
+
+// Says who will see the history of items that move to a folder in another drive.
+async function historyWarning(folder, name) {
+    const target = await api("GET", `files/${folder}`).catch(() => null);
+    const others = (target?.shared_with ?? []).filter(({ id }) => id !== state.user?.user_id);
+    const names = others.map(({ name }) => name).join(", ");
+    return [
+        t(
+            "Versions and comments move too. Everyone with access to “{name}” will see the comments, and its editors will see the earlier versions.",
+            { name },
+        ),
+        names && t("It is shared with: {names}.", { names }),
+        t("Shares end. Your own links keep working if you may create links there."),
+    ].filter(Boolean).join(" ");
 }
 
 // Items get new IDs in another drive, so this move is not shown optimistically and can't be undone.
@@ -107,9 +131,14 @@ async function moveToAnotherDrive(items, folder, folderName) {
     const { done, failed } = await sendEach(
         items,
         (item) =>
-            transfer("Moving", item, "PATCH", `files/${item.file_id}`, {
-                parent_folder_id: folder,
-            }),
+            transfer(
+                t("Moving “{name}”…", { name: item.name }),
+                "PATCH",
+                `files/${item.file_id}`,
+                {
+                    parent_folder_id: folder,
+                },
+            ),
     );
     const moved = done.map(({ item }) => item);
     removeFromListings(moved);
@@ -117,7 +146,7 @@ async function moveToAnotherDrive(items, folder, folderName) {
     refreshFolders([folder]);
     reportFailures(failed, "move");
     if (moved.length === 0) return;
-    showToast(`${itemsText(moved)} moved to ${folderName}.`);
+    showToast(t("{items} moved to {folder}.", { items: itemsText(moved), folder: folderName }));
 }
 
 async function sendMoves(items, folderOf) {
@@ -138,9 +167,14 @@ export async function copyItems(items, folder, folderName) {
     const { done, failed } = await sendEach(
         items,
         (item) =>
-            transfer("Copying", item, "POST", `files/${item.file_id}/copy`, {
-                parent_folder_id: folder,
-            }),
+            transfer(
+                t("Copying “{name}”…", { name: item.name }),
+                "POST",
+                `files/${item.file_id}/copy`,
+                {
+                    parent_folder_id: folder,
+                },
+            ),
     );
     reportFailures(failed, "copy");
     const copies = done.map(({ response }) => response);
@@ -148,7 +182,10 @@ export async function copyItems(items, folder, folderName) {
     insertItems(copies);
     refreshFolders([folder]);
     selectItems(copies);
-    showUndoToast(`${itemsText(copies)} copied to ${folderName}.`, () => sendToTrash(copies));
+    showUndoToast(
+        t("{items} copied to {folder}.", { items: itemsText(copies), folder: folderName }),
+        () => sendToTrash(copies),
+    );
 }
 
 function selectItems(items) {
@@ -181,7 +218,10 @@ export async function trashItems(items) {
     selectNext();
     const done = await sending;
     if (done.length > 0) {
-        showUndoToast(`${itemsText(done)} moved to trash.`, () => sendRestores(done));
+        showUndoToast(
+            t("{items} moved to trash.", { items: itemsText(done) }),
+            () => sendRestores(done),
+        );
     }
 }
 
@@ -203,7 +243,10 @@ export async function restoreItems(items) {
     const restored = await sendRestores(items);
     if (restored.length < items.length) state.listing?.refresh();
     if (restored.length > 0) {
-        showUndoToast(`${itemsText(restored)} restored.`, () => sendToTrash(restored));
+        showUndoToast(
+            t("{items} restored.", { items: itemsText(restored) }),
+            () => sendToTrash(restored),
+        );
     }
 }
 
@@ -229,10 +272,10 @@ export async function renameItem(item, name) {
         throw error;
     }
     showUndoToast(
-        `“${item.name}” renamed to “${name}”.`,
+        t("“{old}” renamed to “{name}”.", { old: item.name, name }),
         () =>
             renameItem({ ...item, name }, item.name)
-                .catch((error) => showError("Couldn't restore the previous name.", error)),
+                .catch((error) => showError(t("Couldn't restore the previous name."), error)),
     );
 }
 
@@ -245,7 +288,9 @@ export async function starItems(items, isStarred) {
     for (const { item } of failed) updateInListings(item.file_id, { starred: !isStarred });
     if (failed.length === 0) {
         announce(
-            `${itemsText(items)} ${isStarred ? "added to starred." : "removed from starred."}`,
+            isStarred
+                ? t("{items} added to starred.", { items: itemsText(items) })
+                : t("{items} removed from starred.", { items: itemsText(items) }),
         );
     }
     reportFailures(failed, "update");

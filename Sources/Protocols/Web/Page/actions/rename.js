@@ -1,5 +1,6 @@
 // Renames an item inline.
 import { h } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { errorMessage } from "../api/request.js";
 import { renameItem } from "./operations.js";
 import { state } from "../base/state.js";
@@ -12,7 +13,7 @@ export function editName(grid, item, typed = item.name, reason = "") {
     if (!label) return;
     const input = h("input.name-input", {
         value: typed,
-        "aria-label": `New name for ${item.name}`,
+        "aria-label": t("New name for {name}", { name: item.name }),
         spellcheck: "false",
     });
     const errorText = h("span.name-error", { role: "alert" }, reason);

@@ -2,12 +2,13 @@
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
 import { sizeText } from "../base/format.js";
+import { locale, numberText, t } from "../base/messages.js";
 import { api } from "../api/client.js";
 
 const minute = 60_000;
 const chartPeriods = {
-    hour: { title: "Last hour", start: "1 hour ago", minuteCount: 60 },
-    day: { title: "Last day", start: "24 hours ago", minuteCount: 24 * 60 },
+    hour: { title: t("Last hour"), start: t("1 hour ago"), minuteCount: 60 },
+    day: { title: t("Last day"), start: t("24 hours ago"), minuteCount: 24 * 60 },
 };
 const plotWidth = 300;
 const plotHeight = 100;
@@ -16,19 +17,25 @@ const plotHeight = 100;
 // one.
 const chartKinds = [
     {
-        title: "Requests per minute",
-        format: (count) => count.toLocaleString("en"),
-        lines: [["All", "requests"], ["Rate-limited", "throttled"], ["Failed", "failed"]],
+        title: t("Requests per minute"),
+        format: numberText,
+        lines: [[t("All"), "requests"], [t("Rate-limited"), "throttled"], [t("Failed"), "failed"]],
     },
     {
-        title: "Response time",
-        format: (microseconds) => `${Number((microseconds / 1000).toPrecision(2))} ms`,
-        lines: [["Typical", "latency_p50_us"], ["Slowest 1%", "latency_p99_us"]],
+        title: t("Response time"),
+        format: (microseconds) =>
+            `${
+                Number((microseconds / 1000).toPrecision(2)).toLocaleString(locale, {
+                    useGrouping: false,
+                    maximumFractionDigits: 4,
+                })
+            } ms`,
+        lines: [[t("Typical"), "latency_p50_us"], [t("Slowest 1%"), "latency_p99_us"]],
     },
     {
-        title: "Disk space",
+        title: t("Disk space"),
         format: sizeText,
-        lines: [["Used", "bytes"], ["Free", "bytes_free"]],
+        lines: [[t("Used"), "bytes"], [t("Free"), "bytes_free"]],
     },
 ];
 
@@ -38,13 +45,13 @@ export function activityCharts() {
     const note = h("p.hint", {});
     const picker = h(
         "select",
-        { "aria-label": "Period of the charts", onchange: () => refresh() },
+        { "aria-label": t("Period of the charts"), onchange: () => refresh() },
         Object.entries(chartPeriods).map(([value, { title }]) => h("option", { value }, title)),
     );
     const element = h(
         "section",
         { hidden: true },
-        h("div.chart-heading", {}, h("h2", {}, "Load"), picker),
+        h("div.chart-heading", {}, h("h2", {}, t("Load")), picker),
         note,
         charts,
     );
@@ -53,8 +60,10 @@ export function activityCharts() {
         try {
             const { node, samples } = await api("GET", `admin/history?period=${period}`);
             if (period !== picker.value) return; // a newer request is running
-            note.textContent =
-                `Measured on the server that shows this page (node ${node}) since it started.`;
+            note.textContent = t(
+                "Measured on the server that shows this page (node {node}) since it started.",
+                { node },
+            );
             charts.replaceChildren(
                 ...chartKinds.map((kind) => chart(kind, samples, chartPeriods[period])),
             );
@@ -78,7 +87,11 @@ function chart({ title, format, lines }, samples, { start, minuteCount }) {
         viewBox: `0 0 ${plotWidth} ${plotHeight}`,
         preserveAspectRatio: "none",
         role: "img",
-        "aria-label": `${title} since ${start}, at most ${format(highest)}`,
+        "aria-label": t("{title} since {start}, at most {value}", {
+            title,
+            start,
+            value: format(highest),
+        }),
     });
     const legend = lines.map(([label, field], index) => {
         const d = linePath(samples, field, highest, minuteCount);
@@ -96,7 +109,12 @@ function chart({ title, format, lines }, samples, { start, minuteCount }) {
         h("h3", {}, title),
         h("p.hint", { "aria-hidden": true }, format(highest)),
         plot,
-        h("p.hint.chart-axis", { "aria-hidden": true }, h("span", {}, start), h("span", {}, "now")),
+        h(
+            "p.hint.chart-axis",
+            { "aria-hidden": true },
+            h("span", {}, start),
+            h("span", {}, t("now")),
+        ),
         h("ul.chart-legend", {}, legend),
     );
 }

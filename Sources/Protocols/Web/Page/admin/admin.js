@@ -3,7 +3,8 @@ import { roleNames } from "../sharing/access.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
-import { countText, sizeText, timeText } from "../base/format.js";
+import { sizeText, timeText } from "../base/format.js";
+import { plural, t } from "../base/messages.js";
 import { activityCharts } from "./activity-charts.js";
 import { backgroundJobs } from "./background-jobs.js";
 import { auditSection } from "./cluster-audit.js";
@@ -22,16 +23,20 @@ import { api } from "../api/client.js";
 import { urlOf } from "../navigation/places.js";
 import { state } from "../base/state.js";
 import { settingsSections, setupChecklist } from "./cluster-settings.js";
+import { backupsSection } from "./backups.js";
+import { inviteSeveral } from "./invitations.js";
 import { clusterStatus } from "./cluster-status.js";
 
 // Creates a button for a table row. `subject` completes its label for screen readers.
-function rowButton(title, subject, onclick) {
+function rowButton(title, label, onclick) {
     return h(
         "button.command",
-        { type: "button", "aria-label": `${title} ${subject}`, onclick },
+        { type: "button", "aria-label": label, onclick },
         title,
     );
 }
+
+const statusNames = { active: t("Active"), disabled: t("Disabled"), deleted: t("Deleted") };
 
 function addButton(title, onclick) {
     return h("button.command.outlined", { type: "button", onclick }, icon("plus"), title);
@@ -44,12 +49,20 @@ function checkbox(label, name, checked) {
 // Shows a user's login link. It can be shown only once, because the server stores only its hash.
 function showLoginLink(name, { login_link: link, expires_at: end, mailed_to: address }) {
     const advice = address
-        ? `This link is being sent to ${address}, so that ${name} can set a password.`
-        : `Send this link to ${name} so they can set a password.`;
+        ? t("This link is being sent to {address}, so that {name} can set a password.", {
+            address,
+            name,
+        })
+        : t("Send this link to {name} so they can set a password.", { name });
     const copied = h("p.hint", { role: "status" });
-    openDialog(`Login link for ${name}`, [
-        h("p", {}, `${advice} It can be used once and expires ${timeText(end)}.`),
-        field("Link", {
+    openDialog(t("Login link for {name}", { name }), [
+        h(
+            "p",
+            {},
+            `${advice} `,
+            t("It can be used once and expires {time}.", { time: timeText(end) }),
+        ),
+        field(t("Link"), {
             value: link,
             readonly: true,
             onfocus: (event) => event.target.select(),
@@ -63,33 +76,34 @@ function showLoginLink(name, { login_link: link, expires_at: end, mailed_to: add
                     onclick: async () => {
                         try {
                             await navigator.clipboard.writeText(link);
-                            copied.textContent = "Link copied.";
+                            copied.textContent = t("Link copied.");
                         } catch {
-                            copied.textContent = "Copy the link from the field above.";
+                            copied.textContent = t("Copy the link from the field above.");
                         }
                     },
                 },
                 icon("copy"),
-                "Copy",
+                t("Copy"),
             ),
         ]),
     ]);
 }
 
 const sectionTitles = {
-    "": "Overview",
-    people: "People",
-    sharing: "Sharing",
-    login: "Login",
-    usage: "Usage",
-    settings: "Settings",
-    system: "System",
+    "": t("Overview"),
+    people: t("People"),
+    sharing: t("Sharing"),
+    login: t("Login"),
+    backups: t("Backups"),
+    usage: t("Usage"),
+    settings: t("Settings"),
+    system: t("System"),
 };
 
 function sectionLinks(current) {
     return h(
         "nav.tabs",
-        { "aria-label": "Administration" },
+        { "aria-label": t("Administration") },
         Object.entries(sectionTitles).map(([section, title]) =>
             h("a", {
                 href: urlOf({ kind: "admin", section }),
@@ -113,8 +127,8 @@ customElements.define(
         #lists = h("div.panel-sections", {});
         #search = h("input", {
             type: "search",
-            placeholder: "Search people",
-            "aria-label": "Search people",
+            placeholder: t("Search people"),
+            "aria-label": t("Search people"),
             oninput: () => this.#load(),
         });
 
@@ -124,7 +138,7 @@ customElements.define(
             this.#section = Object.hasOwn(sectionTitles, section) ? section : "";
             const user = state.user ?? await api("GET", "me").catch(() => null);
             if (user?.is_administrator === false) {
-                return this.append(h("p", {}, "Only administrators can view this page."));
+                return this.append(h("p", {}, t("Only administrators can view this page.")));
             }
             if (!this.isConnected) return;
             this.append(sectionLinks(this.#section), ...this.#parts());
@@ -143,7 +157,11 @@ customElements.define(
                 this.#liveParts.push(part);
                 return part.element;
             };
-            const invite = addButton("Invite user", () => this.#invite());
+            const invite = addButton(t("Invite user"), () => this.#invite());
+            const inviteMany = addButton(
+                t("Invite several"),
+                () => inviteSeveral(() => this.#load()),
+            );
             const parts = {
                 "": () => [
                     setupChecklist(),
@@ -151,9 +169,11 @@ customElements.define(
                     live(securityAlerts((user) => this.#containButton(user))),
                     live(activityCharts()),
                 ],
-                people: () => [h("div.list-tools", {}, this.#search, invite), this.#lists],
+                people:
+                    () => [h("div.list-tools", {}, this.#search, invite, inviteMany), this.#lists],
                 sharing: () => [this.#lists, policiesSection()],
                 login: () => [singleSignOnSection(), provisioningSection()],
+                backups: () => [live(backupsSection())],
                 usage: () => [usageSections()],
                 settings: () => [settingsSections()],
                 system: () => [live(backgroundJobs()), auditSection()],
@@ -206,7 +226,7 @@ customElements.define(
                 this.#rowCounts[name] = 2 * items.length;
                 this.#load();
             };
-            return { items, more: cursor && addButton("Show more", showMore) };
+            return { items, more: cursor && addButton(t("Show more"), showMore) };
         }
 
         async #change(method, path, body) {
@@ -214,15 +234,15 @@ customElements.define(
             this.#load();
         }
 
-        #removeButton(subject, consequence, path) {
+        #removeButton(label, consequence, path) {
             return rowButton(
-                "Remove",
-                subject,
+                t("Remove"),
+                label,
                 () =>
                     confirmAction(
-                        `Remove ${subject}`,
+                        label,
                         consequence,
-                        "Remove",
+                        t("Remove"),
                         () => this.#change("DELETE", path),
                     ),
             );
@@ -231,15 +251,19 @@ customElements.define(
         #containButton(user) {
             const contain = () => containAccount(user, () => this.#load());
             return user.is_contained
-                ? rowButton("Release", user.name, () => this.#release(user))
-                : rowButton("Contain", user.name, contain);
+                ? rowButton(
+                    t("Release"),
+                    t("Release {name}", { name: user.name }),
+                    () => this.#release(user),
+                )
+                : rowButton(t("Contain"), t("Contain {name}", { name: user.name }), contain);
         }
 
         #release({ name, user_id: id }) {
             confirmAction(
-                `Release ${name}?`,
-                "The account and its older public links will work again. You'll get a link for setting a new password.",
-                "Release account",
+                t("Release {name}?", { name }),
+                t("The account and its older public links will work again. You'll get a link for setting a new password."),
+                t("Release account"),
                 async () => {
                     const body = { status: "active", reset_password: true };
                     const path = `admin/users/${id}`;
@@ -252,36 +276,55 @@ customElements.define(
         #usersSection({ items, more }, groups) {
             const rows = items.map((user) => [
                 [user.display_name, user.display_name !== user.name && h("p.hint", {}, user.name)],
-                user.status[0].toUpperCase() + user.status.slice(1) +
-                (user.is_contained ? ", contained" : "") +
-                (user.is_administrator ? ", administrator" : "") +
-                (user.is_auditor ? ", auditor" : ""),
-                `${user.used === null ? "Unknown" : sizeText(user.used)} of ${
-                    sizeText(user.effective_quota)
-                }`,
+                [
+                    user.is_invited ? t("Invited") : statusNames[user.status],
+                    user.is_contained && t("contained"),
+                    user.is_administrator && t("administrator"),
+                    user.is_auditor && t("auditor"),
+                ].filter(Boolean).join(", "),
+                t("{part} of {total}", {
+                    part: user.used === null ? t("Unknown") : sizeText(user.used),
+                    total: sizeText(user.effective_quota),
+                }),
                 groups.filter(({ group_id }) => user.group_ids.includes(group_id)).map((
                     { name },
                 ) => name).join(", "),
-                rowButton("Edit", user.name, () => this.#editUser(user, groups)),
                 rowButton(
-                    "Reset",
-                    `the password of ${user.name}`,
+                    t("Edit"),
+                    t("Edit {name}", { name: user.name }),
+                    () => this.#editUser(user, groups),
+                ),
+                rowButton(
+                    t("Reset"),
+                    t("Reset the password of {name}", { name: user.name }),
                     () => this.#resetPassword(user),
                 ),
                 h(
                     "span",
                     {},
-                    rowButton("Logins", user.name, () => openCredentials(user)),
+                    rowButton(
+                        t("Logins"),
+                        t("Logins {name}", { name: user.name }),
+                        () => openCredentials(user),
+                    ),
                     this.#containButton(user),
                 ),
             ]);
             return h(
                 "section",
                 {},
-                h("h2", {}, "Users"),
+                h("h2", {}, t("Users")),
                 table(
-                    "Users",
-                    ["Name", "Status", "Storage", "Groups", "Account", "Password", "Security"],
+                    t("Users"),
+                    [
+                        t("Name"),
+                        t("Status"),
+                        t("Storage"),
+                        t("Groups"),
+                        t("Account"),
+                        t("Password"),
+                        t("Security"),
+                    ],
                     rows,
                 ),
                 more,
@@ -289,29 +332,41 @@ customElements.define(
         }
 
         #groupsSection(groups, domains) {
-            const consequence = "Its members will lose access to everything shared with it.";
+            const consequence = t("Its members will lose access to everything shared with it.");
             const groupRows = groups.map(({ name, member_count, group_id }) => [
                 `group:${name}`,
-                countText(member_count, "member"),
-                this.#removeButton(`the group ${name}`, consequence, `groups/${group_id}`),
+                plural(member_count, "{count} member", "{count} members"),
+                this.#removeButton(
+                    t("Remove the group {name}", { name }),
+                    consequence,
+                    `groups/${group_id}`,
+                ),
             ]);
             const domainRows = domains.map(({ name }) => [
                 `domain:${name}`,
-                `everyone with an email address at ${name}`,
-                this.#removeButton(`the domain ${name}`, consequence, `domains/${name}`),
+                t("everyone with an email address at {name}", { name }),
+                this.#removeButton(
+                    t("Remove the domain {name}", { name }),
+                    consequence,
+                    `domains/${name}`,
+                ),
             ]);
             const adding = (title, label, send) =>
                 addButton(title, () =>
-                    promptForText(title, label, "", "Add", (name) => {
-                        if (!name) throw { message: "Enter a name." };
+                    promptForText(title, label, "", t("Add"), (name) => {
+                        if (!name) throw { message: t("Enter a name.") };
                         return send(name.toLowerCase());
                     }));
             return h(
                 "section",
                 {},
-                h("h2", {}, "Groups and domains"),
-                h("p.hint", {}, "Share with a whole team, or with all users of an email domain."),
-                table("Groups and domains", ["Share as", "Members", "Action"], [
+                h("h2", {}, t("Groups and domains")),
+                h(
+                    "p.hint",
+                    {},
+                    t("Share with a whole team, or with all users of an email domain."),
+                ),
+                table(t("Groups and domains"), [t("Share as"), t("Members"), t("Action")], [
                     ...groupRows,
                     ...domainRows,
                 ]),
@@ -319,13 +374,13 @@ customElements.define(
                     "p.button-row",
                     {},
                     adding(
-                        "Add group",
-                        "Group name",
+                        t("Add group"),
+                        t("Group name"),
                         (name) => this.#change("POST", "groups", { name }),
                     ),
                     adding(
-                        "Add email domain",
-                        "Email domain, such as example.org",
+                        t("Add email domain"),
+                        t("Email domain, such as example.org"),
                         (name) => this.#change("PUT", `domains/${encodeURIComponent(name)}`),
                     ),
                 ),
@@ -336,20 +391,26 @@ customElements.define(
             const rows = items.map((link) => [
                 link.resource_name,
                 link.granted_by,
-                link.is_disabled || link.blocked_by ? "Disabled" : roleNames[link.permission] +
-                    (link.has_password ? ", password protected" : ""),
-                link.expires_at ? timeText(link.expires_at) : "Never",
+                link.is_disabled || link.blocked_by ? t("Disabled") : roleNames[link.permission] +
+                    (link.has_password ? `, ${t("password protected")}` : ""),
+                link.expires_at ? timeText(link.expires_at) : t("Never"),
                 this.#removeButton(
-                    `the link to “${link.resource_name}”`,
-                    "The link will stop working immediately. The file or folder won't be deleted.",
+                    t("Remove the link to “{name}”", { name: link.resource_name }),
+                    t("The link will stop working immediately. The file or folder won't be deleted."),
                     `links/${link.share_id}`,
                 ),
             ]);
             return h(
                 "section",
                 {},
-                h("h2", {}, "Public links"),
-                table("Public links", ["Item", "Created by", "Access", "Expires", "Action"], rows),
+                h("h2", {}, t("Public links")),
+                table(t("Public links"), [
+                    t("Item"),
+                    t("Created by"),
+                    t("Access"),
+                    t("Expires"),
+                    t("Action"),
+                ], rows),
                 more,
             );
         }
@@ -357,23 +418,27 @@ customElements.define(
         #editUser(user, groups) {
             const memberships = new Set(user.group_ids);
             const fields = [
-                field("Storage limit in GB (leave empty for the default)", {
+                field(t("Storage limit in GB (leave empty for the default)"), {
                     name: "gigabytes",
                     inputmode: "decimal",
                     value: user.quota === null ? "" : user.quota / 1e9,
                 }),
-                field("Email address", { name: "email", type: "email", value: user.email ?? "" }),
-                field("Display name", { name: "displayName", value: user.display_name }),
-                checkbox("Account enabled", "isActive", user.status === "active"),
-                checkbox("Administrator", "isAdministrator", user.is_administrator),
+                field(t("Email address"), {
+                    name: "email",
+                    type: "email",
+                    value: user.email ?? "",
+                }),
+                field(t("Display name"), { name: "displayName", value: user.display_name }),
+                checkbox(t("Account enabled"), "isActive", user.status === "active"),
+                checkbox(t("Administrator"), "isAdministrator", user.is_administrator),
                 checkbox(
-                    "Auditor: may hold and read any drive",
+                    t("Auditor: may hold and read any drive"),
                     "isAuditor",
                     user.is_auditor,
                 ),
                 groups.map((group) =>
                     checkbox(
-                        `Member of ${group.name}`,
+                        t("Member of {name}", { name: group.name }),
                         group.group_id,
                         memberships.has(group.group_id),
                     )
@@ -384,14 +449,14 @@ customElements.define(
                 }),
             ];
             const dialog = openDialog(
-                `Edit ${user.name}`,
+                t("Edit {name}", { name: user.name }),
                 (close) =>
-                    form(fields, "Save", async (values) => {
+                    form(fields, t("Save"), async (values) => {
                         const quota = values.gigabytes.trim()
                             ? Math.round(values.gigabytes * 1e9)
                             : null;
                         if (!(quota >= 0)) {
-                            throw { message: "Enter the limit as a number, such as 2.5." };
+                            throw { message: t("Enter the limit as a number, such as 2.5.") };
                         }
                         const status = values.isActive ? "active" : "disabled";
                         // Send the fields that can fail validation first.
@@ -422,21 +487,21 @@ customElements.define(
         }
 
         #invite() {
-            openDialog("Invite user", (close) =>
+            openDialog(t("Invite user"), (close) =>
                 form(
                     [
-                        field("Username", {
+                        field(t("Username"), {
                             name: "name",
                             autocapitalize: "none",
                             spellcheck: "false",
                             required: true,
                         }),
-                        field("Display name", { name: "display_name" }),
-                        field("Email address", { name: "email", type: "email" }),
+                        field(t("Display name"), { name: "display_name" }),
+                        field(t("Email address"), { name: "email", type: "email" }),
                     ],
-                    "Create invitation link",
+                    t("Create invitation link"),
                     async ({ name, display_name: displayName, email }) => {
-                        if (!name.trim()) throw { message: "Enter a name." };
+                        if (!name.trim()) throw { message: t("Enter a name.") };
                         const created = await api("POST", "admin/users", {
                             name: name.trim(),
                             ...(displayName.trim() && { display_name: displayName.trim() }),
@@ -451,9 +516,12 @@ customElements.define(
 
         #resetPassword(user) {
             confirmAction(
-                `Reset password for ${user.name}?`,
-                `The current password and all access tokens will stop working, and ${user.name} will be logged out everywhere. You'll get a link for setting a new password.`,
-                "Reset password",
+                t("Reset password for {name}?", { name: user.name }),
+                t(
+                    "The current password and all access tokens will stop working, and {name} will be logged out everywhere. You'll get a link for setting a new password.",
+                    { name: user.name },
+                ),
+                t("Reset password"),
                 async () => {
                     const path = `admin/users/${user.user_id}`;
                     const created = await api("PATCH", path, {

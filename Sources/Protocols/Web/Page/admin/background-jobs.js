@@ -1,20 +1,21 @@
 // The sections of the administration page for background jobs and search indexes.
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
-import { countText, durationText } from "../base/format.js";
+import { durationText } from "../base/format.js";
+import { plural, t } from "../base/messages.js";
 import { table } from "./table.js";
 import { api } from "../api/client.js";
 
 const kindNames = {
-    scan: "Virus scan",
-    mail: "Email",
-    push: "Push notifications",
-    text: "Text extraction",
-    thumbnail: "Thumbnails",
-    edit: "Edited texts",
-    embed: "Embeddings",
-    ocr: "Text recognition",
-    maintenance: "Maintenance",
+    scan: t("Virus scan"),
+    mail: t("Email"),
+    push: t("Push notifications"),
+    text: t("Text extraction"),
+    thumbnail: t("Thumbnails"),
+    edit: t("Edited texts"),
+    embed: t("Embeddings"),
+    ocr: t("Text recognition"),
+    maintenance: t("Maintenance"),
 };
 
 // Returns { element, refresh }. A slow response is awaited before the next request is sent.
@@ -38,8 +39,8 @@ export function backgroundJobs() {
     return { element, refresh };
 }
 
-function jobsSection(jobs, problem = "Unknown, because a shard doesn't answer.") {
-    const title = h("h2", {}, "Background jobs");
+function jobsSection(jobs, problem = t("Unknown, because a shard doesn't answer.")) {
+    const title = h("h2", {}, t("Background jobs"));
     if (!jobs) return h("section", {}, title, h("p.hint", {}, problem));
     return h(
         "section",
@@ -48,11 +49,11 @@ function jobsSection(jobs, problem = "Unknown, because a shard doesn't answer.")
         jobs.some(({ dead }) => dead > 0) && h(
             "p.hint",
             {},
-            "Dead jobs have failed too often. See “cairn admin job list”, and then “retry”.",
+            t("Dead jobs have failed too often. See “cairn admin job list”, and then “retry”."),
         ),
         table(
-            "Background jobs",
-            ["Kind", "Running", "Waiting", "Dead", "Longest wait", "Blocked by"],
+            t("Background jobs"),
+            [t("Kind"), t("Running"), t("Waiting"), t("Dead"), t("Longest wait"), t("Blocked by")],
             jobs.map(jobsRow),
         ),
     );
@@ -64,7 +65,12 @@ function jobsRow({ kind, running, waiting, dead, backfilling_drives: drives, due
         kindNames[kind] ?? kind,
         String(running),
         drives > 0
-            ? `${waiting}, and older files in ${countText(drives, "drive")}`
+            ? plural(
+                drives,
+                "{waiting}, and older files in {count} drive",
+                "{waiting}, and older files in {count} drives",
+                { waiting },
+            )
             : String(waiting),
         dead > 0 ? h("span.node-state.level-warning", {}, String(dead)) : "0",
         seconds >= 1 ? durationText(seconds) : "–",
@@ -74,14 +80,14 @@ function jobsRow({ kind, running, waiting, dead, backfilling_drives: drives, due
 
 function indexesSection(indexes) {
     const row = ({ name, behind, lag_milliseconds: lag }) => {
-        if (behind === null) return [name, "Unknown", "Unknown"];
-        return [name, String(behind), lag >= 1000 ? durationText(lag / 1000) : "Up to date"];
+        if (behind === null) return [name, t("Unknown"), t("Unknown")];
+        return [name, String(behind), lag >= 1000 ? durationText(lag / 1000) : t("Up to date")];
     };
     return h(
         "section",
         {},
-        h("h2", {}, "Search indexes"),
-        h("p.hint", {}, "The lag is how long a change has waited to be indexed."),
-        table("Search indexes", ["Node", "Drives behind", "Lag"], indexes.map(row)),
+        h("h2", {}, t("Search indexes")),
+        h("p.hint", {}, t("The lag is how long a change has waited to be indexed.")),
+        table(t("Search indexes"), [t("Node"), t("Drives behind"), t("Lag")], indexes.map(row)),
     );
 }

@@ -3,16 +3,25 @@ import { errorMessage } from "../api/request.js";
 import { field, form } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
 import { fullTimeText } from "../base/format.js";
+import { plural, t } from "../base/messages.js";
 import { table } from "./table.js";
 import { api } from "../api/client.js";
 
-const columns = ["Time", "User", "Address", "Action", "Drive", "Name", "Details"];
+const columns = [
+    t("Time"),
+    t("User"),
+    t("Address"),
+    t("Action"),
+    t("Drive"),
+    t("Name"),
+    t("Details"),
+];
 const actionNames = {
-    granted: "Shared",
-    revoked: "Unshared",
-    linkPut: "Link saved",
-    linkUsed: "Link download",
-    devicePut: "Device linked",
+    granted: t("Shared"),
+    revoked: t("Unshared"),
+    linkPut: t("Link saved"),
+    linkUsed: t("Link download"),
+    devicePut: t("Device linked"),
 };
 
 function actionText(action) {
@@ -35,7 +44,7 @@ function cells(entry) {
 export function auditSection() {
     const results = h("div", {});
     const status = h("p.hint", { "aria-live": "polite" });
-    const more = h("button.command.outlined", { type: "button" }, "Show older entries");
+    const more = h("button.command.outlined", { type: "button" }, t("Show older entries"));
     let loadCount = 0;
 
     async function load(query, rows) {
@@ -43,8 +52,10 @@ export function auditSection() {
         const page = await api("GET", `admin/audit?${new URLSearchParams(query)}`);
         if (count !== loadCount) return; // a newer request is running
         const all = [...rows, ...page.items.map(cells)];
-        results.replaceChildren(table("Audit log", columns, all));
-        status.textContent = `${all.length} ${all.length === 1 ? "entry" : "entries"} shown.`;
+        results.replaceChildren(table(t("Audit log"), columns, all));
+        status.textContent = plural(all.length, "{count} entry shown.", "{count} entries shown.", {
+            count: all.length,
+        });
         more.onclick = () =>
             load({ ...query, cursor: page.cursor }, all).catch((error) => {
                 status.textContent = errorMessage(error);
@@ -64,17 +75,17 @@ export function auditSection() {
 
     const plain = { autocapitalize: "none", spellcheck: "false" };
     const filters = h("div.filter-row", {}, [
-        field("Done by", { name: "user", placeholder: "anna", ...plain }),
-        field("In the drive of", { name: "drive", placeholder: "team:design", ...plain }),
-        field("File ID", { name: "file_id", ...plain }),
-        field("From", { name: "since", type: "date" }),
-        field("To", { name: "until", type: "date" }),
+        field(t("Done by"), { name: "user", placeholder: "anna", ...plain }),
+        field(t("In the drive of"), { name: "drive", placeholder: "team:design", ...plain }),
+        field(t("File ID"), { name: "file_id", ...plain }),
+        field(t("From|date"), { name: "since", type: "date" }),
+        field(t("To|date"), { name: "until", type: "date" }),
     ]);
     return h(
         "section",
         {},
-        h("h2", {}, "Audit log"),
-        form([filters], "Show entries", search),
+        h("h2", {}, t("Audit log")),
+        form([filters], t("Show entries"), search),
         status,
         results,
     );

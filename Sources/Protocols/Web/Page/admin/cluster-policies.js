@@ -1,6 +1,7 @@
 // The section of the administration page that sets the policies of all drives.
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { editPolicies } from "../teams/policies.js";
 import { api } from "../api/client.js";
 
@@ -13,7 +14,7 @@ async function edit() {
             own[name] = value;
         }
     };
-    editPolicies("Policies of all drives", { cluster: {}, own, effective: own }, save);
+    editPolicies(t("Policies of all drives"), { cluster: {}, own, effective: own }, save);
 }
 
 export function policiesSection() {
@@ -22,12 +23,12 @@ export function policiesSection() {
         problem.textContent = "";
         edit().catch((error) => problem.textContent = errorMessage(error));
     };
-    const button = h("button.command.outlined", { type: "button", onclick }, "Edit policies");
+    const button = h("button.command.outlined", { type: "button", onclick }, t("Edit policies"));
     return h(
         "section",
         {},
-        h("h2", {}, "Policies"),
-        h("p.hint", {}, "Set limits for sharing and retention. Teams can tighten them."),
+        h("h2", {}, t("Policies")),
+        h("p.hint", {}, t("Set limits for sharing and retention. Teams can tighten them.")),
         h("p.button-row", {}, button),
         problem,
     );

@@ -1,21 +1,33 @@
 // The cluster's settings, and the list of what a new cluster still lacks.
 import { api } from "../api/client.js";
+import { workerURL } from "../assets.js";
 import { h, iconButton, replaceKeepingFocus } from "../base/dom.js";
 import { backupSchedules } from "./health.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
+import { t } from "../base/messages.js";
 import { showToast } from "../base/toasts.js";
 
 // Most people change only these, so they come first, with a title.
 const mainSettings = {
-    "cluster.title": "Name",
-    "cluster.url": "Address",
-    "account.quota": "Storage for each account",
+    "cluster.title": t("Name"),
+    "cluster.url": t("Address"),
+    "account.quota": t("Storage for each account"),
 };
 
 async function loadSettings() {
     const { items } = await api("GET", "admin/settings");
     return new Map(items.map((setting) => [setting.name, setting]));
+}
+
+// A browser refuses a service worker even if the user has accepted a bad certificate.
+async function isCertificateTrusted() {
+    if (location.protocol !== "https:") return false;
+    const worker = navigator.serviceWorker?.register(workerURL("service-worker.js"), {
+        scope: "/",
+    });
+    const error = await worker?.then(() => null, (error) => error);
+    return !/certificate/i.test(error?.message ?? "");
 }
 
 // Lists the steps that remain. It is hidden if there are none.
@@ -36,24 +48,52 @@ export function setupChecklist() {
         loadSettings(),
         api("GET", "admin/users?limit=2"),
         api("GET", "admin/status"),
+        api("GET", "admin/jobs"),
+        // `cairn admin doctor` asks the same, but from a server.
+        fetch("/health/request").then((response) => response.json()).catch(() => ({})),
+        isCertificateTrusted(),
     ]);
-    requests.then(([settings, users, status]) => {
+    requests.then(([settings, users, status, { jobs }, arrived, isTrusted]) => {
+        const [obstacle] = (jobs ?? []).filter(({ kind }) => ["thumbnail", "text"].includes(kind))
+            .flatMap(({ obstacles }) => obstacles);
         const steps = [
             !settings.get("cluster.url").value &&
-            step("Set the address", "Links, mail and passkeys need it.", "/drive/admin/settings"),
+            step(
+                t("Set the address"),
+                t("Links, mail and passkeys need it."),
+                "/drive/admin/settings",
+            ),
+            !isTrusted &&
+            step(
+                t("Get a trusted certificate"),
+                t("Browsers and apps warn, and passkeys don't work. The installation guide shows how to get one."),
+            ),
+            arrived.unheeded_proxy &&
+            step(
+                t("Trust the proxy"),
+                t("All users share its limits. Add {address} to cluster.trusted-proxies.", {
+                    address: arrived.unheeded_proxy,
+                }),
+                "/drive/admin/settings",
+            ),
+            obstacle && step(t("Repair the previews"), obstacle, "/drive/admin/system"),
             !settings.get("mail.server").value &&
             step(
-                "Set up mail",
-                "It brings invitations, notifications and security alerts.",
+                t("Set up mail"),
+                t("It brings invitations, notifications and security alerts."),
                 "/drive/admin/settings",
             ),
             backupSchedules(status).some(({ backups }) => backups?.state === "off") &&
-            step("Turn on backups", "Run “cairn admin backup schedule set” on a server."),
+            step(
+                t("Turn on backups"),
+                t("Keep a copy on another disk or in S3."),
+                "/drive/admin/backups",
+            ),
             users.items.length < 2 &&
-            step("Invite people", "Each gets a drive of their own.", "/drive/admin/people"),
+            step(t("Invite people"), t("Each gets a drive of their own."), "/drive/admin/people"),
         ].filter(Boolean);
         section.hidden = steps.length === 0;
-        section.append(h("h2", {}, "Finish setting up"), h("ul.panel-list", {}, steps));
+        section.append(h("h2", {}, t("Finish setting up")), h("ul.panel-list", {}, steps));
     }, () => {}); // the cluster's status shows the error
     return section;
 }
@@ -65,8 +105,8 @@ export function settingsSections() {
     const problem = h("p.field-error", { role: "alert" });
     const filter = h("input", {
         type: "search",
-        placeholder: "Search settings",
-        "aria-label": "Search settings",
+        placeholder: t("Search settings"),
+        "aria-label": t("Search settings"),
         oninput: () => applyFilter(),
     });
     const applyFilter = () => {
@@ -102,9 +142,9 @@ export function settingsSections() {
         "div.panel-sections",
         {},
         problem,
-        h("section", {}, h("h2", {}, "General"), main),
+        h("section", {}, h("h2", {}, t("General")), main),
         mail,
-        h("section", {}, h("h2", {}, "Advanced"), h("div.list-tools", {}, filter), all),
+        h("section", {}, h("h2", {}, t("Advanced")), h("div.list-tools", {}, filter), all),
     );
 }
 
@@ -113,10 +153,16 @@ function settingRow({ name, value, summary, revision, default: standard }, title
     const isSecret = value === "(hidden)";
     const edit = () =>
         openDialog(title, (close) => [
-            h("p.hint", {}, summary, standard && ` Leave it empty for the default, ${standard}.`),
+            h(
+                "p.hint",
+                {},
+                summary,
+                standard &&
+                    [" ", t("Leave it empty for the default, {value}.", { value: standard })],
+            ),
             form(
-                [field("Value", { name: "text", value: isSecret ? "" : value })],
-                "Save",
+                [field(t("Value"), { name: "text", value: isSecret ? "" : value })],
+                t("Save"),
                 async ({ text }) => {
                     // The revision keeps two administrators from overwriting each other's change unseen.
                     try {
@@ -139,10 +185,10 @@ function settingRow({ name, value, summary, revision, default: standard }, title
         h(
             "div",
             {},
-            h("p", {}, `${title}: `, h("strong", {}, value || "not set")),
+            h("p", {}, `${title}: `, h("strong", {}, value || t("not set"))),
             h("p.hint", {}, summary),
         ),
-        iconButton("pencil", `Change ${title}`, edit),
+        iconButton("pencil", t("Change {title}", { title }), edit),
     );
 }
 
@@ -152,20 +198,20 @@ function mailParts(settings, onchanged) {
         h("button.command.outlined", { type: "button", onclick }, title);
     const plain = { autocapitalize: "none", spellcheck: "false" };
     const fields = () => [
-        field("Server, such as smtp://mail.example.org:587", {
+        field(t("Server, such as smtp://mail.example.org:587"), {
             name: "server",
             value: server,
             ...plain,
         }),
-        field("Sender's address", { name: "from", type: "email", value: sender }),
-        field("Username, if the server needs one", { name: "user", ...plain }),
-        field("Password", { name: "password", type: "password", autocomplete: "new-password" }),
+        field(t("Sender's address"), { name: "from", type: "email", value: sender }),
+        field(t("Username, if the server needs one"), { name: "user", ...plain }),
+        field(t("Password"), { name: "password", type: "password", autocomplete: "new-password" }),
     ];
     const edit = () =>
         openDialog(
-            "Mail server",
+            t("Mail server"),
             (close) =>
-                form(fields(), "Save", async ({ server, from, user, password }) => {
+                form(fields(), t("Save"), async ({ server, from, user, password }) => {
                     await api("PUT", "admin/mail", {
                         server,
                         from,
@@ -176,37 +222,39 @@ function mailParts(settings, onchanged) {
                 }),
         );
     const test = () =>
-        promptForText("Send a test mail", "To", "", "Send", async (to) => {
+        promptForText(t("Send a test mail"), t("To"), "", t("Send"), async (to) => {
             const { reply } = await api("POST", "admin/mail/test", { to });
-            showToast(`The mail server accepted it: ${reply}`);
+            showToast(t("The mail server accepted it: {reply}", { reply }));
         });
     const remove = () =>
         confirmAction(
-            "Turn off mail?",
-            "Security alerts will no longer be mailed either.",
-            "Turn off",
+            t("Turn off mail?"),
+            t("Security alerts will no longer be mailed either."),
+            t("Turn off"),
             async () => {
                 await api("DELETE", "admin/mail");
                 onchanged();
             },
         );
     return [
-        h("h2", {}, "Mail"),
+        h("h2", {}, t("Mail")),
         h(
             "p.hint",
             {},
-            server ? `Mail is sent from ${sender} through ${server}.` : "No mail is sent.",
+            server
+                ? t("Mail is sent from {sender} through {server}.", { sender, server })
+                : t("No mail is sent."),
         ),
         h(
             "p.button-row",
             {},
             server
                 ? [
-                    button("Change", edit),
-                    button("Send a test mail", test),
-                    button("Turn off", remove),
+                    button(t("Change"), edit),
+                    button(t("Send a test mail"), test),
+                    button(t("Turn off"), remove),
                 ]
-                : button("Set up mail", edit),
+                : button(t("Set up mail"), edit),
         ),
     ];
 }

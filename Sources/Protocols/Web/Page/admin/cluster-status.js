@@ -1,6 +1,7 @@
 // Renders the cluster's status: overall health, replicas, repair, disk usage, backups and the nodes.
 import { h, icon } from "../base/dom.js";
 import { sizeText } from "../base/format.js";
+import { plural, t } from "../base/messages.js";
 import {
     backupHealth,
     backupSchedules,
@@ -14,7 +15,7 @@ import { api } from "../api/client.js";
 import { errorMessage } from "../api/request.js";
 
 const levelIcons = { ok: "check", unknown: "clock", warning: "warning", error: "warning" };
-const groupNames = { control: "accounts and settings", map: "key-value store" };
+const groupNames = { control: t("accounts and settings"), map: t("key-value store") };
 const listedGroupCountMax = 4;
 const leaderColumn = 3;
 
@@ -45,30 +46,68 @@ function renderClusterStatus(status) {
         h(
             "div.cards",
             {},
-            card("Copies of files", replicaHealth(status)),
-            card("Repair", repairProgress(status)),
-            card("Disk usage", diskUsage(status.nodes)),
+            card(t("Copies of files"), replicaHealth(status)),
+            card(t("Repair"), repairProgress(status)),
+            card(t("Disk usage"), diskUsage(status.nodes)),
             ...backupSchedules(status).map((one) =>
-                card(`Backups${one.suffix}`, backupHealth(one))
+                card(
+                    one.region ? t("Backups in {region}", { region: one.region }) : t("Backups"),
+                    backupHealth(one),
+                )
             ),
         ),
         ...renderTiers(status.tiers),
-        h("h2", {}, "Nodes"),
+        h("h2", {}, t("Nodes")),
         h(
             "p.hint",
             {},
-            "A node is a server that runs Cairn.",
-            hasLeaders && " A leader coordinates changes. If it fails, the others elect a new one.",
+            t("A node is a server that runs Cairn."),
+            hasLeaders &&
+                [" ", t("A leader coordinates changes. If it fails, the others elect a new one.")],
         ),
+        hasLeaders && clusterPicture(status),
         table(
-            "Nodes",
-            columns(["Node", "Status", "Disk usage", "Leader for", "Problems"]),
+            t("Nodes"),
+            columns([t("Node"), t("Status"), t("Disk usage"), t("Leader for"), t("Problems")]),
             status.nodes.map(nodeRow).map(columns),
         ),
-    ];
+    ].filter(Boolean);
 }
 
-function card(name, { level, title, text, fraction = undefined }) {
+// Draws the nodes in their zones. The table below has the same facts for screen readers.
+function clusterPicture(status) {
+    const tile = (node) => {
+        const { level, fraction } = diskUsage([node]);
+        return h(
+            `div.card.level-${level}`,
+            {},
+            h("p.card-value", {}, icon("server"), node.name),
+            nodeState(node),
+            fraction !== undefined && h("progress", { max: 1, value: fraction }),
+            node.led_group_count > 0 &&
+                h(
+                    "p.hint",
+                    {},
+                    plural(node.led_group_count, "Leads {count} group", "Leads {count} groups"),
+                ),
+        );
+    };
+    const zones = [...Map.groupBy(status.nodes, (node) => node.zone)];
+    return h(
+        "div.zones",
+        { "aria-hidden": true },
+        zones.map(([zone, nodes]) =>
+            h(
+                "div.zone",
+                {},
+                h("p.hint", {}, zone ? t("Zone {zone}", { zone }) : t("No zone")),
+                nodes.map(tile),
+            )
+        ),
+    );
+}
+
+export function card(name, { level, title, text, fraction = undefined }) {
     return h(
         `div.card.level-${level}`,
         {},
@@ -82,23 +121,23 @@ function card(name, { level, title, text, fraction = undefined }) {
 // The capacity is what the chunks use plus what is free, so other data on a disk doesn't count.
 function diskUsage(nodes) {
     const reporting = nodes.filter((node) => node.bytes !== null);
-    if (reporting.length === 0) return { level: "unknown", title: "Unknown", text: "" };
+    if (reporting.length === 0) return { level: "unknown", title: t("Unknown"), text: "" };
     const used = reporting.reduce((sum, node) => sum + node.bytes, 0);
     const capacity = reporting.reduce((sum, node) => sum + node.bytes_free, used);
     const fraction = capacity > 0 ? used / capacity : 1;
     return {
         level: fraction > 0.9 ? "warning" : "ok",
-        title: `${sizeText(used)} of ${sizeText(capacity)}`,
+        title: t("{part} of {total}", { part: sizeText(used), total: sizeText(capacity) }),
         text: reporting.length < nodes.length
-            ? `On ${reporting.length} of ${nodes.length} nodes`
-            : "Includes all copies. Files up to 16 kB aren't counted.",
+            ? t("On {part} of {total} nodes", { part: reporting.length, total: nodes.length })
+            : t("Includes all copies. Files up to 16 kB aren't counted."),
         fraction,
     };
 }
 
 function nodeRow(node) {
     const { level, title, fraction } = diskUsage([node]);
-    const label = `Disk usage of ${node.name}`;
+    const label = t("Disk usage of {name}", { name: node.name });
     return [
         node.name,
         nodeState(node),
@@ -117,16 +156,18 @@ function nodeRow(node) {
 
 function nodeState({ state, reachable: isReached, problems }) {
     const badge = (level, text) => h(`span.node-state.level-${level}`, {}, text);
-    if (!isReached && state !== "drained") return badge("error", "Unreachable");
+    if (!isReached && state !== "drained") return badge("error", t("Unreachable"));
     if (state !== "active") return badge("unknown", capitalized(state));
-    return problems.length > 0 ? badge("warning", "Degraded") : badge("ok", "Online");
+    return problems.length > 0 ? badge("warning", t("Degraded")) : badge("ok", t("Online"));
 }
 
 function ledGroupsText({ led_groups: groups, led_group_count: count }) {
     const names = groups.slice(0, listedGroupCountMax).map(({ group, kind }) =>
-        kind === "shard" ? `file metadata (shard ${group})` : groupNames[kind]
+        kind === "shard" ? t("file metadata (shard {group})", { group }) : groupNames[kind]
     );
-    const rest = count > names.length ? ` and ${count - names.length} more` : "";
+    const rest = count > names.length
+        ? " " + t("and {count} more", { count: count - names.length })
+        : "";
     return capitalized(names.join(", ") || "–") + rest;
 }
 

@@ -3,22 +3,23 @@ import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { fullTimeText, sizeText } from "../base/format.js";
+import { t, tParts } from "../base/messages.js";
 import { table } from "./table.js";
 import { api } from "../api/client.js";
 import { showToast } from "../base/toasts.js";
 
 function fileRow(hold, file) {
     const href = `/api/v1/holds/${hold.case}/files/${file.resource_id}/versions/${file.version}`;
-    const states = { live: "In the drive", trashed: "In the trash" };
+    const states = { live: t("In the drive"), trashed: t("In the trash") };
     return [
         h("a", { href, download: "" }, h("u", {}, file.name)),
         sizeText(file.size),
-        states[file.state] ?? `Deleted ${fullTimeText(file.deleted_at)}`,
+        states[file.state] ?? t("Deleted {time}", { time: fullTimeText(file.deleted_at) }),
     ];
 }
 
 function showFiles(hold) {
-    const content = h("div", {}, h("p.hint", {}, "Loading…"));
+    const content = h("div", {}, h("p.hint", {}, t("Loading…")));
     const path = `holds/${hold.case}/accounts/${hold.account_id}/records`;
 
     async function load(known, cursor) {
@@ -29,14 +30,14 @@ function showFiles(hold) {
             const onclick = () => load(files, page.cursor);
             replaceKeepingFocus(content, [
                 table(
-                    "Files",
-                    ["Name", "Size", "Status"],
+                    t("Files"),
+                    [t("Name"), t("Size"), t("Status")],
                     files.map((file) => fileRow(hold, file)),
                 ),
                 h(
                     "p",
                     {},
-                    page.cursor && h("button.command", { type: "button", onclick }, "Show more"),
+                    page.cursor && h("button.command", { type: "button", onclick }, t("Show more")),
                 ),
             ]);
         } catch (error) {
@@ -45,9 +46,13 @@ function showFiles(hold) {
     }
 
     const command = h("code", {}, `cairn admin hold export ${hold.case} --to FOLDER`);
-    openDialog(`Files of ${hold.name}`, [
+    openDialog(t("Files of {name}", { name: hold.name }), [
         content,
-        h("p.hint", {}, "For all versions, comments and audit events, run ", command, "."),
+        h(
+            "p.hint",
+            {},
+            tParts("For all versions, comments and audit events, run {command}.", { command }),
+        ),
     ]);
     load([], null);
 }
@@ -56,10 +61,14 @@ function showFiles(hold) {
 function showExport(hold) {
     const command = (label, value) =>
         field(label, { value, readonly: true, onfocus: (event) => event.target.select() });
-    openDialog(`Export ${hold.case}`, [
-        h("p", {}, "These commands export all drives of the case. An interrupted export resumes."),
-        command("Login command", `cairn login ${location.origin}`),
-        command("Export command", `cairn admin hold export ${hold.case} --to ./${hold.case}`),
+    openDialog(t("Export {case}", { case: hold.case }), [
+        h(
+            "p",
+            {},
+            t("These commands export all drives of the case. An interrupted export resumes."),
+        ),
+        command(t("Login command"), `cairn login ${location.origin}`),
+        command(t("Export command"), `cairn admin hold export ${hold.case} --to ./${hold.case}`),
     ]);
 }
 
@@ -77,7 +86,7 @@ customElements.define(
                 replaceKeepingFocus(this, [this.#section(items)]);
             } catch (error) {
                 const text = error.status === 403
-                    ? "Only auditors can view this page."
+                    ? t("Only auditors can view this page.")
                     : errorMessage(error);
                 this.replaceChildren(h("p", {}, text));
             }
@@ -88,7 +97,11 @@ customElements.define(
                 const button = (title, onclick) =>
                     h("button.command", {
                         type: "button",
-                        "aria-label": `${title}: ${hold.name} in ${hold.case}`,
+                        "aria-label": t("{action}: {name} in {case}", {
+                            action: title,
+                            name: hold.name,
+                            case: hold.case,
+                        }),
                         onclick,
                     }, title);
                 return [
@@ -96,40 +109,52 @@ customElements.define(
                     hold.name,
                     fullTimeText(hold.created_at),
                     hold.created_by,
-                    button("View files", () => showFiles(hold)),
-                    button("Export", () => showExport(hold)),
-                    button("Release", () => this.#release(hold)),
+                    button(t("View files"), () => showFiles(hold)),
+                    button(t("Export"), () => showExport(hold)),
+                    button(t("Release"), () => this.#release(hold)),
                 ];
             });
             const add = { type: "button", onclick: () => this.#add() };
             return h(
                 "section",
                 {},
-                h("h2", {}, "Drives on hold"),
+                h("h2", {}, t("Drives on hold")),
                 h(
                     "p.hint",
                     {},
-                    "A drive on hold keeps everything that is deleted. Its users aren't told.",
+                    t("A drive on hold keeps everything that is deleted. Its users aren't told."),
                 ),
                 table(
-                    "Drives on hold",
-                    ["Case", "Drive", "Since", "Added by", "Files", "Export", "Hold"],
+                    t("Drives on hold"),
+                    [
+                        t("Case"),
+                        t("Drive"),
+                        t("Since"),
+                        t("Added by"),
+                        t("Files"),
+                        t("Export"),
+                        t("Hold"),
+                    ],
                     rows,
                 ),
-                h("p.button-row", {}, h("button.command.outlined", add, icon("plus"), "Add hold")),
+                h(
+                    "p.button-row",
+                    {},
+                    h("button.command.outlined", add, icon("plus"), t("Add hold")),
+                ),
             );
         }
 
         #add() {
             const plain = { autocapitalize: "none", spellcheck: "false", required: true };
             const fields = [
-                field("Case, such as acme-2027", { name: "case", ...plain }),
-                field("Username, or team:NAME", { name: "name", ...plain }),
+                field(t("Case, such as acme-2027"), { name: "case", ...plain }),
+                field(t("Username, or team:NAME"), { name: "name", ...plain }),
             ];
-            openDialog("Add hold", (close) =>
-                form(fields, "Put on hold", async (values) => {
+            openDialog(t("Add hold"), (close) =>
+                form(fields, t("Put on hold"), async (values) => {
                     const hold = { case: values.case.trim(), name: values.name.trim() };
-                    if (!hold.case || !hold.name) throw { message: "Enter a case and a name." };
+                    if (!hold.case || !hold.name) throw { message: t("Enter a case and a name.") };
                     await api("POST", "holds", hold);
                     close();
                     this.#load();
@@ -138,13 +163,13 @@ customElements.define(
 
         #release(hold) {
             confirmAction(
-                `Release the drive of ${hold.name}?`,
-                "Unless another case holds the drive, its expired data will be deleted forever.",
-                "Release hold",
+                t("Release the drive of {name}?", { name: hold.name }),
+                t("Unless another case holds the drive, its expired data will be deleted forever."),
+                t("Release hold"),
                 async () => {
                     const path = `holds/${hold.case}/accounts/${hold.account_id}/release`;
                     await api("POST", path);
-                    showToast("Hold released.");
+                    showToast(t("Hold released."));
                     this.#load();
                 },
             );

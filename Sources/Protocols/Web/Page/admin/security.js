@@ -2,7 +2,8 @@
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, openDialog } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
-import { countText, timeText } from "../base/format.js";
+import { timeText } from "../base/format.js";
+import { plural, t } from "../base/messages.js";
 import { table } from "./table.js";
 import { api } from "../api/client.js";
 import { showError } from "../base/toasts.js";
@@ -38,9 +39,9 @@ export function securityAlerts(actionFor) {
         ]);
         element.hidden = false;
         replaceKeepingFocus(element, [
-            h("h2", {}, "Security alerts"),
-            table("Security alerts", ["Time", "Alert", "Action"], rows),
-            ...hasMore ? [h("p.button-row", {}, button("Show older alerts", showMore))] : [],
+            h("h2", {}, t("Security alerts")),
+            table(t("Security alerts"), [t("Time"), t("Alert"), t("Action")], rows),
+            ...hasMore ? [h("p.button-row", {}, button(t("Show older alerts"), showMore))] : [],
         ]);
     }
     return { element, refresh };
@@ -48,27 +49,32 @@ export function securityAlerts(actionFor) {
 
 export function containAccount({ user_id: id, name }, onDone) {
     confirmAction(
-        `Contain ${name}?`,
-        `Do this if someone else may be using the account. ${name} will be logged out everywhere, and the password, tokens and public links will stop working. No files are changed. You can release the account later.`,
-        "Contain account",
+        t("Contain {name}?", { name }),
+        t(
+            "Do this if someone else may be using the account. {name} will be logged out everywhere, and the password, tokens and public links will stop working. No files are changed. You can release the account later.",
+            { name },
+        ),
+        t("Contain account"),
         async () => {
             await api("POST", `admin/users/${id}/contain`, {});
             onDone();
             const advice = await api("GET", `admin/users/${id}/rewinds`).then(
                 rewindAdvice,
-                (error) => [h("p", {}, `Its changes can't be listed. ${errorMessage(error)}`)],
+                (
+                    error,
+                ) => [h("p", {}, `${t("Its changes can't be listed.")} ${errorMessage(error)}`)],
             );
-            openDialog(`${name} is contained`, advice);
+            openDialog(t("{name} is contained", { name }), advice);
         },
     );
 }
 
 function rewindAdvice({ items }) {
-    if (items.length === 0) return [h("p", {}, "It has changed no files in the last 24 hours.")];
+    if (items.length === 0) return [h("p", {}, t("It has changed no files in the last 24 hours."))];
     return [
-        h("p", {}, "To undo its last 24 hours, the owner of each drive can run this command."),
+        h("p", {}, t("To undo its last 24 hours, the owner of each drive can run this command.")),
         ...items.map(({ owner, change_count: count, command }) =>
-            copyField(`${owner}: ${countText(count, "change")}`, command)
+            copyField(`${owner}: ${plural(count, "{count} change", "{count} changes")}`, command)
         ),
     ];
 }
@@ -76,50 +82,58 @@ function rewindAdvice({ items }) {
 export function provisioningSection() {
     const create = async () => {
         const { url, token } = await api("POST", "admin/scim-token", {});
-        openDialog("SCIM token", [
-            h("p", {}, "Enter these at your identity provider. The token is shown only once."),
-            copyField("SCIM URL", url),
-            copyField("Token", token),
+        openDialog(t("SCIM token"), [
+            h("p", {}, t("Enter these at your identity provider. The token is shown only once.")),
+            copyField(t("SCIM URL"), url),
+            copyField(t("Token"), token),
         ]);
     };
     const revoke = () => api("DELETE", "admin/scim-token");
-    const action = (verb, text, run) =>
-        button(`${verb} SCIM token`, () => confirmAction(`${verb} SCIM token?`, text, verb, run));
+    const action = (verb, title, question, text, run) =>
+        button(title, () => confirmAction(question, text, verb, run));
     return h(
         "section",
         {},
-        h("h2", {}, "Provisioning"),
-        h("p.hint", {}, "Let your identity provider manage users and groups with SCIM."),
+        h("h2", {}, t("Provisioning")),
+        h("p.hint", {}, t("Let your identity provider manage users and groups with SCIM.")),
         h(
             "p.button-row",
             {},
             action(
-                "Generate",
-                "Any previous token will stop working. New users of single sign-on can then log in only after SCIM has created their accounts.",
+                t("Generate"),
+                t("Generate SCIM token"),
+                t("Generate SCIM token?"),
+                t("Any previous token will stop working. New users of single sign-on can then log in only after SCIM has created their accounts."),
                 create,
             ),
-            action("Revoke", "Provisioning will stop. Users and groups will stay.", revoke),
+            action(
+                t("Revoke"),
+                t("Revoke SCIM token"),
+                t("Revoke SCIM token?"),
+                t("Provisioning will stop. Users and groups will stay."),
+                revoke,
+            ),
         ),
     );
 }
 
 const credentialNames = {
-    password: "Password",
-    passkey: "Passkey",
-    sso_identity: "Single sign-on",
-    session: "Session",
-    program: "Access token",
-    access_key: "S3 access key",
-    administrator: "Admin token",
+    password: t("Password"),
+    passkey: t("Passkey"),
+    sso_identity: t("Single sign-on"),
+    session: t("Session"),
+    program: t("Access token"),
+    access_key: t("S3 access key"),
+    administrator: t("Admin token"),
 };
 
 // Shows every way into an account.
 export async function openCredentials({ name, user_id: id }) {
     const row = (item) => {
         const notes = [
-            item.created_at && `Created ${timeText(item.created_at)}`,
-            item.address && `from ${item.address}`,
-            item.is_blocked && "blocked",
+            item.created_at && t("Created {time}", { time: timeText(item.created_at) }),
+            item.address && t("from {address}", { address: item.address }),
+            item.is_blocked && t("blocked"),
         ];
         return h(
             "li",
@@ -134,11 +148,11 @@ export async function openCredentials({ name, user_id: id }) {
     };
     try {
         const { items } = await api("GET", `admin/users/${id}/credentials`);
-        openDialog(`Ways to log in as ${name}`, [
-            items.length > 0 ? h("ul.panel-list", {}, items.map(row)) : h("p", {}, "None."),
-            h("p.hint", {}, "Resetting the password or containing the account closes them."),
+        openDialog(t("Ways to log in as {name}", { name }), [
+            items.length > 0 ? h("ul.panel-list", {}, items.map(row)) : h("p", {}, t("None.")),
+            h("p.hint", {}, t("Resetting the password or containing the account closes them.")),
         ]);
     } catch (error) {
-        showError("Couldn't load the list.", error);
+        showError(t("Couldn't load the list."), error);
     }
 }

@@ -2,6 +2,7 @@
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { api } from "../api/client.js";
 
 const button = (title, onclick) => h("button.command.outlined", { type: "button", onclick }, title);
@@ -10,15 +11,18 @@ export function singleSignOnSection() {
     const section = h("section", { hidden: true });
     const result = h("p.hint", { role: "status" });
     const check = async () => {
-        result.textContent = "Checking…";
+        result.textContent = t("Checking…");
         result.textContent = await api("POST", "admin/sso/check")
-            .then(() => "The provider is reachable, and doesn't refuse the client.", errorMessage);
+            .then(
+                () => t("The provider is reachable, and doesn't refuse the client."),
+                errorMessage,
+            );
     };
     const turnOff = () =>
         confirmAction(
-            "Turn off single sign-on?",
-            "Users without a password or passkey won't be able to log in.",
-            "Turn off",
+            t("Turn off single sign-on?"),
+            t("Users without a password or passkey won't be able to log in."),
+            t("Turn off"),
             async () => {
                 await api("DELETE", "admin/sso");
                 await load();
@@ -31,19 +35,21 @@ export function singleSignOnSection() {
         ]);
         const edit = () => editProvider(provider, options.url ?? location.origin, load);
         const text = provider.issuer
-            ? `Users ${options.is_sso_required ? "must" : "can"} log in through ${provider.issuer}.`
-            : "Let users log in through your OpenID Connect provider.";
+            ? options.is_sso_required
+                ? t("Users must log in through {issuer}.", { issuer: provider.issuer })
+                : t("Users can log in through {issuer}.", { issuer: provider.issuer })
+            : t("Let users log in through your OpenID Connect provider.");
         const buttons = provider.issuer
             ? [
-                button("Edit provider", edit),
-                button("Test connection", check),
-                button("Turn off", turnOff),
+                button(t("Edit provider"), edit),
+                button(t("Test connection"), check),
+                button(t("Turn off"), turnOff),
             ]
-            : [button("Set up single sign-on", edit)];
+            : [button(t("Set up single sign-on"), edit)];
         result.textContent = "";
         section.hidden = false;
         replaceKeepingFocus(section, [
-            h("h2", {}, "Single sign-on"),
+            h("h2", {}, t("Single sign-on")),
             h("p.hint", {}, text),
             h("p.button-row", {}, buttons),
             result,
@@ -58,32 +64,32 @@ function editProvider(provider, site, reload) {
     const text = (label, name, placeholder = "") =>
         field(label, { name, value: provider[name], placeholder, spellcheck: "false" });
     const fields = [
-        field("Redirect URI", { value: `${site}/login/sso`, readonly: true }),
-        field("Back-channel logout URI", {
+        field(t("Redirect URI"), { value: `${site}/login/sso`, readonly: true }),
+        field(t("Back-channel logout URI"), {
             value: `${site}/api/v1/login/sso/logout`,
             readonly: true,
         }),
-        text("Issuer URL", "issuer", "https://login.example.org"),
-        text("Client ID", "client_id"),
-        field("Client secret", {
+        text(t("Issuer URL"), "issuer", "https://login.example.org"),
+        text(t("Client ID"), "client_id"),
+        field(t("Client secret"), {
             name: "client_secret",
             type: "password",
             autocomplete: "new-password",
-            placeholder: provider.issuer && "Unchanged",
+            placeholder: provider.issuer && t("Unchanged"),
         }),
-        text("Name on the login page (optional)", "label"),
-        text("Scopes (optional)", "scopes", "openid profile email"),
-        text("Subject claim (optional)", "subject_claim", "sub"),
-        text("Groups claim (optional)", "groups_claim"),
-        text("Administrators' group (optional)", "admin_group"),
+        text(t("Name on the login page (optional)"), "label"),
+        text(t("Scopes (optional)"), "scopes", "openid profile email"),
+        text(t("Subject claim (optional)"), "subject_claim", "sub"),
+        text(t("Groups claim (optional)"), "groups_claim"),
+        text(t("Administrators' group (optional)"), "admin_group"),
     ];
-    openDialog("Single sign-on", (close) => [
+    openDialog(t("Single sign-on"), (close) => [
         h(
             "p",
             {},
-            "Register a client with these addresses at your provider, then enter its details.",
+            t("Register a client with these addresses at your provider, then enter its details."),
         ),
-        form(fields, "Save", async (values) => {
+        form(fields, t("Save"), async (values) => {
             const save = async () => {
                 await api("PUT", "admin/sso", {
                     ...values,
@@ -96,9 +102,9 @@ function editProvider(provider, site, reload) {
                 (values.subject_claim || "sub") === (provider.subject_claim || "sub");
             if (!provider.issuer || keepsLinks) return save();
             confirmAction(
-                "Change the issuer or subject claim?",
-                "Linked users may get new, empty accounts until they are linked again.",
-                "Change",
+                t("Change the issuer or subject claim?"),
+                t("Linked users may get new, empty accounts until they are linked again."),
+                t("Change"),
                 save,
             );
         }),

@@ -1,9 +1,10 @@
 // The tables of the administration page.
 import { h } from "../base/dom.js";
+import { t } from "../base/messages.js";
 
 // Each row is an array of cells. A wide table scrolls, so it is a focusable region named `label`.
 export function table(label, titles, rows) {
-    if (rows.length === 0) return h("p.hint", {}, "None.");
+    if (rows.length === 0) return h("p.hint", {}, t("None."));
     return h(
         "div.table",
         { tabindex: "0", role: "region", "aria-label": label },

@@ -3,25 +3,29 @@
 import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
 import { sizeText } from "../base/format.js";
+import { locale, numberText, plural, t } from "../base/messages.js";
 import { svgElement } from "./activity-charts.js";
 import { table } from "./table.js";
 import { api } from "../api/client.js";
 
 const dayLength = 86_400_000;
 const forecastDayCount = 90;
-const groupings = { user: "User", team: "Team drive", group: "Group" };
+const groupings = { user: t("User"), team: t("Team drive"), group: t("Group") };
 
 /** @param {Intl.DateTimeFormatOptions} options */
 function dateText(date, options = { dateStyle: "medium" }) {
-    return new Date(date).toLocaleDateString("en", { ...options, timeZone: "UTC" });
+    return new Date(date).toLocaleDateString(locale, { ...options, timeZone: "UTC" });
 }
 
 export function usageSections() {
     const element = h("div.panel-sections", {});
-    const note = (text) => h("section", {}, h("h2", {}, "Usage and cost"), h("p.hint", {}, text));
+    const note = (text) =>
+        h("section", {}, h("h2", {}, t("Usage and cost")), h("p.hint", {}, text));
     api("GET", "admin/forecast").then((forecast) => {
         if (forecast.history.length === 0) {
-            return element.append(note("Nothing has been measured yet. That happens every hour."));
+            return element.append(
+                note(t("Nothing has been measured yet. That happens every hour.")),
+            );
         }
         element.append(forecastSection(forecast), reportSection(forecast.history));
     }, (error) => {
@@ -38,14 +42,16 @@ function forecastSection({ bytes_per_day: growth, thresholds, history }) {
             {},
             h("h3", {}, title),
             h("p.card-value", {}, value),
-            isUrgent && h("p.hint", {}, "Add disk space soon."),
+            isUrgent && h("p.hint", {}, t("Add disk space soon.")),
         );
     const thresholdCard = ({ percent, days, date }) => {
-        const never = growth === null ? "Unknown" : "Not within 10 years";
-        const value = days === 0 ? "Already" : date ? dateText(date) : never;
-        return card(`Disks ${percent}% full`, value, date !== null && days <= 30);
+        const never = growth === null ? t("Unknown") : t("Not within 10 years");
+        const value = days === 0 ? t("Already") : date ? dateText(date) : never;
+        return card(t("Disks {percent}% full", { percent }), value, date !== null && days <= 30);
     };
-    const growthText = `${growth < 0 ? "−" : ""}${sizeText(Math.abs(growth))} a day`;
+    const growthText = t("{size} a day", {
+        size: (growth < 0 ? "−" : "") + sizeText(Math.abs(growth)),
+    });
     const sizeOrDash = (size) => size === null ? "–" : sizeText(size);
     const days = history.toReversed().map((day) => [
         dateText(day.date),
@@ -54,24 +60,31 @@ function forecastSection({ bytes_per_day: growth, thresholds, history }) {
     return h(
         "section",
         {},
-        h("div.chart-heading", {}, h("h2", {}, "Storage forecast")),
+        h("div.chart-heading", {}, h("h2", {}, t("Storage forecast"))),
         h(
             "div.cards",
             {},
-            card("Growth", growth === null ? "Known after 3 days" : growthText, false),
+            card(t("Growth"), growth === null ? t("Known after 3 days") : growthText, false),
             thresholds.map(thresholdCard),
         ),
         h(
             "div.cards",
             {},
             diskChart(history.filter((day) => day.capacity !== null), growth),
-            lineChart("Size of all drives", [["Files and versions", points(history, "bytes")]]),
+            lineChart(t("Size of all drives"), [[
+                t("Files and versions"),
+                points(history, "bytes"),
+            ]]),
         ),
         h(
             "details",
             {},
-            h("summary", {}, "Daily values"),
-            table("Daily values", ["Day", "All drives", "On disks", "Capacity"], days),
+            h("summary", {}, t("Daily values")),
+            table(
+                t("Daily values"),
+                [t("Day"), t("All drives"), t("On disks"), t("Capacity")],
+                days,
+            ),
         ),
     );
 }
@@ -90,10 +103,10 @@ function diskChart(days, growth) {
         trend.push([time, size], [end, Math.max(0, size + growth * forecastDayCount)]);
         capacity.push([end, capacity.at(-1)[1]]);
     }
-    return lineChart("Disk usage, with all replicas", [
-        ["Used", used],
-        [`In ${forecastDayCount} days`, trend],
-        ["Capacity", capacity],
+    return lineChart(t("Disk usage, with all replicas"), [
+        [t("Used"), used],
+        [plural(forecastDayCount, "In {count} day", "In {count} days"), trend],
+        [t("Capacity"), capacity],
     ]);
 }
 
@@ -105,14 +118,14 @@ function lineChart(title, lines) {
     const highest = Math.max(1, ...all.map(([, size]) => size));
     const [first, last] = [0, -1].map((index) => {
         const [time, size] = lines[0][1].at(index);
-        return `${sizeText(size)} on ${dateText(time)}`;
+        return t("{size} on {date}", { size: sizeText(size), date: dateText(time) });
     });
     const plot = svgElement("svg", {
         class: "chart-plot",
         viewBox: "0 0 100 100",
         preserveAspectRatio: "none",
         role: "img",
-        "aria-label": `${title}: from ${first} to ${last}`,
+        "aria-label": t("{title}: from {first} to {last}", { title, first, last }),
     });
     const legend = lines.map(([label, line], index) => {
         if (line.length === 0) return null;
@@ -144,11 +157,11 @@ function reportSection(history) {
         );
     const months = [...new Set(history.map(({ date }) => date.slice(0, 7)))].reverse();
     const month = picker(
-        "Month",
+        t("Month"),
         months.map((value) => [value, dateText(value, { month: "long", year: "numeric" })]),
     );
-    const grouping = picker("Show usage by", Object.entries(groupings));
-    const link = h("a.command.outlined", { download: "" }, "Download CSV");
+    const grouping = picker(t("Show usage by"), Object.entries(groupings));
+    const link = h("a.command.outlined", { download: "" }, t("Download CSV"));
     const summary = h("p.hint", { "aria-live": "polite" });
     const rows = h("div", {});
     const currentQuery = () => `?by=${grouping.value}&month=${month.value}`;
@@ -174,7 +187,7 @@ function reportSection(history) {
         h(
             "div.chart-heading",
             {},
-            h("h2", {}, "Usage and cost"),
+            h("h2", {}, t("Usage and cost")),
             h("div.usage-filters", {}, grouping, month, link),
         ),
         summary,
@@ -184,10 +197,16 @@ function reportSection(history) {
 
 function summaryText({ total, price, currency, rows, row_count: count }) {
     const cost = Number(price) > 0
-        ? `They have cost ${total.cost} ${currency}, at ${price} ${currency} per GB and month.`
-        : "To see costs, set a price with “cairn admin settings set cost.per-gb-month 0.02”.";
-    const rest = count > rows.length ? ` The CSV file has all ${count} rows.` : "";
-    return `All drives hold ${sizeText(total.bytes)}. ${cost}${rest}`;
+        ? t("They have cost {cost} {currency}, at {price} {currency} per GB and month.", {
+            cost: total.cost,
+            currency,
+            price,
+        })
+        : t("To see costs, set a price with “cairn admin settings set cost.per-gb-month 0.02”.");
+    const rest = count > rows.length
+        ? " " + t("The CSV file has all {count} rows.", { count })
+        : "";
+    return `${t("All drives hold {size}.", { size: sizeText(total.bytes) })} ${cost}${rest}`;
 }
 
 function reportTable({ by, rows, currency }) {
@@ -198,12 +217,19 @@ function reportTable({ by, rows, currency }) {
         return h("div.disk-usage", {}, sizeText(size), bar);
     };
     return table(
-        "Usage and cost",
-        [groupings[by], "Size", "Items", "Served from drive", "Downloaded", `Cost (${currency})`],
+        t("Usage and cost"),
+        [
+            groupings[by],
+            t("Size"),
+            t("Items"),
+            t("Served from drive"),
+            t("Downloaded"),
+            t("Cost ({currency})", { currency }),
+        ],
         rows.map((row) => [
             row.name,
             sizeWithBar(row.bytes),
-            row.items.toLocaleString("en"),
+            numberText(row.items),
             sizeText(row.bytes_served),
             sizeText(row.bytes_downloaded),
             row.cost,

@@ -1,6 +1,7 @@
 // The API client for the current user. It detects an expired session and a lost connection.
 import { cachedResponse, cacheResponse, isCacheable } from "./offline-cache.js";
 import { request, requestWithRetry } from "./request.js";
+import { t } from "../base/messages.js";
 import { state, update } from "../base/state.js";
 
 // Returns the response's JSON, or throws an `APIError`. While offline, listings come from the
@@ -80,8 +81,8 @@ export function downloadURL(item, version) {
 export async function scanRefusal(item) {
     if (!["pending", "infected"].includes(item.scan)) return;
     const { status } = await fetch(downloadURL(item), { method: "HEAD" }).catch(Response.error);
-    if (status === 403) return "This file contains a virus and is blocked.";
-    if (status === 503) return "This file is being scanned for viruses. Try again in a moment.";
+    if (status === 403) return t("This file contains a virus and is blocked.");
+    if (status === 503) return t("This file is being scanned for viruses. Try again in a moment.");
 }
 
 // The items of "Shared with me" have no `version`, and get the thumbnail of the current one.

@@ -1,11 +1,12 @@
 // Shows a banner while the server is unreachable or drained, and after an upgrade.
 import { assetURL } from "../assets.js";
 import { h } from "../base/dom.js";
+import { t, tParts } from "../base/messages.js";
 import { showToast } from "../base/toasts.js";
 import { loadPreference, state, update, watch } from "../base/state.js";
 
 export const connectionBanner = h("p.offline", { role: "alert", hidden: true });
-const reloading = { title: "Reload", run: () => location.reload() };
+const reloading = { title: t("Reload"), run: () => location.reload() };
 
 export function watchConnection() {
     watch(["isConnected", "isDrained", "isOutdated"], showConnection);
@@ -24,8 +25,8 @@ export async function checkVersion() {
 export async function showLoadError(summary) {
     await checkVersion();
     const reason = state.isOutdated
-        ? "Cairn was updated. Reload the page, then try again."
-        : "Check your connection, then reload the page.";
+        ? t("Cairn was updated. Reload the page, then try again.")
+        : t("Check your connection, then reload the page.");
     showToast(`${summary} ${reason}`, reloading, true);
     return null;
 }
@@ -34,13 +35,14 @@ function showConnection() {
     connectionBanner.hidden = state.isConnected && !state.isOutdated;
     if (!state.isConnected) {
         connectionBanner.replaceChildren(
-            state.isDrained ? "This server is out of service." : "Can't reach the server.",
-            " You can browse folders you opened before, but you can't make changes.",
+            state.isDrained ? t("This server is out of service.") : t("Can't reach the server."),
+            " ",
+            t("You can browse folders you opened before, but you can't make changes."),
             ...otherServers(),
         );
     } else if (state.isOutdated) {
         connectionBanner.replaceChildren(
-            "Cairn was updated. Reload the page to keep using previews, settings and uploads.",
+            t("Cairn was updated. Reload the page to keep using previews, settings and uploads."),
             h("button", { type: "button", onclick: reloading.run }, reloading.title),
         );
     }
@@ -52,5 +54,10 @@ function otherServers() {
         .filter((url) => url !== location.origin)
         .map((url) => h("a", { href: url + location.pathname }, new URL(url).host));
     if (!first || !navigator.onLine) return [];
-    return [" Your files are also available at ", first, ...(second ? [" and ", second] : []), "."];
+    return [
+        " ",
+        ...second
+            ? tParts("Your files are also available at {first} and {second}.", { first, second })
+            : tParts("Your files are also available at {first}.", { first }),
+    ];
 }

@@ -8,8 +8,8 @@ import { clearSavedUploads } from "../uploads/upload-store.js";
 
 // Only the account, single items and the first page of each listing are cached.
 const cachedPaths =
-    /^(me|recent|starred|shared-with-me|trash|trash\/shared|files\/[^/?]+|folders\/[^/]+\/contents)(\?|$)/;
-const laterPages = /[?&](cursor|page)=/;
+    /^(me|photos|recent|starred|shared-with-me|trash|trash\/shared|files\/[^/?]+|folders\/[^/]+\/contents)(\?|$)/;
+const laterPages = /[?&](cursor|page|start)=/;
 const responseCountMax = 500;
 const cachePrefix = "cairn-answers-";
 const logoutChannel = globalThis.BroadcastChannel && new BroadcastChannel("cairn-log-outs");

@@ -1,4 +1,5 @@
 // Sends HTTP requests to the API. This module has no state, so the upload worker can use it too.
+import { t } from "../base/messages.js";
 
 // An error response, or a network failure (status 0).
 export class APIError extends Error {
@@ -21,32 +22,35 @@ export class APIError extends Error {
 }
 
 const errorMessages = {
-    name_taken: "This name is already in use. Choose another one.",
-    name_empty: "The name can't be empty.",
-    name_too_long: "The name is too long. Choose a shorter one.",
-    name_malformed: "Use only letters, digits, dots and hyphens.",
-    name_slash: "A name can't contain a slash.",
-    name_reserved: "This name is reserved. Choose another one.",
-    no_item: "This item doesn't exist, or you don't have access to it.",
-    forbidden: "You don't have permission to do this. Ask the owner for access.",
-    cycle: "A folder can't be moved into itself. Choose another destination.",
-    quota_exceeded: "Your storage is full. Empty the trash, cancel unfinished uploads in the " +
-        "settings, or ask your administrator for more.",
-    link_byte_limit: "This link can't accept that much data. Ask its owner to raise the limit.",
-    link_file_limit: "This link can't accept more files. Ask its owner to raise the limit.",
-    storage_full: "The server is out of disk space. Contact your administrator.",
-    unreachable: "Can't reach the server. Check your connection.",
-    node_drained: "This server is out of service. Use another one, or try again later.",
-    changed: "Someone else has changed this item. Reload it and try again.",
-    unauthorized: "Your session has expired. Log in again.",
-    wrong_password: "Incorrect password. Try again.",
+    name_taken: t("This name is already in use. Choose another one."),
+    name_empty: t("The name can't be empty."),
+    name_too_long: t("The name is too long. Choose a shorter one."),
+    name_malformed: t("Use only letters, digits, dots and hyphens."),
+    name_slash: t("A name can't contain a slash."),
+    name_reserved: t("This name is reserved. Choose another one."),
+    no_item: t("This item doesn't exist, or you don't have access to it."),
+    forbidden: t("You don't have permission to do this. Ask the owner for access."),
+    cycle: t("A folder can't be moved into itself. Choose another destination."),
+    quota_exceeded: t(
+        "Your storage is full. Empty the trash, cancel unfinished uploads in the " +
+            "settings, or ask your administrator for more.",
+    ),
+    link_byte_limit: t("This link can't accept that much data. Ask its owner to raise the limit."),
+    link_file_limit: t("This link can't accept more files. Ask its owner to raise the limit."),
+    storage_full: t("The server is out of disk space. Contact your administrator."),
+    unreachable: t("Can't reach the server. Check your connection."),
+    node_drained: t("This server is out of service. Use another one, or try again later."),
+    changed: t("Someone else has changed this item. Reload it and try again."),
+    unauthorized: t("Your session has expired. Log in again."),
+    wrong_password: t("Incorrect password. Try again."),
+    upload_unreadable: t("This file was moved or modified during the upload. Upload it again."),
 };
 
 // Returns a message for the user that says what went wrong and what to do.
 export function errorMessage(error) {
     const known = errorMessages[error.code];
     if (known) return known;
-    const text = error.message || "Something went wrong.";
+    const text = error.message || t("Something went wrong.");
     return text[0].toUpperCase() + text.slice(1) + (/[.!?]$/.test(text) ? "" : ".");
 }
 
@@ -71,7 +75,7 @@ export async function request(method, path, options = {}) {
         if (response.ok) return value;
         const {
             code = "failed",
-            message = `The server responded with status ${response.status}.`,
+            message = t("The server responded with status {status}.", { status: response.status }),
         } = value?.error ?? {};
         throw new APIError(response.status, code, message);
     } catch (error) {

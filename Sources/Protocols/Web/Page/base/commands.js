@@ -1,6 +1,7 @@
 // The registry of commands, shared by keyboard shortcuts, menus and buttons.
 import { state } from "./state.js";
 import { h, icon } from "./dom.js";
+import { t } from "./messages.js";
 
 const allCommands = new Map();
 const commandsByShortcut = new Map();
@@ -54,19 +55,21 @@ export function titleOf(name) {
 }
 
 // Returns menu entries for the named commands that are enabled. A null name is a separator.
-export function menuEntries(names) {
+// The commands apply to the selection, or else to `items`.
+export function menuEntries(names, items = null) {
+    const targets = () => items ?? selectedItems();
     const entries = [];
     for (const name of names) {
         if (name === null) {
             if (entries.length > 0 && entries.at(-1) !== null) entries.push(null);
-        } else if (isEnabled(name)) {
+        } else if (isEnabledFor(name, targets())) {
             const command = allCommands.get(name);
             entries.push({
                 title: titleOf(name),
                 icon: command.icon,
                 isDanger: command.isDanger,
                 keys: command.keys && shortcutText(command.keys[0]),
-                run: () => run(name),
+                run: () => isEnabledFor(name, targets()) && command.run(targets()),
             });
         }
     }
@@ -93,14 +96,17 @@ const keyNames = {
     ArrowDown: "↓",
     ArrowLeft: "←",
     ArrowRight: "→",
-    Delete: "Del",
-    Escape: "Esc",
+    Delete: t("Del"),
+    Escape: t("Esc"),
+    Enter: t("Enter"),
+    Backspace: t("Backspace"),
+    Ctrl: isMac ? "⌘" : t("Ctrl"),
+    Alt: isMac ? "⌥" : "Alt",
+    Shift: isMac ? "⇧" : t("Shift"),
 };
 
 export function shortcutText(keys) {
-    const parts = keys.split("+").map((part) => keyNames[part] ?? part);
-    if (!isMac) return parts.join("+");
-    return parts.map((part) => ({ Ctrl: "⌘", Alt: "⌥", Shift: "⇧" }[part] ?? part)).join("");
+    return keys.split("+").map((part) => keyNames[part] ?? part).join(isMac ? "" : "+");
 }
 
 // Returns [{ title, keys }] for the "Keyboard shortcuts" dialog.

@@ -1,5 +1,6 @@
 // Modal dialogs. Escape or a click on the backdrop closes a dialog and restores the focus.
 import { h, iconButton, restoreFocus } from "./dom.js";
+import { t } from "./messages.js";
 import { errorMessage } from "../api/request.js";
 
 // `parts` is the content, or a function that takes `close` and returns it. Returns the dialog
@@ -14,7 +15,7 @@ export function openDialog(title, parts, className = "") {
             "header.dialog-head",
             {},
             h("h2", { id: titleID }, title),
-            iconButton("close", "Close", close),
+            iconButton("close", t("Close"), close),
         ),
         h("div.dialog-body", {}, content),
     );
@@ -74,7 +75,7 @@ export function form(fields, buttonTitle, send, cancel = null) {
         h(
             "div.form-end",
             {},
-            cancel && h("button.command", { type: "button", onclick: cancel }, "Cancel"),
+            cancel && h("button.command", { type: "button", onclick: cancel }, t("Cancel")),
             button,
         ),
     );

@@ -1,6 +1,8 @@
 // Formats sizes, dates and file types for display.
+import { language, locale, plural, t } from "./messages.js";
 
-const sizeUnits = ["bytes", "kB", "MB", "GB", "TB", "PB"];
+const sizeUnits = ["", t("kB"), t("MB"), t("GB"), t("TB"), t("PB")];
+const tenthsFormat = new Intl.NumberFormat(locale, { minimumFractionDigits: 1 });
 
 // Formats a size with three digits, which is enough for comparing: 1,234,567 → "1.2 MB".
 export function sizeText(byteCount) {
@@ -10,12 +12,15 @@ export function sizeText(byteCount) {
         value /= 1000;
         unit += 1;
     }
-    if (unit === 0) return byteCount === 1 ? "1 byte" : `${byteCount} bytes`;
-    return `${value < 9.95 ? value.toFixed(1) : Math.round(value)} ${sizeUnits[unit]}`;
+    if (unit === 0) return plural(byteCount, "{count} byte", "{count} bytes");
+    const digits = value < 9.95 ? tenthsFormat.format(Number(value.toFixed(1))) : Math.round(value);
+    return `${digits} ${sizeUnits[unit]}`;
 }
 
-// The page is in English, and dates follow the user's English locale.
-const dateLanguage = navigator.languages?.find((language) => language.startsWith("en")) ?? "en-GB";
+// English dates follow the user's English locale.
+const dateLanguage = language === "en"
+    ? navigator.languages?.find((tag) => tag.startsWith("en")) ?? "en-GB"
+    : locale;
 const dateFormats = new Map();
 const dateOptions = {
     today: { hour: "numeric", minute: "2-digit" },
@@ -45,13 +50,9 @@ export function fullTimeText(text) {
     return dateText(new Date(text), "full");
 }
 
-// Formats a month, as in "June 2019".
-export function monthText(date) {
-    return dateText(date, "month");
-}
-
-export function isSameDay(text, other) {
-    return new Date(text).toDateString() === new Date(other).toDateString();
+// monthText("2019-06") → "June 2019"
+export function monthText(month) {
+    return dateText(new Date(`${month}-15T00:00`), "month");
 }
 
 // Formats a day, as in "Wed 12 Jun".
@@ -59,23 +60,20 @@ export function dayText(text) {
     return dateText(new Date(text), "day");
 }
 
-const numberFormat = new Intl.NumberFormat("en");
-
-// countText(1, "file") → "1 file", countText(2_481, "file") → "2,481 files"
-export function countText(count, noun) {
-    return `${numberFormat.format(count)} ${noun}${count === 1 ? "" : "s"}`;
-}
-
 // Names one item or counts several, as in “Budget.xlsx” or “3 items”.
 export function itemsText(items) {
-    return items.length === 1 ? `“${items[0].name}”` : countText(items.length, "item");
+    return items.length === 1
+        ? t("“{name}”", { name: items[0].name })
+        : plural(items.length, "{count} item", "{count} items");
 }
 
 // Formats a rough duration, as in "about 3 minutes".
 export function durationText(seconds) {
-    if (seconds < 50) return "less than a minute";
-    if (seconds < 55 * 60) return `about ${countText(Math.round(seconds / 60), "minute")}`;
-    return `about ${countText(Math.round(seconds / 3600), "hour")}`;
+    if (seconds < 50) return t("less than a minute");
+    if (seconds < 55 * 60) {
+        return plural(Math.round(seconds / 60), "about {count} minute", "about {count} minutes");
+    }
+    return plural(Math.round(seconds / 3600), "about {count} hour", "about {count} hours");
 }
 
 const codeExtensions = new Set(
@@ -107,11 +105,16 @@ export function kindOf(item) {
 }
 
 const kindNames = {
-    text: "document",
-    sheet: "spreadsheet",
-    slides: "presentation",
-    pdf: "document",
-    code: "source code",
+    text: (format) => t("{format} document", { format }),
+    sheet: (format) => t("{format} spreadsheet", { format }),
+    slides: (format) => t("{format} presentation", { format }),
+    pdf: (format) => t("{format} document", { format }),
+    code: (format) => t("{format} source code", { format }),
+    image: (format) => t("{format} image", { format }),
+    video: (format) => t("{format} video", { format }),
+    audio: (format) => t("{format} audio", { format }),
+    archive: (format) => t("{format} archive", { format }),
+    file: (format) => t("{format} file", { format }),
 };
 const formatNames = {
     doc: "Word",
@@ -124,16 +127,16 @@ const formatNames = {
     ods: "OpenDocument",
     odp: "OpenDocument",
     md: "Markdown",
-    txt: "Text",
+    txt: t("Text"),
 };
 
 // Names an item's type, as in "Excel spreadsheet" or "PNG image".
 export function typeText(item) {
     const [kind, extension] = [kindOf(item), extensionOf(item.name)];
-    if (kind === "folder") return "Folder";
-    if (!extension) return "File";
+    if (kind === "folder") return t("Folder");
+    if (!extension) return t("File");
     const format = Object.hasOwn(formatNames, extension)
         ? formatNames[extension]
         : extension.toUpperCase();
-    return `${format} ${kindNames[kind] ?? kind}`;
+    return kindNames[kind](format);
 }

@@ -1,8 +1,9 @@
 // Dialogs that are loaded when they are first opened.
 import { showLoadError } from "../api/connection.js";
+import { t } from "./messages.js";
 
 const lazy = (load, name) => async (...options) => {
-    const module = await load().catch(() => showLoadError("Couldn't load this dialog."));
+    const module = await load().catch(() => showLoadError(t("Couldn't load this dialog.")));
     module?.[name](...options);
 };
 

@@ -1,6 +1,7 @@
 // A field for choosing users and groups, with suggestions. Chosen people appear as chips.
 // A person is { recipient, title, detail }, where `recipient` is the API's name.
 import { h, iconButton, setAttributes } from "./dom.js";
+import { t } from "./messages.js";
 import { api } from "../api/client.js";
 import { announce } from "./toasts.js";
 
@@ -19,7 +20,9 @@ async function findPeople(text) {
         ...groups.map((recipient) => ({
             recipient,
             title: recipient.slice(recipient.indexOf(":") + 1),
-            detail: recipient.startsWith("group:") ? "Group" : "Everyone with this address domain",
+            detail: recipient.startsWith("group:")
+                ? t("Group")
+                : t("Everyone with this address domain"),
         })),
     ];
 }
@@ -31,7 +34,11 @@ async function resolve(text) {
         isSame(title) || isSame(recipient.startsWith("user:") ? detail : recipient)
     );
     if (matches.length > 1) {
-        throw { message: `“${text}” fits several people or groups. Choose one from the list.` };
+        throw {
+            message: t("“{text}” fits several people or groups. Choose one from the list.", {
+                text,
+            }),
+        };
     }
     // The server also knows email addresses, and says what is wrong with other names.
     return matches[0] ?? { recipient: text, title: text, detail: "" };
@@ -41,8 +48,8 @@ export class PeoplePicker {
     #chosen = [];
     #suggested = [];
     #active = -1;
-    #chips = h("ul.chips", { "aria-label": "Chosen people" });
-    #list = h("div.suggestions", { id: "people", role: "listbox", "aria-label": "Suggestions" });
+    #chips = h("ul.chips", { "aria-label": t("Chosen people") });
+    #list = h("div.suggestions", { id: "people", role: "listbox", "aria-label": t("Suggestions") });
 
     constructor(label) {
         this.input = h("input", {
@@ -125,7 +132,7 @@ export class PeoplePicker {
     #accept(person) {
         this.input.value = this.input.value.replace(/[^,;]*$/, "");
         this.#choose([...this.#chosen, person]);
-        announce(`${person.title} added.`);
+        announce(t("{name} added.", { name: person.title }));
     }
 
     #choose(people) {
@@ -137,7 +144,7 @@ export class PeoplePicker {
                 { title: person.detail },
                 avatar(person.title),
                 h("span", {}, person.title),
-                iconButton("close", `Remove ${person.title}`, () => {
+                iconButton("close", t("Remove {name}", { name: person.title }), () => {
                     this.#choose(this.#chosen.filter((other) => other !== person));
                     this.input.focus();
                 }),

@@ -1,5 +1,6 @@
 // Toast messages, announcements for screen readers, and the undo stack.
 import { defaultFocusTarget, h, iconButton, topDialog } from "./dom.js";
+import { t } from "./messages.js";
 import { errorMessage } from "../api/request.js";
 
 const toastSeconds = 10;
@@ -52,7 +53,7 @@ export function showToast(text, action = null, isError = false) {
         {},
         h("span", {}, text),
         button,
-        iconButton("close", "Close", remove),
+        iconButton("close", t("Close"), remove),
     );
     const wait = () => {
         clearTimeout(timer);
@@ -82,7 +83,7 @@ export function showUndoToast(text, undo) {
     const step = { text, undo, remove: null };
     undoSteps.push(step);
     if (undoSteps.length > undoCountMax) undoSteps.shift();
-    step.remove = showToast(text, { title: "Undo", run: () => undoStep(step) });
+    step.remove = showToast(text, { title: t("Undo"), run: () => undoStep(step) });
 }
 
 function undoStep(step) {
@@ -107,10 +108,10 @@ export async function undoLast() {
         await Promise.allSettled(pendingChanges);
         await new Promise((resolve) => setTimeout(resolve)); // lets the operation push its undo step
     }
-    if (undoSteps.length === 0) showToast("Nothing to undo.");
+    if (undoSteps.length === 0) showToast(t("Nothing to undo."));
     else undoStep(undoSteps.at(-1));
 }
 
 addEventListener("partiallist", () => {
-    showToast("A region is unavailable, so some items may be missing.");
+    showToast(t("A region is unavailable, so some items may be missing."));
 });

@@ -4,6 +4,7 @@
 import { assetURL } from "../assets.js";
 import { h, iconButton } from "../base/dom.js";
 import { extensionOf } from "../base/format.js";
+import { t } from "../base/messages.js";
 import { renderMarkdown } from "../viewer/render-text.js";
 import { takeDraft } from "./draft-lock.js";
 import { deleteDraft, saveDraft } from "./drafts.js";
@@ -23,7 +24,7 @@ function loadStyle(href) {
     return new Promise((onload, reject) => {
         const onerror = ({ target }) => {
             target.remove();
-            reject(new Error("Couldn't load the editor."));
+            reject(new Error(t("Couldn't load the editor.")));
         };
         document.head.append(h("link", { rel: "stylesheet", href, onload, onerror }));
     });
@@ -81,30 +82,30 @@ customElements.define(
             this.rescue = h(
                 "span",
                 {},
-                button("Download my text", () => this.#download()),
-                button("Discard my changes", () => this.session.discardUnsent()),
+                button(t("Download my text"), () => this.#download()),
+                button(t("Discard my changes"), () => this.session.discardUnsent()),
             );
             this.banner = h("div.editor-problem", {}, this.problem, this.rescue);
             this.pane = h("div.editor-source", {});
             const isMarkdown = ["md", "markdown"].includes(extensionOf(this.item.name));
             this.preview = h("section.editor-preview", {
-                "aria-label": "Preview",
+                "aria-label": t("Preview"),
                 tabindex: "0",
                 hidden: !isMarkdown || innerWidth < 720,
             });
-            const toggle = iconButton("eye", "Show preview", () => {
+            const toggle = iconButton("eye", t("Show preview"), () => {
                 toggle.ariaPressed = String(this.preview.hidden);
                 this.preview.hidden = !this.preview.hidden;
                 this.source.mirror.refresh();
                 this.#refreshPreview();
             }, { hidden: !isMarkdown, "aria-pressed": !this.preview.hidden });
-            this.undo = iconButton("undo", "Undo", () => this.source.revert("undo"));
+            this.undo = iconButton("undo", t("Undo"), () => this.source.revert("undo"));
             this.controls = [this.people, this.status, this.undo, toggle];
             this.append(this.banner, h("div.editor-panes", {}, this.pane, this.preview));
             this.addEventListener("keydown", (event) => {
                 if (event.key.toLowerCase() !== "s" || !(event.ctrlKey || event.metaKey)) return;
                 event.preventDefault();
-                this.#onsaved ??= () => announce("Saved.");
+                this.#onsaved ??= () => announce(t("Saved."));
                 this.session.save();
             });
         }
@@ -136,7 +137,10 @@ customElements.define(
                 this.#closed.resolve();
                 if (!this.session.hasUnsent) return;
                 showToast(
-                    `Your latest changes to “${this.item.name}” are only in this browser. Edit the file again to send them.`,
+                    t(
+                        "Your latest changes to “{name}” are only in this browser. Edit the file again to send them.",
+                        { name: this.item.name },
+                    ),
                     null,
                     true,
                 );
@@ -185,15 +189,17 @@ customElements.define(
 
         get #statusText() {
             const { hasUnsent, problem, canEdit, isConnected } = this.session;
-            if (problem) return hasUnsent ? "Not saved" : "";
-            if (!isConnected) return hasUnsent ? "Offline: changes are kept here" : "Connecting…";
-            if (hasUnsent) return "Saving…";
-            return canEdit ? "All changes saved" : "View only";
+            if (problem) return hasUnsent ? t("Not saved") : "";
+            if (!isConnected) {
+                return hasUnsent ? t("Offline: changes are kept here") : t("Connecting…");
+            }
+            if (hasUnsent) return t("Saving…");
+            return canEdit ? t("All changes saved") : t("View only");
         }
 
         #showPeople(people) {
             const avatars = people.slice(0, avatarCountMax).map((person) => {
-                const title = `${person.user_name} is editing`;
+                const title = t("{name} is editing", { name: person.user_name });
                 const [initial] = person.user_name.toUpperCase();
                 return h(`span.avatar.${colourOf(person)}`, { role: "img", title }, initial);
             });
@@ -210,7 +216,7 @@ customElements.define(
                 this.#previewed = this.session.text;
                 const article = await renderMarkdown(this.#previewed, new AbortController().signal);
                 this.preview.replaceChildren(
-                    article ?? h("p.markdown", {}, "No preview available."),
+                    article ?? h("p.markdown", {}, t("No preview available.")),
                 );
                 await new Promise((resolve) => setTimeout(resolve, previewMilliseconds));
             }

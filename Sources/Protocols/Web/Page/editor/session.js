@@ -5,6 +5,7 @@
 // 3. Only the user discards unsent text. If it can't be sent, `problem` says why.
 import { errorMessage, request } from "../api/request.js";
 import { apply, compose, difference, movedPosition, split, transformBoth } from "./text-edit.js";
+import { t } from "../base/messages.js";
 
 const cursorMilliseconds = 1000;
 const heartbeatMilliseconds = 30_000;
@@ -150,7 +151,7 @@ export class EditingSession {
             this.#show(difference(this.text, text));
         } else if (text !== this.draft.confirmed) {
             this.hasDiverged = true;
-            this.problem = "The file has changed too much to add your latest changes.";
+            this.problem = t("The file has changed too much to add your latest changes.");
             return this.view.onchange();
         }
         Object.assign(this.draft, { confirmed: text, revision });

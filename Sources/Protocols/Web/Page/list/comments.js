@@ -1,11 +1,12 @@
 // The comments on an item, in threads.
 import { api } from "../api/client.js";
 import { h, iconButton, replaceKeepingFocus } from "../base/dom.js";
-import { announce } from "../base/toasts.js";
+import { announce, showError } from "../base/toasts.js";
 import { state } from "../base/state.js";
 import { confirmAction, form } from "../base/dialogs.js";
 import { timeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
+import { t } from "../base/messages.js";
 
 async function allComments(path) {
     const comments = [];
@@ -49,49 +50,71 @@ export async function commentsSection(item) {
     };
     const threadRow = (thread) => {
         const send = (text) =>
-            change("POST", "", { text, reply_to: thread[0].comment_id }, "Reply added.");
+            change("POST", "", { text, reply_to: thread[0].comment_id }, t("Reply added."));
         const reply = h("button.quiet", {
             type: "button",
-            onclick: () => editInPlace(reply, "Reply", "", send),
-        }, "Reply");
-        return h("li", {}, thread.map(commentRow), canComment && reply);
+            onclick: () => editInPlace(reply, t("Reply"), "", send),
+        }, t("Reply"));
+        const { comment_id: id, resolved_by_name: resolver, text } = thread[0];
+        const toggle = h("button.quiet", {
+            type: "button",
+            onclick: () =>
+                change("PATCH", `/${id}`, { is_resolved: !resolver }, t("Comment saved."))
+                    .catch((error) => showError(t("Couldn't save the change."), error)),
+        }, resolver ? t("Reopen") : t("Resolve"));
+        const parts = [
+            thread.map(commentRow),
+            canComment && h("div.thread-actions", {}, !resolver && reply, toggle),
+        ];
+        const summary = h("summary", {}, t("Resolved by {name}: {text}", { name: resolver, text }));
+        return h("li", {}, resolver ? h("details.resolved", {}, summary, parts) : parts);
     };
     const commentRow = ({ comment_id: id, user_id, user_name, text, created_at, changed_at }) => {
-        const body = h("p.comment", {}, text);
+        const body = h(
+            "p.comment",
+            {},
+            text.split(/((?<![\w.-])@\w[\w.-]*\w)/).map((part, index) =>
+                index % 2 ? h("strong", {}, part) : part
+            ),
+        );
         const isOwn = user_id === state.user?.user_id;
-        const save = (text) => change("PATCH", `/${id}`, { text }, "Comment saved.");
-        const remove = () => change("DELETE", `/${id}`, undefined, "Comment deleted.");
+        const save = (text) => change("PATCH", `/${id}`, { text }, t("Comment saved."));
+        const remove = () => change("DELETE", `/${id}`, undefined, t("Comment deleted."));
         const actions = [
             isOwn &&
-            { title: "Edit", icon: "pencil", run: () => editInPlace(body, "Save", text, save) },
+            {
+                title: t("Edit"),
+                icon: "pencil",
+                run: () => editInPlace(body, t("Save"), text, save),
+            },
             (isOwn || item.permissions.includes("owner")) && {
-                title: "Delete",
+                title: t("Delete"),
                 icon: "trash",
                 isDanger: true,
-                run: () => confirmAction("Delete this comment?", text, "Delete", remove),
+                run: () => confirmAction(t("Delete this comment?"), text, t("Delete"), remove),
             },
         ].filter(Boolean);
         const head = h(
             "div.comment-head",
             {},
             h("strong", {}, user_name),
-            h("span.hint", {}, timeText(created_at), changed_at && " (edited)"),
+            h("span.hint", {}, timeText(created_at), changed_at && [" ", t("(edited)")]),
             canComment && actions.length > 0 && iconButton(
                 "more",
-                `Actions for the comment by ${user_name}`,
+                t("Actions for the comment by {name}", { name: user_name }),
                 (event) => openMenu(actions, event.currentTarget),
                 { "aria-haspopup": "menu" },
             ),
         );
         return [head, body];
     };
-    const add = (text) => change("POST", "", { text }, "Comment added.");
+    const add = (text) => change("POST", "", { text }, t("Comment added."));
     const section = h(
         "section",
         {},
-        h("h3", {}, "Comments"),
+        h("h3", {}, t("Comments")),
         list,
-        canComment && commentForm("Comment", "", add),
+        canComment && commentForm(t("Comment"), "", add),
     );
     await show();
     return canComment || list.children.length > 0 ? section : null;
@@ -102,17 +125,47 @@ function commentForm(action, value, send) {
         name: "text",
         value,
         rows: 2,
-        "aria-label": action === "Save" ? "Comment text" : action,
-        placeholder: action === "Comment" ? "Add a comment" : null,
+        "aria-label": action === t("Save") ? t("Comment text") : action,
+        placeholder: action === t("Comment")
+            ? t("Add a comment. Type @ to mention someone.")
+            : null,
         onkeydown: ({ key, ctrlKey, metaKey }) => {
             if (key === "Enter" && (ctrlKey || metaKey)) input.form.requestSubmit();
         },
     });
-    return form([input], action, async ({ text }) => {
-        if (!text.trim()) throw { message: "Enter a comment." };
+    return form([input, mentionChoices(input)], action, async ({ text }) => {
+        if (!text.trim()) throw { message: t("Enter a comment.") };
         await send(text.trim());
         input.value = "";
     });
+}
+
+// Offers the users whose names fit the word after an "@".
+function mentionChoices(input) {
+    const choices = h("div.mentions", {});
+    input.addEventListener("input", async () => {
+        const { value, selectionStart: end } = input;
+        const typed = /(?<!\S)@(\S+)$/.exec(value.slice(0, end))?.[1];
+        const found = typed &&
+            await api("GET", `users?q=${encodeURIComponent(typed)}`).catch(() => null);
+        if (value !== input.value) return;
+        const choose = (name) => {
+            input.setRangeText(`${name} `, end - typed.length, end, "end");
+            input.focus();
+            choices.replaceChildren();
+        };
+        choices.replaceChildren(
+            ...(found?.items ?? []).slice(0, 4).map(({ name, display_name: title }) =>
+                h(
+                    "button.command",
+                    { type: "button", onclick: () => choose(name) },
+                    h("span", {}, title),
+                    h("span.hint", {}, `@${name}`),
+                )
+            ),
+        );
+    });
+    return choices;
 }
 
 // Shows a form in place of an element.
@@ -123,7 +176,7 @@ function editInPlace(element, action, value, send) {
         element.focus();
     };
     editor.querySelector(".form-end").prepend(
-        h("button.command", { type: "button", onclick: cancel }, "Cancel"),
+        h("button.command", { type: "button", onclick: cancel }, t("Cancel")),
     );
     element.replaceWith(editor);
     editor.querySelector("textarea").focus();

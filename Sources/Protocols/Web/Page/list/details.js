@@ -3,7 +3,8 @@ import { accessText } from "../sharing/access.js";
 import { h, icon, iconButton, replaceKeepingFocus } from "../base/dom.js";
 import { errorMessage } from "../api/request.js";
 import { defineCommands, itemButton, run } from "../base/commands.js";
-import { countText, fullTimeText, kindOf, sizeText, timeText, typeText } from "../base/format.js";
+import { fullTimeText, kindOf, sizeText, timeText, typeText } from "../base/format.js";
+import { plural, t } from "../base/messages.js";
 import { isSymbolicLink } from "./rows.js";
 import { tagsSection } from "./tags.js";
 import { versionsSection } from "./versions.js";
@@ -12,21 +13,35 @@ import { hasRoute } from "../api/routes.js";
 import { api } from "../api/client.js";
 import { loadPreference, savePreference, state, update, watch } from "../base/state.js";
 import { commentsSection } from "./comments.js";
-import { isRoot, isTeamRoot } from "./folder-cache.js";
+import { isRoot, isTeamRoot, useTeamTitle } from "./folder-cache.js";
 
 const waitMilliseconds = 120; // avoids requests while the cursor moves quickly
-export const detailsPane = h("aside.details", { "aria-label": "Details", hidden: true });
+export const detailsPane = h("aside.details", { "aria-label": t("Details"), hidden: true });
 // The verb for each type of activity. The affected item's name follows it on the screen.
-const activityNames = {
-    create: "created",
-    move: "moved",
-    update: "uploaded a new version of",
-    metadata: "edited the details of",
-    delete: "permanently deleted",
-    restore: "restored",
-    share: "changed sharing for",
-    comment: "commented on",
-};
+function activityText(type, values) {
+    switch (type) {
+        case "create":
+            return t("{user} created {item}", values);
+        case "move":
+            return t("{user} moved {item}", values);
+        case "update":
+            return t("{user} uploaded a new version of {item}", values);
+        case "metadata":
+            return t("{user} edited the details of {item}", values);
+        case "trash":
+            return t("{user} trashed {item}", values);
+        case "delete":
+            return t("{user} permanently deleted {item}", values);
+        case "restore":
+            return t("{user} restored {item}", values);
+        case "share":
+            return t("{user} changed sharing for {item}", values);
+        case "comment":
+            return t("{user} commented on {item}", values);
+        default:
+            return t("{user} changed {item}", values);
+    }
+}
 
 let shownID = null;
 let detailsTimer = 0;
@@ -35,7 +50,7 @@ export function setUpDetails() {
     update({ isShowingDetails: loadPreference("details", false) && innerWidth >= 1000 });
     defineCommands({
         details: {
-            title: "Details",
+            title: t("Details"),
             icon: "info",
             keys: ["Alt+Enter"],
             isEnabled: () => Boolean(state.listing) && !state.guest,
@@ -57,11 +72,11 @@ export function showDetails(forceReload = false) {
     const items = state.selection.list;
     if (items.length > 1) {
         const byteCount = items.reduce((sum, item) => sum + (item.size ?? 0), 0);
-        const size = byteCount ? `${sizeText(byteCount)} in files` : "";
-        return showHint(countText(items.length, "item"), size);
+        const size = byteCount ? t("{size} in files", { size: sizeText(byteCount) }) : "";
+        return showHint(plural(items.length, "{count} item", "{count} items"), size);
     }
     const id = items[0]?.file_id ?? (state.place.kind === "folder" ? state.place.id : null);
-    if (!id) return showHint("Details", "Select an item to see its details.");
+    if (!id) return showHint(t("Details"), t("Select an item to see its details."));
     if (id === shownID && !forceReload) return;
     shownID = id;
     clearTimeout(detailsTimer);
@@ -80,7 +95,7 @@ function paneContent(title, item, close, parts) {
         {},
         item && icon(kindOf(item)),
         h("h2", {}, title),
-        iconButton("close", "Close details", close),
+        iconButton("close", t("Close details"), close),
     );
     return [head, h("div.details-body", {}, parts)];
 }
@@ -95,6 +110,7 @@ export async function detailsOf(id, reload, close) {
     const optional = (route, path) => (hasRoute(route) ? api("GET", path).catch(() => null) : null);
     try {
         const item = await api("GET", `files/${id}`);
+        useTeamTitle(item);
         const [versions, access, activity, comments] = await Promise.all([
             item.type === "file" && item.permissions.includes("write")
                 ? api("GET", `files/${id}/versions`)
@@ -103,7 +119,7 @@ export async function detailsOf(id, reload, close) {
             optional("GET files/{}/activity", `files/${id}/activity`),
             commentsSection(item).catch(() => null),
         ]);
-        return paneContent(isRoot(item.file_id) ? "Files" : item.name, item, close, [
+        return paneContent(isRoot(item.file_id) ? t("Files") : item.name, item, close, [
             access && accessSection(item, access),
             propertiesSection(item),
             descriptionSection(item),
@@ -113,7 +129,7 @@ export async function detailsOf(id, reload, close) {
             activity?.items.length > 0 && activitySection(item, activity.items),
         ]);
     } catch (error) {
-        return paneContent("Details", null, close, [h("p.hint", {}, errorMessage(error))]);
+        return paneContent(t("Details"), null, close, [h("p.hint", {}, errorMessage(error))]);
     }
 }
 
@@ -132,25 +148,32 @@ function accessSection(item, access) {
 }
 
 function searchText({ state, reason = "" }) {
-    return `${state === "searchable" ? "By name and content." : "By name only."} ${reason}`;
+    return `${state === "searchable" ? t("By name and content.") : t("By name only.")} ${reason}`;
 }
 
 const scanTexts = {
-    pending: "Not scanned yet",
-    clean: "No virus found",
-    infected: "Virus found. The file is blocked.",
-    not_scanned: "Not scanned",
+    pending: t("Not scanned yet"),
+    clean: t("No virus found"),
+    infected: t("Virus found. The file is blocked."),
+    not_scanned: t("Not scanned"),
 };
 
 function propertiesSection(item) {
-    const editor = item.modified_by === state.user?.user_id ? "you" : item.modified_by_name;
+    const [time, name] = [fullTimeText(item.modified_at), item.modified_by_name];
+    const isByUser = item.modified_by === state.user?.user_id;
     const properties = {
-        Type: isSymbolicLink(item) ? "Symbolic link" : typeText(item),
-        Size: item.type === "file" ? `${sizeText(item.size)}` : countText(item.child_count, "item"),
-        Modified: `${fullTimeText(item.modified_at)}${editor ? ` by ${editor}` : ""}`,
-        Created: fullTimeText(item.created_at),
-        ...(item.text && item.scan !== "infected" && { Search: searchText(item.text) }),
-        ...(item.scan && { Scan: scanTexts[item.scan] }),
+        [t("Type")]: isSymbolicLink(item) ? t("Symbolic link") : typeText(item),
+        [t("Size")]: item.type === "file"
+            ? `${sizeText(item.size)}`
+            : plural(item.child_count, "{count} item", "{count} items"),
+        [t("Modified")]: isByUser
+            ? t("{time} by you", { time })
+            : name
+            ? t("{time} by {name}", { time, name })
+            : time,
+        [t("Created")]: fullTimeText(item.created_at),
+        ...(item.text && item.scan !== "infected" && { [t("Search")]: searchText(item.text) }),
+        ...(item.scan && { [t("Scan")]: scanTexts[item.scan] }),
     };
     return h(
         "dl.properties",
@@ -163,8 +186,8 @@ function propertiesSection(item) {
 
 function descriptionSection(item) {
     const input = h("textarea", {
-        "aria-label": "Description",
-        placeholder: "Add a description",
+        "aria-label": t("Description"),
+        placeholder: t("Add a description"),
         rows: 2,
         value: item.description ?? "",
         readonly: !item.permissions.includes("write"),
@@ -172,7 +195,7 @@ function descriptionSection(item) {
             try {
                 await api("PATCH", `files/${item.file_id}`, { description: input.value });
             } catch (error) {
-                showError("Couldn't save the description.", error);
+                showError(t("Couldn't save the description."), error);
             }
         },
     });
@@ -183,7 +206,7 @@ function activitySection(item, entries) {
     return h(
         "section",
         {},
-        h("h3", {}, "Activity"),
+        h("h3", {}, t("Activity")),
         h(
             "ul.comments",
             {},
@@ -191,11 +214,13 @@ function activitySection(item, entries) {
                 h(
                     "li.hint",
                     {},
-                    `${entry.user_id === state.user?.user_id ? "You" : entry.user_name} ${
-                        entry.is_trashed ? "trashed" : activityNames[entry.type] ?? "changed"
-                    } ${entry.file_id === item.file_id ? "this item" : `“${entry.name}”`}, ${
-                        timeText(entry.timestamp)
-                    }`,
+                    activityText(entry.is_trashed ? "trash" : entry.type, {
+                        user: entry.user_id === state.user?.user_id ? t("You") : entry.user_name,
+                        item: entry.file_id === item.file_id
+                            ? t("this item")
+                            : t("“{name}”", { name: entry.name }),
+                    }),
+                    `, ${timeText(entry.timestamp)}`,
                 )
             ),
         ),

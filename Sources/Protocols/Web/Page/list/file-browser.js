@@ -2,9 +2,8 @@
 import { h, icon, iconButton, setAttributes } from "../base/dom.js";
 import { errorMessage } from "../api/request.js";
 import { isEnabled, menuEntries, run, titleOf } from "../base/commands.js";
-import { countText } from "../base/format.js";
 import { isOwn, isRoot, isTeamRoot, listingOf, pathTo } from "./folder-cache.js";
-import { savedOrder, savedView, saveFolderPreferences } from "./folder-cache.js";
+import { hasTimeline, savedView, saveFolderPreferences } from "./folder-cache.js";
 import { showDetails } from "./details.js";
 import {
     canWriteHere,
@@ -15,24 +14,28 @@ import {
 import { Grid } from "./grid.js";
 import { isMenuKey, listenToGrid } from "./grid-input.js";
 import { openMenu } from "../base/menus.js";
+import { numberText, plural, t } from "../base/messages.js";
 import { placeKinds, urlOf } from "../navigation/places.js";
 import { announce } from "../base/toasts.js";
+import { promptForText } from "../base/dialogs.js";
+import { renameItem } from "../actions/operations.js";
 import { editName } from "../actions/rename.js";
 import { searchNotice, showSearchSummary } from "../navigation/search.js";
 import { Selection } from "./selection.js";
 import { api } from "../api/client.js";
 import { accessRequest } from "../sharing/share-commands.js";
-import { state, update, watch } from "../base/state.js";
+import { loadPreference, state, update, watch } from "../base/state.js";
 import { view } from "../viewer/open-viewer.js";
 import { YearSlider } from "../photos/year-slider.js";
+import { incomingUploads } from "../uploads/incoming.js";
 import { go } from "../navigation/go.js";
 
 const scrollTops = new Map(); // by URL
 const cursors = new Map(); // URL → ID of the item that had the cursor
 const viewButtons = {
-    list: ["list", "List view"],
-    tiles: ["tiles", "Grid view"],
-    timeline: ["calendar", "Timeline view"],
+    list: ["list", t("List view")],
+    tiles: ["tiles", t("Grid view")],
+    timeline: ["calendar", t("Timeline view")],
 };
 const barCommands = [
     "restore",
@@ -51,7 +54,7 @@ const yearSlider = new YearSlider(grid);
 grid.onscroll = () => yearSlider.follow();
 const message = h("div.message", { hidden: true });
 let placeName = null; // set until it has been announced to screen readers
-const toolbar = h("div.toolbar", { role: "toolbar", "aria-label": "Files" });
+const toolbar = h("div.toolbar", { role: "toolbar", "aria-label": t("Files") });
 const selectionStatus = h("p.visually-hidden", { role: "status" });
 const vaultNotice = h("p.vault-notice", { role: "status" });
 export const filesView = h(
@@ -62,8 +65,9 @@ export const filesView = h(
     h("div.stage", {}, grid.element, yearSlider.element, message),
     searchNotice,
     vaultNotice,
+    incomingUploads,
 );
-export const breadcrumbs = h("nav.breadcrumbs", { "aria-label": "Breadcrumb" });
+export const breadcrumbs = h("nav.breadcrumbs", { "aria-label": t("Breadcrumb") });
 
 export function setUpFiles() {
     watch(["routeCount"], () => state.listing && showToolbar());
@@ -110,10 +114,13 @@ function menuAnchor(event) {
 function showAs(view) {
     const { place, listing } = state;
     saveFolderPreferences(urlOf(place), { view });
-    update({ view });
-    showList();
-    // The timeline requires sorting by date.
-    if (listing.order) listing.sort(savedOrder(place));
+    if (listingOf(place) === listing) {
+        update({ view });
+        return showList();
+    }
+    leaveFiles();
+    scrollTops.delete(urlOf(place));
+    showFiles(place);
 }
 
 function sortBy(by) {
@@ -148,6 +155,7 @@ export function showFiles(place, response = null) {
         showDetails();
     };
     listing.onchange = () => {
+        if (state.guest && state.view === "list" && isAlbum(place, listing)) showAs("tiles");
         selection.reconcile();
         restoreCursor(url);
         grid.render();
@@ -171,11 +179,23 @@ export function showFiles(place, response = null) {
     return response ?? listing.refresh();
 }
 
+// A guest sees a folder of photos as a gallery, until they choose a view.
+function isAlbum(place, { items }) {
+    return !loadPreference("folders", {})[urlOf(place)]?.view && items.length > 2 &&
+        items.slice(0, 200).every((item) => /^(image|video)\//.test(item?.mime_type));
+}
+
 // Announces the current location to screen readers once its name and its listing have loaded.
 function announcePlace() {
     const { listing } = state;
     if (!placeName || !listing?.isLoaded) return;
-    announce(`${placeName}: ${listing.count > 0 ? countText(listing.count, "item") : "no items"}`);
+    announce(
+        `${placeName}: ${
+            listing.count > 0
+                ? plural(listing.count, "{count} item", "{count} items")
+                : t("no items")
+        }`,
+    );
     placeName = null;
 }
 
@@ -212,6 +232,34 @@ function listStep(kind) {
     return { name: placeKinds[kind].title, url: urlOf({ kind }), id: null };
 }
 
+function folderMenuButton(folder) {
+    const open = (event) => {
+        run("clear");
+        const rename = async (name) => {
+            await renameItem(folder, name);
+            showBreadcrumbs(state.place);
+        };
+        const own = [
+            ...menuEntries(["share", "copyLink"], [folder]),
+            ...canWriteHere() && !isTeamRoot(folder)
+                ? [{
+                    title: t("Rename"),
+                    icon: "pencil",
+                    run: () =>
+                        promptForText(t("Rename"), t("Name"), folder.name, t("Save"), rename),
+                }]
+                : [],
+        ];
+        const entries = [
+            ...own,
+            ...own.length ? [null] : [],
+            ...menuEntries(placeCommands),
+        ];
+        openMenu(entries, event.currentTarget);
+    };
+    return iconButton("down", t("Folder menu"), open, { "aria-haspopup": "menu" });
+}
+
 async function showBreadcrumbs(place) {
     const kind = placeKinds[place.kind];
     const isGuest = Boolean(state.guest);
@@ -230,7 +278,12 @@ async function showBreadcrumbs(place) {
             {},
             steps.map((step, index) => {
                 if (index === steps.length - 1) {
-                    return h("li", {}, h("h1", { "aria-current": "page" }, step.name));
+                    return h(
+                        "li",
+                        {},
+                        h("h1", { "aria-current": "page" }, step.name),
+                        step.folder && folderMenuButton(step.folder),
+                    );
                 }
                 return h(
                     "li",
@@ -246,7 +299,14 @@ async function showBreadcrumbs(place) {
         ));
     };
     update({ permission: "owner" });
-    if (place.team) return show([listStep("teams"), { name: `Trash of ${place.team}` }]);
+    if (place.team) {
+        return show([listStep("teams"), {
+            name: t("Trash of {name}", {
+                name: state.teams.find(({ name }) => name === place.team)?.display_name ??
+                    place.team,
+            }),
+        }]);
+    }
     if (place.kind !== "folder" || isRoot(place.id) || place.id === state.guest?.file_id) {
         update({ section: "folder" });
         return show([top]);
@@ -270,6 +330,7 @@ async function showBreadcrumbs(place) {
         show([
             top,
             ...path.map((folder) => ({
+                folder,
                 name: folder.name,
                 id: folder.file_id,
                 url: urlOf({ ...place, id: folder.file_id }),
@@ -282,7 +343,7 @@ async function showBreadcrumbs(place) {
 
 function showMessage() {
     vaultNotice.textContent = state.place.kind === "folder" && state.listing.isVault
-        ? "This folder is an encrypted vault. Open it with Cryptomator or “cairn vault unlock”."
+        ? t("This folder is an encrypted vault. Open it with Cryptomator or “cairn vault unlock”.")
         : "";
     const { listing, place } = state;
     const kind = placeKinds[place.kind];
@@ -294,24 +355,24 @@ function showMessage() {
         // A file's URL also names its folder. Request access to the file only.
         const id = new URLSearchParams(location.search).get("view") ?? place.id;
         const action = accessRequest(id, listing.error) ??
-            { title: "Try again", run: () => listing.refresh() };
+            { title: t("Try again"), run: () => listing.refresh() };
         message.replaceChildren(
             icon("warning"),
-            h("h2", {}, "Couldn't open this folder"),
+            h("h2", {}, t("Couldn't open this folder")),
             h(
                 "p",
                 {},
                 state.isConnected
                     ? errorMessage(listing.error)
-                    : "This folder isn't available offline. It will load when you reconnect.",
+                    : t("This folder isn't available offline. It will load when you reconnect."),
             ),
             h("button.primary", { type: "button", onclick: action.run }, action.title),
         );
     } else if (!listing.isLoaded) {
         message.classList.add("delayed"); // appears only if loading is slow
-        message.replaceChildren(h("p", {}, "Loading…"));
+        message.replaceChildren(h("p", {}, t("Loading…")));
     } else if (isEmpty) {
-        const [title, text] = kind.empty;
+        const [title, text] = (state.view === "timeline" ? placeKinds.photos : kind).empty;
         message.replaceChildren(icon(kind.icon), h("h2", {}, title), h("p", {}, text));
     }
 }
@@ -326,6 +387,7 @@ function showToolbar() {
         selection.count,
         listing.count,
         listing.isLoaded,
+        listing.isPartial,
         view,
         isShowingDetails,
         canWriteHere(),
@@ -342,40 +404,44 @@ function showToolbar() {
 
 // Returns whether a listing has photos. Only the first items of a large folder are checked.
 function hasPhotos({ items }) {
-    return items.slice(0, 200).some((item) => /^(image|video)\//.test(item?.mime_type));
+    return hasTimeline(state.place) &&
+        items.slice(0, 200).some((item) => /^(image|video)\//.test(item?.mime_type));
 }
 
 function fillToolbar() {
     const { selection, listing, view } = state;
-    const text = selection.count > 0 ? `${countText(selection.count, "item")} selected` : "";
+    const text = selection.count > 0
+        ? plural(selection.count, "{count} item selected", "{count} items selected")
+        : "";
     if (selectionStatus.textContent !== text) selectionStatus.textContent = text;
     const end = [
         h(
             "span.count",
             {},
-            listing.isLoaded && listing.count > 0 && countText(listing.count, "item"),
+            listing.count > 0 && !listing.isPartial &&
+                plural(listing.count, "{count} item", "{count} items"),
         ),
         ...Object.entries(viewButtons)
             .filter(([name]) => name !== view && (name !== "timeline" || hasPhotos(listing)))
             .map(([name, [iconName, title]]) => iconButton(iconName, title, () => showAs(name))),
         isEnabled("details") &&
-        iconButton("info", "Details", () => run("details"), {
+        iconButton("info", t("Details"), () => run("details"), {
             "aria-pressed": state.isShowingDetails,
         }),
     ];
     if (selection.count > 0) {
         toolbar.replaceChildren(
-            iconButton("close", "Clear selection", () => run("clear")),
+            iconButton("close", t("Clear selection"), () => run("clear")),
             h(
                 "span.selected-count",
                 {},
-                selection.count.toLocaleString("en"),
-                h("span", {}, " selected"),
+                numberText(selection.count),
+                h("span", {}, " ", plural(selection.count, "selected", "selected")),
             ),
             ...barCommands.filter(isEnabled).map((name) => commandButton(name)),
             iconButton(
                 "more",
-                "More actions",
+                t("More actions"),
                 (event) => openMenu(menuEntries(itemCommands), event.currentTarget),
                 { "aria-haspopup": "menu" },
             ),
@@ -403,9 +469,9 @@ function fillToolbar() {
                     ),
             },
             icon("plus"),
-            "New",
+            t("New"),
         ),
-        isWritable && commandButton("uploadFiles", "Upload"),
+        isWritable && commandButton("uploadFiles", t("Upload")),
         state.guest && isEnabled("downloadAll") && commandButton("downloadAll"),
         isEnabled("emptyTrash") && commandButton("emptyTrash"),
         h("span.spacer"),

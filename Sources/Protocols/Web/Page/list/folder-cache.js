@@ -14,15 +14,18 @@ let rootID = null;
 
 // Returns the listing of a place, which may be stale. The caller refreshes it.
 export function listingOf(place) {
-    const url = urlOf(place);
+    // A folder's timeline has the photos of its subfolders too.
+    const isTimeline = place.kind === "photos" || savedView(place) === "timeline";
+    const url = urlOf(place) + (isTimeline ? "#timeline" : "");
     let listing = cachedListings.get(url);
     cachedListings.delete(url);
     if (!listing) {
-        const kind = placeKinds[place.kind];
+        const kind = placeKinds[isTimeline ? "photos" : place.kind];
         const path = kind.path(place);
         const load = async (query) => {
             const url = `${path}${path.includes("?") ? "&" : "?"}${query}`;
-            const response = await (place.kind === "photos" ? api("GET", url) : loadFullPage(url));
+            if (isTimeline) return api("GET", url);
+            const response = await loadFullPage(url);
             if (place.team) {
                 // Only managers can delete permanently.
                 const { permission } = await api("GET", `teams/${place.team}`);
@@ -42,7 +45,7 @@ export function listingOf(place) {
             }
             return response;
         };
-        const List = place.kind === "photos" ? PhotoListing : Listing;
+        const List = isTimeline ? PhotoListing : Listing;
         listing = place.kind === "search"
             ? new SearchListing(load, place.isTyped)
             : new List(load, kind.isOrdered && !place.team ? savedOrder(place) : null);
@@ -87,19 +90,18 @@ async function loadFullPage(url) {
 
 export function savedOrder(place) {
     const { time } = placeKinds[place.kind];
-    const isByTime = time === "trashed_at" || savedView(place) === "timeline";
+    const isByTime = time === "trashed_at";
     const { order } = loadPreference("folders", {})[urlOf(place)] ?? {};
-    return {
-        by: isByTime ? "time" : "name",
-        isDescending: isByTime,
-        ...(savedView(place) !== "timeline" && order),
-        time,
-    };
+    return { by: isByTime ? "time" : "name", isDescending: isByTime, ...order, time };
+}
+
+export function hasTimeline({ kind }) {
+    return kind === "folder" || kind === "photos";
 }
 
 export function savedView(place) {
-    return loadPreference("folders", {})[urlOf(place)]?.view ?? placeKinds[place.kind].view ??
-        "list";
+    const view = loadPreference("folders", {})[urlOf(place)]?.view ?? placeKinds[place.kind].view;
+    return view === "timeline" && !hasTimeline(place) ? "tiles" : view ?? "list";
 }
 
 export function saveFolderPreferences(url, changes) {
@@ -111,6 +113,7 @@ export function saveFolderPreferences(url, changes) {
 // MARK: Folder paths
 
 export function cacheFolder(item) {
+    useTeamTitle(item);
     if (item.type === "folder") cachedFolders.set(item.file_id, item);
 }
 
@@ -128,6 +131,16 @@ export async function isOwn(id) {
 // The root of a team drive has the team's name.
 export function isTeamRoot(folder) {
     return folder.is_team || (folder.parent_folder_id === null && folder.name !== "root");
+}
+
+// Gives the root of a team drive the team's display name.
+export function useTeamTitle(item) {
+    if (!isTeamRoot(item)) return;
+    const team = state.teams.find((team) => team.root_folder_id === item.file_id);
+    Object.assign(item, {
+        is_team: true,
+        name: team?.display_name ?? item.owner_name ?? item.name,
+    });
 }
 
 // Returns a folder's ancestors and the folder itself, from the top down, without a user's root.
@@ -167,7 +180,7 @@ export function insertItems(items) {
         items.forEach(cacheFolder);
         folderListing(folder)?.insert(items.filter((item) => item.parent_folder_id === folder));
     }
-    cachedListings.get(urlOf({ kind: "photos" }))?.insert(items);
+    if (state.listing instanceof PhotoListing) state.listing.insert();
 }
 
 export function updateInListings(id, fields) {
@@ -181,5 +194,5 @@ export function refreshFolders(ids) {
     const { listing } = state;
     if (!listing) return;
     const isShown = (id) => folderListing(id) === listing || listing.indexOf(id) >= 0;
-    if ([...ids].some(isShown)) listing.refresh();
+    if (listing instanceof PhotoListing || [...ids].some(isShown)) listing.refresh();
 }

@@ -25,6 +25,7 @@ export function listenToGrid(grid, run, openMenu) {
     element.addEventListener("contextmenu", (event) => {
         if (event.target.closest("input")) return;
         event.preventDefault();
+        isOpenedByTap = false;
         const found = itemElement(event);
         const { selection, listing } = state;
         if (isMenuKey(event)) {
@@ -49,10 +50,8 @@ function itemElement(event) {
     return event.target.closest("[data-index]");
 }
 
-// The checkboxes that appear on hover select several items without the keyboard.
-function isCheckboxClick(event) {
-    return event.pointerType !== "touch" && Boolean(event.target.closest(".select-box"));
-}
+// A tap that opens an item also selects it, but doesn't start a selection.
+let isOpenedByTap = false;
 
 function click(grid, event, run, openMenu) {
     const { selection } = state;
@@ -61,17 +60,22 @@ function click(grid, event, run, openMenu) {
     if (!found) return selection.clear();
     const index = Number(found.dataset.index);
     if (event.target.closest(".more-button")) {
+        isOpenedByTap = false;
         if (!selection.has(state.listing.items[index])) selection.only(index);
         grid.element.focus({ preventScroll: true }); // the focus returns here when the menu closes
         return openMenu(event, true);
     }
+    if (isOpenedByTap) selection.clear();
+    isOpenedByTap = false;
+    const isOnCheckbox = event.target.closest(".select-box");
     if (event.shiftKey) selection.extend(index);
-    else if (event.ctrlKey || event.metaKey || isCheckboxClick(event)) selection.toggle(index);
-    // A tap opens an item. After a long press has started a selection, a tap selects.
+    else if (event.ctrlKey || event.metaKey || isOnCheckbox) selection.toggle(index);
+    // A tap opens an item. After a checkbox or a long press has started a selection, a tap selects.
     else if (event.pointerType === "touch") {
         if (selection.count > 0) selection.toggle(index);
         else {
             selection.only(index);
+            isOpenedByTap = true;
             run("open");
         }
     } else selection.only(index);
@@ -127,7 +131,7 @@ function typeAhead(grid, event) {
     for (let step = 0; step < listing.count; step += 1) {
         const index = (start + step) % listing.count;
         const item = listing.items[index];
-        const isYear = state.view === "timeline" && item?.modified_at.startsWith(typeAheadText);
+        const isYear = state.view === "timeline" && item?.photo_at.startsWith(typeAheadText);
         if (isYear || item?.name.toLowerCase().startsWith(typeAheadText)) {
             selection.only(index);
             grid.reveal(index);

@@ -10,6 +10,7 @@
 // 5. A layout object decides the position and the items of each line.
 import { h, icon, replaceKeepingFocus, setAttributes } from "../base/dom.js";
 import { fullTimeText } from "../base/format.js";
+import { t } from "../base/messages.js";
 import { MonthLayout, UniformLayout } from "./layouts.js";
 import { heading, listRow, photo, tile } from "./rows.js";
 
@@ -72,19 +73,8 @@ export class Grid {
         return this.#size.height - (this.#shown.view === "list" ? headHeight : 0);
     }
 
-    // The first visible line, and the scroll position as a fraction from 0 to 1.
-    get position() {
-        const range = this.#layout.height - this.#viewHeight;
-        const top = this.#scrollTop * this.#scale;
-        return {
-            line: this.#layout.lineAt(top + 1),
-            fraction: range > 0 ? Math.min(1, top / range) : 0,
-        };
-    }
-
-    scrollToFraction(fraction) {
-        this.#scrollTo(fraction * (this.#layout.height - this.#viewHeight) / this.#scale);
-        this.#update();
+    get firstLine() {
+        return this.#layout.lineAt(this.#scrollTop * this.#scale + 1);
     }
 
     showLine(line) {
@@ -124,7 +114,12 @@ export class Grid {
     #showHead() {
         const { listing, view, timeTitle } = this.#shown;
         if (view !== "list") return this.head.replaceChildren();
-        const titles = { name: "Name", time: timeTitle, size: "Size" };
+        const titles = {
+            name: t("Name"),
+            time: timeTitle,
+            modifier: t("Modified by"),
+            size: t("Size"),
+        };
         const cells = Object.entries(titles).map(([by, title]) => {
             const { order } = listing;
             const isSorted = order?.by === by;
@@ -132,7 +127,7 @@ export class Grid {
             return h(
                 `div.${by}`,
                 { role: "columnheader", "aria-sort": direction || null },
-                order
+                order && by !== "modifier"
                     ? h(
                         "button",
                         { type: "button", onclick: () => this.onsort(by) },
@@ -149,7 +144,7 @@ export class Grid {
             h(
                 "div.row-end",
                 { role: "columnheader" },
-                h("span.visually-hidden", {}, "More actions"),
+                h("span.visually-hidden", {}, t("More actions")),
             ),
         );
         replaceKeepingFocus(this.head, [row]);
@@ -166,12 +161,12 @@ export class Grid {
 
     #measure() {
         const isTouch = touchScreen.matches;
-        const { listing, view, time } = this.#shown;
+        const { listing, view } = this.#shown;
         if (view === "timeline") {
             const width = this.#size.width - yearsWidth;
             const perLine = Math.max(3, Math.floor(width / (isTouch ? 120 : 156)));
             const lineHeight = Math.round(width / perLine) + dayHeight;
-            this.#layout = new MonthLayout(listing.items, time, perLine, lineHeight, monthHeight);
+            this.#layout = new MonthLayout(listing.items, perLine, lineHeight, monthHeight);
         } else if (view === "tiles") {
             const width = this.#size.width - 24;
             const perLine = Math.max(2, Math.floor(width / (isTouch ? 168 : 196)));
@@ -263,7 +258,7 @@ export class Grid {
         const layout = this.#layout;
         const index = layout.startOf(layout.lineAt(top));
         const item = this.#shown.listing.items[index];
-        this.#top = item && top > 0
+        this.#top = item && (top > 0 || this.#shown.listing.hasNewer)
             ? { id: item.file_id, offset: top - layout.topOf(layout.lineOf(index)) }
             : null;
     }
@@ -281,7 +276,7 @@ export class Grid {
             tiles.push(
                 view === "tiles"
                     ? tile(items[index], index, isSelected)
-                    : photo(items[index], index, isSelected, time, items[index - 1]),
+                    : photo(items[index], index, isSelected, items[index - 1]),
             );
         }
         return h("div.tile-line", { role: "row", "aria-rowindex": line + 2 }, tiles);

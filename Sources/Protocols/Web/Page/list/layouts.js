@@ -34,36 +34,31 @@ export class UniformLayout {
     }
 }
 
-// Lays out photos from newest to oldest, with a heading above each month. Folders come first.
-//
-// `items` may have holes, and may be out of order while a new order is loading. Such items count as
-// part of the preceding month.
+// Lays out photos from newest to oldest, with a heading above each month, such as "2026-05".
 export class MonthLayout {
     // These hold each line's first item and top offset, plus one entry for the end of the list.
     #starts = [];
     #lineOffsets = [];
-    #titles = new Map();
-    // This holds { year, line } for the first line of each year.
-    years = [];
+    #months = new Map(); // by the line of their heading
 
-    constructor(items, time, perLine, lineHeight, headingHeight) {
+    constructor(items, perLine, lineHeight, headingHeight) {
         this.count = items.length;
         this.perLine = perLine;
         this.lineHeight = lineHeight;
-        this.headingHeight = headingHeight;
-        let top = 0;
+        let [top, month, monthStart] = [0, "", 0];
         const add = (start, height) => {
             this.#starts.push(start);
             this.#lineOffsets.push(top);
             top += height;
         };
-        for (const { start, end, title, year } of monthsOf(items, time)) {
-            const line = this.#starts.length;
-            if (year && this.years.at(-1)?.year !== year) this.years.push({ year, line });
-            this.#titles.set(line, title);
-            add(start, headingHeight);
-            for (let index = start; index < end; index += perLine) add(index, lineHeight);
-        }
+        items.forEach((item, index) => {
+            if (!month || !item.photo_at.startsWith(month)) {
+                [month, monthStart] = [item.photo_at.slice(0, 7), index];
+                this.#months.set(this.#starts.length, month);
+                add(index, headingHeight);
+            }
+            if ((index - monthStart) % perLine === 0) add(index, lineHeight);
+        });
         this.lineCount = this.#starts.length;
         this.height = top;
         add(items.length, 0);
@@ -84,16 +79,16 @@ export class MonthLayout {
         return this.#starts[line];
     }
     titleOf(line) {
-        return this.#titles.get(line) ?? null;
+        return this.#months.has(line) ? monthText(this.#months.get(line)) : null;
     }
 
-    get titleLines() {
-        return [...this.#titles.keys()];
+    // Returns the month that contains a line.
+    monthAbove(line) {
+        return [...this.#months].findLast(([heading]) => heading <= line)?.[1];
     }
 
-    // Returns the title of the month that contains a line.
-    titleAbove(line) {
-        return this.titleOf(this.titleLines.findLast((title) => title <= line)) ?? "";
+    lineOfMonth(wanted) {
+        return [...this.#months].find(([, month]) => month === wanted)?.[0];
     }
 
     move(index, lineCount) {
@@ -102,7 +97,7 @@ export class MonthLayout {
         const column = index - this.#starts[line];
         for (let left = Math.abs(lineCount); left > 0; left -= 1) {
             let next = line + step;
-            if (this.#titles.has(next)) next += step;
+            if (this.#months.has(next)) next += step;
             if (next < 0 || next >= this.lineCount) break;
             line = next;
         }
@@ -119,24 +114,4 @@ function lastAtMost(numbers, wanted, count) {
         else high = middle - 1;
     }
     return low;
-}
-
-function monthsOf(items, time) {
-    const months = [];
-    let monthStart = null; // in ISO 8601 like the items' times, so that strings can be compared
-    const begin = (start, title, year) => {
-        if (months.length > 0) months.at(-1).end = start;
-        months.push({ start, end: items.length, title, year });
-    };
-    for (let index = 0; index < items.length; index += 1) {
-        const item = items[index];
-        if (item?.type === "folder") {
-            if (months.length === 0) begin(index, "Folders", null);
-        } else if (months.length === 0 || (item && (!monthStart || item[time] < monthStart))) {
-            const date = new Date(item?.[time] ?? Date.now());
-            monthStart = new Date(date.getFullYear(), date.getMonth()).toISOString();
-            begin(index, monthText(date), date.getFullYear());
-        }
-    }
-    return months;
 }

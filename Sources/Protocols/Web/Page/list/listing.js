@@ -58,6 +58,10 @@ export class Listing {
     get isVault() {
         return this.count < 100 && this.items.some((item) => item?.name === "vault.cryptomator");
     }
+    // Whether the list has more items than `count`, and doesn't know how many.
+    get isPartial() {
+        return !this.#isComplete && !this.order;
+    }
     get isLarge() {
         return !this.#isComplete;
     }

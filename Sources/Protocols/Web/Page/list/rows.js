@@ -1,8 +1,9 @@
 // Renders an item as a list row, a tile or a timeline photo.
 import { accessText } from "../sharing/access.js";
 import { h, icon } from "../base/dom.js";
-import { countText, dayText, extensionOf, fullTimeText, isSameDay } from "../base/format.js";
+import { dayText, extensionOf, fullTimeText } from "../base/format.js";
 import { kindOf, sizeText, timeText } from "../base/format.js";
+import { plural, t } from "../base/messages.js";
 import { state } from "../base/state.js";
 import { snippetParts } from "./search-hits.js";
 import { queueThumbnail } from "../photos/thumbnails.js";
@@ -33,31 +34,31 @@ function indicators(item) {
         isSymbolicLink(item) &&
         h(
             "span.indicator",
-            { title: "Symbolic link" },
+            { title: t("Symbolic link") },
             icon("shortcut"),
-            h("span.visually-hidden", {}, "symbolic link"),
+            h("span.visually-hidden", {}, t("symbolic link")),
         ),
-        item.type === "folder" && h("span.visually-hidden", {}, "folder"),
+        item.type === "folder" && h("span.visually-hidden", {}, t("folder")),
         item.scan === "infected" &&
         h(
             "span.indicator",
-            { title: "Virus found" },
+            { title: t("Virus found") },
             icon("warning"),
-            h("span.visually-hidden", {}, "virus found"),
+            h("span.visually-hidden", {}, t("virus found")),
         ),
         item.starred &&
         h(
             "span.indicator",
-            { title: "Starred" },
+            { title: t("Starred") },
             icon("star"),
-            h("span.visually-hidden", {}, "starred"),
+            h("span.visually-hidden", {}, t("starred")),
         ),
         item.is_shared &&
         h(
             "span.indicator",
-            { title: "Shared" },
+            { title: t("Shared") },
             icon("people"),
-            h("span.visually-hidden", {}, "shared"),
+            h("span.visually-hidden", {}, t("shared")),
         ),
     ];
 }
@@ -66,14 +67,16 @@ function moreButton() {
     return h("button.icon-button.more-button", {
         type: "button",
         tabindex: "-1",
-        "aria-label": "More actions",
+        "aria-label": t("More actions"),
     }, icon("more"));
 }
 
 function sizeCell(item) {
     if (item.type === "file") return item.size === undefined ? "–" : sizeText(item.size);
     if (item.child_count === undefined) return "";
-    return item.child_count === 0 ? "Empty" : countText(item.child_count, "item");
+    return item.child_count === 0
+        ? t("Empty")
+        : plural(item.child_count, "{count} item", "{count} items");
 }
 
 // Rows and tiles share these attributes. The grid finds items by `data-index`, and `data-drop`
@@ -94,15 +97,23 @@ function subtitle(item) {
         const text = accessText({ items: item.shares });
         return h("span.path.shared-with", { title: text }, text);
     }
-    if (item.isInOwnersTrash) return h("span.path", {}, `Owned by ${item.owner_name}`);
-    if (item.is_team) return h("span.path", {}, "Team drive");
-    if (item.shared_by) return h("span.path.shared-with", {}, `Shared by ${item.shared_by}`);
+    if (item.isInOwnersTrash) {
+        return h("span.path", {}, t("Owned by {name}", { name: item.owner_name }));
+    }
+    if (item.is_team) return h("span.path", {}, t("Team drive"));
+    if (item.shared_by) {
+        return h("span.path.shared-with", {}, t("Shared by {name}", { name: item.shared_by }));
+    }
     if (!item.path || !state.user) return null;
     const folders = item.path.split("/").slice(1, -1);
     if (item.owner_id === state.user?.user_id) {
-        return h("span.path", {}, folders.join(" / ") || "Files");
+        return h("span.path", {}, folders.join(" / ") || t("Files"));
     }
-    return h("span.path", {}, [`Shared by ${item.owner_name}`, ...folders].join(" / "));
+    return h(
+        "span.path",
+        {},
+        [t("Shared by {name}", { name: item.owner_name }), ...folders].join(" / "),
+    );
 }
 
 // Returns the passage of a search result that contains the searched words.
@@ -110,7 +121,7 @@ function snippet(item) {
     return h(
         "span.snippet",
         {},
-        item.page && h("span.snippet-page", {}, `Page ${item.page} `),
+        item.page && h("span.snippet-page", {}, t("Page {number}", { number: item.page }), " "),
         snippetParts(item).map((text, index) => index % 2 ? h("mark", {}, text) : text),
     );
 }
@@ -130,16 +141,25 @@ export function listRow(item, index, isSelected, time) {
         h(
             "div.name",
             { role: "gridcell" },
-            h("span.select-box", {}, icon(kindOf(item))),
+            h("span.select-box", {}, icon(kindOf(item)), smallThumbnail(item)),
             nameLabel(item.name),
             indicators(item),
             subtitle(item),
             item.snippet && snippet(item),
         ),
         h("div.time", { role: "gridcell" }, item[time] ? timeText(item[time]) : ""),
+        h("div.modifier", { role: "gridcell" }, item.modified_by_name),
         h("div.size", { role: "gridcell" }, sizeCell(item)),
         h("div.row-end", { role: "gridcell" }, moreButton()),
     );
+}
+
+// A list shows only the thumbnails that the server has made already.
+function smallThumbnail(item) {
+    if (!item.blur_hash || kindOf(item) !== "image") return null;
+    const image = h("img", { alt: "", draggable: "false", onerror: () => image.remove() });
+    queueThumbnail(image, thumbnailURL(item));
+    return image;
 }
 
 function thumbnail(item) {
@@ -189,20 +209,19 @@ export function heading(title, line) {
 }
 
 // Renders a photo in the timeline. The first photo of each day has a date label.
-export function photo(item, index, isSelected, time, previous) {
-    if (!item) return h("div.photo.missing", { role: "gridcell", id: `item-${index}` });
-    const isFirst = previous?.type !== "file" || !isSameDay(previous[time], item[time]);
+export function photo(item, index, isSelected, previous) {
+    const isFirst = previous?.photo_at.slice(0, 10) !== item.photo_at.slice(0, 10);
     return h(
         "div.photo",
         {
             role: "gridcell",
             ...rowAttributes(item, index, isSelected),
-            title: `${item.name}\n${fullTimeText(item[time])}`,
+            title: `${item.name}\n${fullTimeText(item.photo_at)}`,
         },
         h("div.thumbnail", {}, thumbnail(item)),
         h("span.select-box"),
         h("div.caption", {}, nameLabel(item.name), indicators(item), moreButton()),
-        item.type === "file" && isFirst && h("span.day", {}, dayText(item[time])),
+        isFirst && h("span.day", {}, dayText(item.photo_at)),
         kindOf(item) === "video" && h("span.indicator.play", {}, icon("play")),
     );
 }

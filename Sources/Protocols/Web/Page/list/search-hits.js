@@ -1,12 +1,13 @@
 // Puts the response of `GET search` into words. This module doesn't use the DOM.
+import { t } from "../base/messages.js";
 
 // A row has little space, so at most this many characters precede the first highlight.
 const leadLengthMax = 40;
 const partialReasons = {
-    index_unavailable: "The content of some files couldn't be searched right now.",
-    meaning_unavailable: "Search by meaning is unavailable right now.",
-    too_many_drives: "Some shared folders weren't searched. Open one to search in it.",
-    too_many_hits: "Only the best matches are shown. Add a word or a filter.",
+    index_unavailable: t("The content of some files couldn't be searched right now."),
+    meaning_unavailable: t("Search by meaning is unavailable right now."),
+    too_many_drives: t("Some shared folders weren't searched. Open one to search in it."),
+    too_many_hits: t("Only the best matches are shown. Add a word or a filter."),
 };
 
 // Splits a snippet into strings that are in turn plain and highlighted. The first one is plain.
@@ -33,7 +34,9 @@ export function matchedWords({ snippet, highlights = [] }) {
 
 // Says why results may be missing. The text is empty if the results are complete.
 export function incompleteText({ pending = 0, partial = [] }) {
-    const reasons = partial.map((code) => partialReasons[code] ?? "Some results may be missing.");
-    if (pending > 0) reasons.push("Some files are still being indexed.");
+    const reasons = partial.map((code) =>
+        partialReasons[code] ?? t("Some results may be missing.")
+    );
+    if (pending > 0) reasons.push(t("Some files are still being indexed."));
     return [...new Set(reasons)].join(" ");
 }

@@ -1,11 +1,12 @@
 // The tags in a file's details, and those that similar files suggest.
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { announce, showError } from "../base/toasts.js";
 import { hasRoute } from "../api/routes.js";
 import { api } from "../api/client.js";
 
 export function tagsSection(item) {
-    const section = h("section.tags", { "aria-label": "Tags" });
+    const section = h("section.tags", { "aria-label": t("Tags") });
     const path = `files/${item.file_id}`;
     const isEditable = item.permissions.includes("write");
     let tags = item.tags ?? [];
@@ -18,17 +19,17 @@ export function tagsSection(item) {
             const others = ((await api("GET", path)).tags ?? []).filter((other) => other !== tag);
             const saved = await api("PATCH", path, { tags: isAdded ? [...others, tag] : others });
             tags = saved.tags ?? [];
-            announce(isAdded ? "Tag added." : "Tag removed.");
+            announce(isAdded ? t("Tag added.") : t("Tag removed."));
             show();
         } catch (error) {
-            showError("Couldn't change the tags.", error);
+            showError(t("Couldn't change the tags."), error);
         }
     }
 
     function button(tag, isAdded) {
         const attributes = {
             type: "button",
-            "aria-label": `${isAdded ? "Add" : "Remove"} tag ${tag}`,
+            "aria-label": isAdded ? t("Add tag {tag}", { tag }) : t("Remove tag {tag}", { tag }),
             onclick: () => (saving = saving.then(() => save(tag, isAdded))),
         };
         return isAdded
@@ -40,9 +41,9 @@ export function tagsSection(item) {
         const offered = suggested.filter((tag) => !tags.includes(tag));
         section.hidden = tags.length + offered.length === 0;
         replaceKeepingFocus(section, [
-            ...(tags.length > 0 ? [h("h3", {}, "Tags")] : []),
+            ...(tags.length > 0 ? [h("h3", {}, t("Tags"))] : []),
             ...tags.map((tag) => (isEditable ? button(tag, false) : h("span.tag", {}, tag))),
-            ...(offered.length > 0 ? [h("h3", {}, "Suggested tags")] : []),
+            ...(offered.length > 0 ? [h("h3", {}, t("Suggested tags"))] : []),
             ...offered.map((tag) => button(tag, true)),
         ]);
     }

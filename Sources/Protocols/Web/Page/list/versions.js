@@ -2,6 +2,7 @@
 import { h, icon, iconButton } from "../base/dom.js";
 import { confirmAction } from "../base/dialogs.js";
 import { fullTimeText, sizeText, timeText } from "../base/format.js";
+import { t } from "../base/messages.js";
 import { updateInListings } from "./folder-cache.js";
 import { announce, showError, showToast } from "../base/toasts.js";
 import { api, downloadURL } from "../api/client.js";
@@ -19,17 +20,17 @@ export function versionsSection(item, page, reload) {
                 const query = `cursor=${encodeURIComponent(cursor)}`;
                 append(await api("GET", `files/${item.file_id}/versions?${query}`));
             } catch (error) {
-                showError("Couldn't load older versions.", error);
+                showError(t("Couldn't load older versions."), error);
             }
             older.disabled = false;
         },
-    }, "Show older versions");
+    }, t("Show older versions"));
     const append = (next) => {
         list.append(...next.items.map((version) => versionRow(item, version, reload)));
         cursor = next.cursor;
         if (!cursor) older.remove();
     };
-    const section = h("section", {}, h("h3", {}, "Version history"), list, older);
+    const section = h("section", {}, h("h3", {}, t("Version history")), list, older);
     append(page);
     return section;
 }
@@ -44,37 +45,46 @@ function versionRow(item, version, reload) {
         try {
             updateInListings(item.file_id, await api("POST", `${path}/restore`));
             reload();
-            showToast(`“${item.name}” restored to the version from ${time}.`);
+            showToast(
+                t("“{name}” restored to the version from {time}.", { name: item.name, time }),
+            );
         } catch (error) {
-            showError("Couldn't restore this version.", error);
+            showError(t("Couldn't restore this version."), error);
         }
     };
     const toggleKept = async () => {
         try {
             await api("PATCH", path, { keep_forever: !version.keep_forever });
             reload();
-            announce(version.keep_forever ? "This version can expire." : "Kept forever.");
+            announce(version.keep_forever ? t("This version can expire.") : t("Kept forever."));
         } catch (error) {
-            showError("Couldn't change this version.", error);
+            showError(t("Couldn't change this version."), error);
         }
     };
     const remove = () =>
         confirmAction(
-            "Delete version?",
-            `The version from ${time} will be deleted forever. Only a rewind can undo this, for a limited time.`,
-            "Delete forever",
+            t("Delete version?"),
+            t(
+                "The version from {time} will be deleted forever. Only a rewind can undo this, for a limited time.",
+                { time },
+            ),
+            t("Delete forever"),
             async () => {
                 await api("DELETE", path);
                 reload();
             },
         );
-    const keepButton = iconButton("pin", `Keep version from ${time} forever`, toggleKept);
+    const keepButton = iconButton(
+        "pin",
+        t("Keep version from {time} forever", { time }),
+        toggleKept,
+    );
     keepButton.setAttribute("aria-pressed", String(version.keep_forever));
     const notes = [
         sizeText(version.size),
-        isCurrent && "current version",
-        version.keep_forever && "kept forever",
-        isInfected && "virus found",
+        isCurrent && t("current version"),
+        version.keep_forever && t("kept forever"),
+        isInfected && t("virus found"),
     ];
     return h(
         "li",
@@ -85,14 +95,16 @@ function versionRow(item, version, reload) {
             h("p", { title: time }, timeText(version.modified_at)),
             h("p.hint", {}, notes.filter(Boolean).join(", ")),
         ),
-        !isCurrent && !isInfected && iconButton("undo", `Restore version from ${time}`, restore),
-        !isCurrent && isOwner && iconButton("trash", `Delete version from ${time}`, remove),
+        !isCurrent && !isInfected &&
+            iconButton("undo", t("Restore version from {time}", { time }), restore),
+        !isCurrent && isOwner &&
+            iconButton("trash", t("Delete version from {time}", { time }), remove),
         !state.access && (isOwner || !version.keep_forever) && keepButton,
         !isInfected && h("a.icon-button", {
             href: downloadURL(item, version.version_id),
             download: item.name,
-            title: "Download this version",
-            "aria-label": `Download version from ${time}`,
+            title: t("Download this version"),
+            "aria-label": t("Download version from {time}", { time }),
         }, icon("download")),
     );
 }

@@ -2,11 +2,13 @@
 import { defineCommands } from "../base/commands.js";
 import { showLoadError } from "../api/connection.js";
 import { h, setAttributes } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { showError } from "../base/toasts.js";
 import { placeKinds } from "./places.js";
 import { api } from "../api/client.js";
 import { loadPreference, state } from "../base/state.js";
 import { view } from "../viewer/open-viewer.js";
+import { movedItem } from "./moved.js";
 import { go } from "./go.js";
 
 export const panelView = h("div.panel-view", { hidden: true, role: "region", tabindex: "-1" });
@@ -26,14 +28,14 @@ export function isPanel(place) {
 export function setUpPanels() {
     defineCommands({
         settings: {
-            title: "Settings",
+            title: t("Settings"),
             icon: "settings",
             keys: ["Ctrl+,"],
             run: () => go({ kind: "settings" }),
         },
-        connect: { title: "Connect a device", icon: "link", run: connectDevice },
-        holds: { title: "Legal holds", icon: "lock", run: () => go({ kind: "holds" }) },
-        admin: { title: "Administration", icon: "server", run: () => go({ kind: "admin" }) },
+        connect: { title: t("Connect a device"), icon: "link", run: connectDevice },
+        holds: { title: t("Legal holds"), icon: "lock", run: () => go({ kind: "holds" }) },
+        admin: { title: t("Administration"), icon: "server", run: () => go({ kind: "admin" }) },
     });
     // The service worker sends this message when the user clicks a desktop notification.
     navigator.serviceWorker?.addEventListener("message", () => {
@@ -49,18 +51,18 @@ export async function renewPush() {
 
 async function connectDevice() {
     const dialog = await import("../account/connect.js")
-        .catch(() => showLoadError("Couldn't load this dialog."));
+        .catch(() => showLoadError(t("Couldn't load this dialog.")));
     // If the settings are open, they list the new token.
     dialog?.openConnectDialog(() => panelView.querySelector("cairn-settings")?.reload());
 }
 
 export async function openByID(id) {
     try {
-        const item = await api("GET", `files/${id}`);
-        if (item.type === "folder") go({ kind: "folder", id });
+        const item = await movedItem(id) ?? await api("GET", `files/${id}`);
+        if (item.type === "folder") go({ kind: "folder", id: item.file_id });
         else view(item);
     } catch (error) {
-        showError("Couldn't open this item.", error);
+        showError(t("Couldn't open this item."), error);
     }
 }
 
@@ -74,7 +76,7 @@ export async function showPanel(place) {
     try {
         await loaders[place.kind]();
     } catch {
-        return showLoadError("Couldn't load this page.");
+        return showLoadError(t("Couldn't load this page."));
     }
     if (state.place !== place) return;
     panelView.append(h(`cairn-${place.kind}`));

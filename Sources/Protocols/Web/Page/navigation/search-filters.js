@@ -2,16 +2,22 @@
 //
 // The query in the URL is the only state. A filter is { label, names, choices, chosen }, where
 // `names` are the query parameters that it sets. A choice is { title, parameters, count }.
+import { t } from "../base/messages.js";
 
 const dayMilliseconds = 86_400_000;
-const periods = { "Last 24 hours": 1, "Last 7 days": 7, "Last 30 days": 30, "Last 12 months": 365 };
+const periods = {
+    [t("Last 24 hours")]: 1,
+    [t("Last 7 days")]: 7,
+    [t("Last 30 days")]: 30,
+    [t("Last 12 months")]: 365,
+};
 // These are always offered. A type without a slash covers all of its subtypes.
 const commonTypes = {
-    folder: "Folders",
-    image: "Images",
-    video: "Videos",
-    audio: "Audio",
-    "application/pdf": "PDFs",
+    folder: t("Folders"),
+    image: t("Images"),
+    video: t("Videos"),
+    audio: t("Audio"),
+    "application/pdf": t("PDFs"),
 };
 /** @type {[RegExp, string][]} */
 const typeTitles = [
@@ -21,12 +27,12 @@ const typeTitles = [
     [/\/msword$/, "Word 97"],
     [/\.ms-excel$/, "Excel 97"],
     [/\.ms-powerpoint$/, "PowerPoint 97"],
-    [/opendocument\.text$/, "OpenDocument text"],
-    [/opendocument\.spreadsheet$/, "OpenDocument sheets"],
-    [/opendocument\.presentation$/, "OpenDocument slides"],
-    [/^text\/plain$/, "Text"],
+    [/opendocument\.text$/, t("OpenDocument text")],
+    [/opendocument\.spreadsheet$/, t("OpenDocument sheets")],
+    [/opendocument\.presentation$/, t("OpenDocument slides")],
+    [/^text\/plain$/, t("Text")],
     [/^text\/markdown$/, "Markdown"],
-    [/\/octet-stream$/, "Other"],
+    [/\/octet-stream$/, t("Other")],
 ];
 
 function typeTitle(type) {
@@ -79,7 +85,10 @@ function filter(query, label, anyTitle, names, offered) {
     let chosen = choices.findIndex((choice) => keyOf(choice.parameters) === key);
     if (chosen < 0) {
         chosen = choices.length;
-        choices.push({ title: knownTitles.get(label + key) ?? `${label}: custom`, parameters });
+        choices.push({
+            title: knownTitles.get(label + key) ?? t("{label}: custom", { label }),
+            parameters,
+        });
     }
     return { label, names, choices, chosen };
 }
@@ -88,16 +97,16 @@ function filter(query, label, anyTitle, names, offered) {
 export function searchFiltersOf(query, facets = {}, folder = null, now = Date.now()) {
     const { type = [], owner = [], year = [] } = facets;
     const folders = folder
-        ? [{ title: `In “${folder.name}”`, parameters: { folder_id: folder.id } }]
+        ? [{ title: t("In “{name}”", { name: folder.name }), parameters: { folder_id: folder.id } }]
         : [];
     const owners = owner.map(({ value, label, count }) => (
         { title: label ?? value, parameters: { owner: value }, count }
     ));
     const times = timeChoices(year, now);
     return [
-        filter(query, "Location", "Anywhere", ["folder_id"], folders),
-        filter(query, "Type", "Any type", ["type", "mime"], typeChoices(type)),
-        filter(query, "Owner", "Any owner", ["owner"], owners),
-        filter(query, "Modified", "Any time", ["modified_after", "modified_before"], times),
+        filter(query, t("Location"), t("Anywhere"), ["folder_id"], folders),
+        filter(query, t("Type"), t("Any type"), ["type", "mime"], typeChoices(type)),
+        filter(query, t("Owner"), t("Any owner"), ["owner"], owners),
+        filter(query, t("Modified"), t("Any time"), ["modified_after", "modified_before"], times),
     ];
 }

@@ -1,6 +1,7 @@
 // The search field, and the filters above its results.
 import { h, icon } from "../base/dom.js";
 import { defineCommands } from "../base/commands.js";
+import { numberText, t } from "../base/messages.js";
 import { hasRoute } from "../api/routes.js";
 import { incompleteText } from "../list/search-hits.js";
 import { searchFiltersOf } from "./search-filters.js";
@@ -12,8 +13,8 @@ const throttleMilliseconds = 60; // the minimum time between searches while typi
 const searchInput = h("input", {
     type: "search",
     name: "q",
-    placeholder: "Search",
-    "aria-label": "Search",
+    placeholder: t("Search"),
+    "aria-label": t("Search"),
     enterkeyhint: "search",
 });
 export const searchForm = h(
@@ -84,7 +85,7 @@ export function setUpSearch() {
     });
     defineCommands({
         search: {
-            title: "Search",
+            title: t("Search"),
             icon: "search",
             keys: ["/", "Ctrl+F"],
             isEnabled: () => !searchForm.hidden,
@@ -113,7 +114,7 @@ function showFilter({ label, choices, chosen }, index) {
     const select = searchFilters.querySelectorAll("select")[index] ??
         searchFilters.appendChild(h("select", { "aria-label": label }));
     const titles = choices.map(({ title, count }) =>
-        count ? `${title} (${count.toLocaleString("en")})` : title
+        count ? `${title} (${numberText(count)})` : title
     );
     // Replacing the options would disturb a user who is choosing one.
     if (String(titles) !== String([...select.options].map((option) => option.text))) {

@@ -4,6 +4,7 @@ import { h, icon, logo, replaceKeepingFocus } from "../base/dom.js";
 import { run } from "../base/commands.js";
 import { sizeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
+import { t } from "../base/messages.js";
 import { showError } from "../base/toasts.js";
 import { placeKinds, urlOf } from "./places.js";
 import { hasRoute } from "../api/routes.js";
@@ -13,7 +14,22 @@ import { loadPreference, state, update } from "../base/state.js";
 const clusterTitle = h("span", {}, "Cairn");
 const unreadBadge = h("span.badge", { hidden: true });
 const placeLinks = h("ul", {});
-const storageMeter = h("div.storage-meter", { hidden: true });
+const storageMeter = h("a.storage-meter", { href: "/drive/storage", hidden: true });
+export const bell = h(
+    "a.icon-button.bell",
+    { href: "/drive/notifications", title: placeKinds.notifications.title },
+    icon("bell"),
+    h("span.visually-hidden", {}, placeKinds.notifications.title),
+    unreadBadge,
+);
+// Phones show the main places at the bottom.
+export const bottomTabs = h("nav.bottom-tabs", { "aria-label": t("Main places") });
+const tabTitles = {
+    folder: t("Files"),
+    photos: t("Photos"),
+    shared: t("Shared"),
+    recent: t("Recent"),
+};
 const accountName = h("span", {});
 const avatar = h("span.avatar", { "aria-hidden": "true" });
 const accountButton = h(
@@ -26,7 +42,7 @@ const accountButton = h(
 // On narrow screens the sidebar opens over the page.
 export const sidebar = h(
     "nav.sidebar",
-    { popover: "auto", "aria-label": "Main navigation" },
+    { popover: "auto", "aria-label": t("Main navigation") },
     h("a.brand", { href: "/drive" }, logo(), clusterTitle),
     placeLinks,
     h("div.sidebar-end", {}, storageMeter, accountButton),
@@ -43,9 +59,7 @@ const listedKinds = [
     "starred",
     "shared",
     "shares",
-    "notifications",
     "trash",
-    "storage",
 ];
 
 const listedTeamCountMax = 8;
@@ -59,7 +73,7 @@ function listedPlaces() {
         const teams = kind === "teams" ? state.teams.slice(0, listedTeamCountMax) : [];
         return [
             { key: kind, href: urlOf({ kind, id: "root" }), title, icon, drop },
-            ...teams.map(({ name, root_folder_id: id }) => ({
+            ...teams.map(({ display_name: name, root_folder_id: id }) => ({
                 key: id,
                 href: urlOf({ kind: "folder", id }),
                 title: name,
@@ -75,7 +89,7 @@ export function showPlaces() {
     const places = listedPlaces();
     let current = place.team ? "teams" : place.kind === "folder" ? section : place.kind;
     if (current.includes("-") && !places.some(({ key }) => key === current)) current = "teams";
-    const key = [current, ...places.map(({ key }) => key)].join();
+    const key = [current, ...places.map(({ key, title }) => key + title)].join();
     if (key === placesKey) return;
     placesKey = key;
     const link = (entry) =>
@@ -89,9 +103,10 @@ export function showPlaces() {
             },
             entry.icon ? icon(entry.icon) : h("span.icon"),
             h("span.place-name", {}, entry.title),
-            entry.key === "notifications" && unreadBadge,
         );
     replaceKeepingFocus(placeLinks, places.map((entry) => h("li", {}, link(entry))));
+    const tabs = places.filter(({ key }) => key in tabTitles);
+    replaceKeepingFocus(bottomTabs, tabs.map((tab) => link({ ...tab, title: tabTitles[tab.key] })));
 }
 
 export async function refreshTeams() {
@@ -104,7 +119,10 @@ export function showAccount() {
     const name = user.display_name ?? user.name;
     clusterTitle.textContent = user.cluster_title || "Cairn";
     unreadBadge.hidden = !user.unread_count;
-    unreadBadge.textContent = `${user.unread_count} new`;
+    unreadBadge.replaceChildren(
+        String(user.unread_count),
+        h("span.visually-hidden", {}, " ", t("new")),
+    );
     accountName.textContent = name;
     avatar.textContent = [...name][0].toUpperCase();
     const { quota } = user;
@@ -114,13 +132,16 @@ export function showAccount() {
     const fraction = quota.total ? used / quota.total : 0;
     storageMeter.classList.toggle("almost-full", fraction > 0.9);
     storageMeter.replaceChildren(
-        h("progress", { max: 1, value: fraction, "aria-label": "Storage used" }),
+        h("progress", { max: 1, value: fraction, "aria-label": t("Storage used") }),
         h("p", {
-            title: `${sizeText(quota.used)} of files, ${
-                sizeText(quota.metadata)
-            } of names, comments and other details`,
-        }, `${sizeText(used)} of ${sizeText(quota.total)} used`),
-        ...quota.reserved ? [h("p", {}, `${sizeText(quota.reserved)} in unfinished uploads`)] : [],
+            title: t("{files} of files, {metadata} of names, comments and other details", {
+                files: sizeText(quota.used),
+                metadata: sizeText(quota.metadata),
+            }),
+        }, t("{used} of {total} used", { used: sizeText(used), total: sizeText(quota.total) })),
+        ...quota.reserved
+            ? [h("p", {}, t("{size} in unfinished uploads", { size: sizeText(quota.reserved) }))]
+            : [],
     );
 }
 
@@ -137,17 +158,17 @@ export function applyTheme() {
 
 function openAccountMenu() {
     openMenu([
-        { title: "Settings", icon: "settings", run: () => run("settings") },
-        { title: "Connect a device", icon: "link", run: () => run("connect") },
+        { title: t("Settings"), icon: "settings", run: () => run("settings") },
+        { title: t("Connect a device"), icon: "link", run: () => run("connect") },
         ...(state.user.is_administrator && hasRoute("GET admin/status")
             ? [{ title: placeKinds.admin.title, icon: "server", run: () => run("admin") }]
             : []),
         ...(state.user.is_auditor
             ? [{ title: placeKinds.holds.title, icon: "lock", run: () => run("holds") }]
             : []),
-        { title: "Keyboard shortcuts", icon: "keyboard", keys: "?", run: () => run("keys") },
+        { title: t("Keyboard shortcuts"), icon: "keyboard", keys: "?", run: () => run("keys") },
         null,
-        { title: "Log out", icon: "leave", run: logOut },
+        { title: t("Log out"), icon: "leave", run: logOut },
     ], accountButton);
 }
 
@@ -156,7 +177,7 @@ async function logOut() {
     await clearAccountData();
     if (failure && failure.status !== 401) {
         return showError(
-            "Couldn't log you out on the server, so try again later. Your data was removed from this browser.",
+            t("Couldn't log you out on the server, so try again later. Your data was removed from this browser."),
             failure,
         );
     }

@@ -1,128 +1,145 @@
-// Lists all photos and videos in the user's drive, newest first.
+// Lists photos and videos by the date they were taken, newest first.
 //
-// The server returns them in upload order, so the page loads them all and sorts them:
-// 1. The first page of each type has the new items, and is loaded on every refresh.
-// 2. The other pages load in the background. Items that are not found again are removed.
-// 3. Full reloads take at most a tenth of the time, however often the drive changes.
-// 4. The newest items are cached for offline use, as responses to the first pages' requests.
-import { cacheResponse } from "../api/offline-cache.js";
-import { compareItems, Listing } from "../list/listing.js";
+// 1. `items` is one stretch of the timeline, which grows at both ends as the user scrolls. So a jump to
+//    any month costs one request, however many photos there are.
+// 2. `photo_at` has no time zone, so every browser shows the day that the camera has recorded.
+import { Listing } from "../list/listing.js";
+import { state } from "../base/state.js";
 
-const photoKinds = ["image", "video"];
-const cachedPhotoCountMax = 1000;
-// A change to one of these fields requires rendering again.
-const shownFields = ["name", "version", "modified_at", "path", "starred", "is_shared", "scan"];
-const latestFirst = compareItems({ by: "time", isDescending: true, time: "modified_at" });
+const pageSize = 200;
+const marginCount = 100; // so many items are loaded beyond the visible ones
+const recheckMilliseconds = 5000;
+
+function dated(item) {
+    return { ...item, photo_at: (item.taken_at ?? item.modified_at).slice(0, 19) };
+}
+
+// Returns whether the server may still be reading the photo's date.
+function isUnread(item) {
+    return !item.blur_hash && Date.now() - Date.parse(item.version_created_at) < 600_000;
+}
 
 export class PhotoListing extends Listing {
-    #found = new Set(); // the IDs that were found again (invariant 2)
-    #reading = null; // the promise of the running full reload
-    #isCoolingDown = false; // true during the pause after a full reload (invariant 3)
-    #isBehind = false; // true if another full reload is due
+    // The months that have photos, newest first, such as "2026-05".
+    months = [];
+    // The queries that continue at each end; null at an end of the timeline.
+    #older = null;
+    #newer = null;
+    #start = null; // the time before which the stretch begins; null if it begins with the newest
+    #firstVisible = 0;
+    #loadCount = 0; // counts the stretches, so that a response for a former one is dropped
+    #recheck = 0;
 
+    get isPartial() {
+        return Boolean(this.#older || this.#newer);
+    }
+    get hasNewer() {
+        return Boolean(this.#newer);
+    }
+
+    // Loads the items around the visible ones again.
     async refresh() {
-        let responses;
+        const top = this.#firstVisible - pageSize;
+        const start = top > 0 && this.items[top]
+            ? new Date(Date.parse(`${this.items[top].photo_at}Z`) + 1000)
+            : this.#start;
+        const count = Math.min(this.count, this.#firstVisible + pageSize) - Math.max(0, top);
+        await Promise.all([this.#loadStretch(start, count), this.#loadMonths()]);
+    }
+
+    // Replaces the items with those from a month on.
+    jumpTo(month) {
+        const end = new Date(`${month}-01T00:00:00Z`);
+        end.setUTCMonth(end.getUTCMonth() + 1);
+        this.#firstVisible = 0;
+        return this.#loadStretch(month === this.months[0] ? null : end, 1);
+    }
+
+    // Returns at least `count` items, unless the list ends, and the query that continues it.
+    async #read(query, count) {
+        const items = [];
+        const order = new URLSearchParams(query).get("order");
+        do {
+            const page = await this.load(`${query}&limit=${pageSize}`);
+            items.push(...page.items.map(dated));
+            query = page.cursor && `order=${order}&cursor=${encodeURIComponent(page.cursor)}`;
+        } while (query && items.length < count);
+        return { items, next: query };
+    }
+
+    async #loadStretch(start, count) {
+        const loadCount = ++this.#loadCount;
+        const from = start ? `&start=${start.toISOString()}` : "";
         try {
-            responses = await Promise.all(photoKinds.map((kind) => this.#page(kind)));
+            const found = await this.#read(`order=desc${from}`, count || 1);
+            if (loadCount !== this.#loadCount) return;
+            if (start && found.items.length === 0) return this.#loadStretch(null, 1);
+            this.#loadCount += 1;
+            [this.items, this.#older, this.#start] = [found.items, found.next, start];
+            this.#newer = start && `order=asc${from}`;
+            [this.isLoaded, this.error] = [true, null];
+            this.#recheckIfUnread();
         } catch (error) {
+            if (loadCount !== this.#loadCount) return;
             this.error = error;
-            return this.onchange();
         }
-        const isFirst = !this.isLoaded || this.error;
-        this.error = null;
-        this.isLoaded = true;
-        this.#put(responses.flatMap(({ results }) => results), isFirst);
-        if (this.#reading || this.#isCoolingDown) this.#isBehind = true;
-        else this.#reading = this.#readRest(responses);
+        this.onchange();
     }
 
-    #page(kind, cursor) {
-        const cursorQuery = cursor ? `&cursor=${encodeURIComponent(cursor)}` : "";
-        return this.load(firstPage(kind) + cursorQuery);
+    #recheckIfUnread() {
+        clearTimeout(this.#recheck);
+        if (!this.items.some(isUnread)) return;
+        const recheck = () => state.listing === this && this.refresh();
+        this.#recheck = setTimeout(recheck, recheckMilliseconds);
     }
 
-    async #readRest(responses) {
-        const start = performance.now();
-        this.#found = new Set(responses.flatMap(({ results }) => results.map(idOf)));
-        let pending = [];
+    async #loadMonths() {
         try {
-            await Promise.all(photoKinds.map(async (kind, index) => {
-                let { cursor } = responses[index];
-                while (cursor) {
-                    const response = await this.#page(kind, cursor);
-                    for (const item of response.results) this.#found.add(item.file_id);
-                    pending = pending.concat(response.results);
-                    // Sorting gets slower as the list grows, so it runs only when the list doubles.
-                    if (pending.length >= this.count) this.#put(pending.splice(0));
-                    cursor = response.cursor;
-                }
-            }));
-            this.#put(pending);
-            this.#keep((item) => this.#found.has(item.file_id));
-            this.#cacheForOffline();
-        } catch {
-            this.#put(pending); // the next refresh starts over
-        }
-        this.#reading = null;
-        this.#isCoolingDown = true;
-        setTimeout(() => {
-            this.#isCoolingDown = false;
-            if (this.#isBehind) this.refresh();
-            this.#isBehind = false;
-        }, 10 * (performance.now() - start));
+            const { items } = await this.#read("order=monthly", Infinity);
+            const months = items.map((item) => item.photo_at.slice(0, 7));
+            if (months.join() === this.months.join()) return;
+            this.months = months;
+            if (this.isLoaded) this.onchange();
+        } catch {} // the items show the error
     }
 
-    #cacheForOffline() {
-        const latest = this.items.slice(0, cachedPhotoCountMax);
-        for (const kind of photoKinds) {
-            const results = latest.filter((item) => item.mime_type.startsWith(kind));
-            cacheResponse(`search?${firstPage(kind)}`, { results, has_more: false, cursor: null });
-        }
+    async loadRange(first, last) {
+        this.#firstVisible = first;
+        if (last + marginCount > this.count) await this.#extend(false);
+        if (first < marginCount) await this.#extend(true);
     }
 
-    #put(items, isChange = false) {
-        const known = new Map(this.items.map((item) => [item.file_id, item]));
-        const isNew = (item) => {
-            const before = known.get(item.file_id);
-            return !before || shownFields.some((field) => before[field] !== item[field]);
-        };
-        if (!isChange && !items.some(isNew)) return;
-        for (const item of items) known.set(item.file_id, item);
-        this.items = [...known.values()].sort(latestFirst);
+    // Returns whether it has added items.
+    async #extend(isNewer) {
+        const [query, loadCount] = [isNewer ? this.#newer : this.#older, this.#loadCount];
+        // After an error, scrolling tries again.
+        const found = query && await this.#read(query, 1).catch(() => null);
+        const isCurrent = query === (isNewer ? this.#newer : this.#older);
+        if (!found || loadCount !== this.#loadCount || !isCurrent) return false;
+        // A photo whose date has just been read may come twice.
+        const known = new Set(this.items.map((item) => item.file_id));
+        const added = found.items.filter((item) => !known.has(item.file_id));
+        if (isNewer) {
+            this.items = added.reverse().concat(this.items);
+            this.#firstVisible += added.length;
+            this.#newer = found.next;
+            this.#start = found.next && new Date(Date.parse(`${this.items[0].photo_at}Z`) + 1000);
+        } else [this.items, this.#older] = [this.items.concat(added), found.next];
         this.onchange();
+        return true;
     }
 
-    #keep(isKept) {
-        const kept = this.items.filter(isKept);
-        if (kept.length === this.items.length) return;
-        this.items = kept;
-        this.onchange();
+    async loadAll() {
+        while (await this.#extend(false) || await this.#extend(true));
     }
 
-    // Does nothing, because all pages of photos load in the background anyway.
-    loadRange() {
-        return null;
-    }
-
-    loadAll() {
-        return this.#reading;
-    }
-
-    insert(items) {
-        const photos = items.filter((item) => photoKinds.includes(item.mime_type?.split("/")[0]));
-        for (const item of photos) this.#found.add(item.file_id);
-        if (this.isLoaded) this.#put(photos);
+    insert() {
+        this.refresh();
     }
 
     remove(ids) {
-        this.#keep((item) => !ids.has(item.file_id));
+        if (!this.items.some((item) => ids.has(item.file_id))) return;
+        this.items = this.items.filter((item) => !ids.has(item.file_id));
+        this.onchange();
     }
-}
-
-function firstPage(kind) {
-    return `type=${kind}&owner=me&limit=1000`;
-}
-
-function idOf(item) {
-    return item.file_id;
 }

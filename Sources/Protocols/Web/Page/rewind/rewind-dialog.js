@@ -2,22 +2,23 @@
 import { errorMessage } from "../api/request.js";
 import { field, form, openDialog } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
-import { countText, fullTimeText } from "../base/format.js";
+import { fullTimeText } from "../base/format.js";
+import { numberText, plural, t } from "../base/messages.js";
 import { api } from "../api/client.js";
 
 const countLabels = {
-    reverted: "Reverted to an earlier version",
-    restored: "Restored",
-    moved: "Moved or renamed back",
-    trashed: "Moved to trash",
-    skipped: "Skipped",
+    reverted: t("Reverted to an earlier version"),
+    restored: t("Restored"),
+    moved: t("Moved or renamed back"),
+    trashed: t("Moved to trash"),
+    skipped: t("Skipped"),
 };
 const actionLabels = {
-    revert: "Revert",
-    restore: "Restore",
-    move: "Move or rename back",
-    move_out: "Move back out of this folder",
-    trash: "Move to trash",
+    revert: t("Revert"),
+    restore: t("Restore"),
+    move: t("Move or rename back"),
+    move_out: t("Move back out of this folder"),
+    trash: t("Move to trash"),
 };
 const minute = 60_000;
 
@@ -47,7 +48,7 @@ class RewindDialog {
             await step();
         } catch (error) {
             this.#error.textContent = error.code === "forbidden"
-                ? "Only the owner of the drive, or a manager of the team, can rewind it."
+                ? t("Only the owner of the drive, or a manager of the team, can rewind it.")
                 : errorMessage(error);
         }
     }
@@ -75,7 +76,7 @@ class RewindDialog {
         if (running) return this.#follow(running);
         const last = rewinds.find((rewind) => rewind.undo_to);
         const fields = [
-            field("Date and time", {
+            field(t("Date and time"), {
                 name: "to",
                 type: "datetime-local",
                 step: 1,
@@ -83,22 +84,25 @@ class RewindDialog {
                 min: inputValue(Date.parse(earliest)),
                 max: inputValue(Date.now()),
             }),
-            field("Only undo changes by (optional)", {
+            field(t("Only undo changes by (optional)"), {
                 name: "by",
                 value: this.#choice.by,
-                placeholder: "Username or device name",
+                placeholder: t("Username or device name"),
             }),
         ];
         this.#show(
-            `You can take this folder back to any time since ${fullTimeText(earliest)}.`,
-            form(fields, "Review changes", (choice) =>
+            t("You can take this folder back to any time since {time}.", {
+                time: fullTimeText(earliest),
+            }),
+            form(fields, t("Review changes"), (choice) =>
                 this.attempt(() => {
-                    if (!choice.to) return this.#error.append("Enter a date and a time.");
+                    if (!choice.to) return this.#error.append(t("Enter a date and a time."));
                     this.#choice = choice;
                     const to = new Date(choice.to).toISOString();
                     return this.begin({ to, by: choice.by.trim() || null, dry_run: true });
                 })),
-            last && this.#button("Show the last rewind", () => this.#showResult(last), "item-link"),
+            last &&
+                this.#button(t("Show the last rewind"), () => this.#showResult(last), "item-link"),
         );
     }
 
@@ -108,19 +112,27 @@ class RewindDialog {
 
     async #follow(first) {
         let rewind = first;
-        const bar = h("progress", { "aria-label": "Progress" });
+        const bar = h("progress", { "aria-label": t("Progress") });
         const hint = h("p.hint");
-        const stop = this.#button("Stop", () => this.#call("POST", `/${first.rewind_id}/cancel`));
-        this.#show("Looking for changes…", bar, hint, h("div.form-end", {}, stop));
+        const stop = this.#button(
+            t("Stop"),
+            () => this.#call("POST", `/${first.rewind_id}/cancel`),
+        );
+        this.#show(t("Looking for changes…"), bar, hint, h("div.form-end", {}, stop));
         while (isRunning(rewind)) {
             if (rewind.state === "running") {
                 if (!hint.textContent) {
-                    this.#status.textContent = "Rewinding… This continues if you close the dialog.";
+                    this.#status.textContent = t(
+                        "Rewinding… This continues if you close the dialog.",
+                    );
                 }
                 Object.assign(bar, { max: totalOf(rewind) || 1, value: rewind.done });
-                hint.textContent = `${rewind.done.toLocaleString("en")} of ${
-                    countText(totalOf(rewind), "item")
-                }`;
+                hint.textContent = plural(
+                    totalOf(rewind),
+                    "{done} of {count} item",
+                    "{done} of {count} items",
+                    { done: numberText(rewind.done) },
+                );
             }
             await new Promise((resolve) => setTimeout(resolve, 400));
             if (!this.#dialog.open) return;
@@ -140,32 +152,39 @@ class RewindDialog {
         const time = fullTimeText(rewind.to);
         this.#show(
             hasChanges
-                ? `Rewinding to ${time} makes these changes:`
-                : `There is nothing to undo since ${time}.`,
+                ? t("Rewinding to {time} makes these changes:", { time })
+                : t("There is nothing to undo since {time}.", { time }),
             this.#counts(rewind),
             await this.#items(rewind, false),
             hasChanges &&
                 h(
                     "p.hint",
                     {},
-                    "Nothing is deleted, so you can undo this. Sharing settings stay as they are.",
+                    t("Nothing is deleted, so you can undo this. Sharing settings stay as they are."),
                 ),
             h(
                 "div.form-end",
                 {},
-                this.#button("Back", () => this.chooseTime()),
-                hasChanges && this.#button("Rewind", confirm, "primary"),
+                this.#button(t("Back"), () => this.chooseTime()),
+                hasChanges && this.#button(t("Rewind"), confirm, "primary"),
             ),
         );
     }
 
     async #showResult(rewind) {
         const undo = () => this.begin({ to: rewind.undo_to, dry_run: true });
-        const progress = `after ${countText(rewind.done, "item")}`;
         const status = {
-            done: `Rewound to ${fullTimeText(rewind.to)}.`,
-            cancelled: `The rewind was stopped ${progress}.`,
-            failed: `The rewind failed ${progress}, because its history has expired.`,
+            done: t("Rewound to {time}.", { time: fullTimeText(rewind.to) }),
+            cancelled: plural(
+                rewind.done,
+                "The rewind was stopped after {count} item.",
+                "The rewind was stopped after {count} items.",
+            ),
+            failed: plural(
+                rewind.done,
+                "The rewind failed after {count} item, because its history has expired.",
+                "The rewind failed after {count} items, because its history has expired.",
+            ),
         };
         this.#show(
             status[rewind.state],
@@ -174,8 +193,8 @@ class RewindDialog {
             h(
                 "div.form-end",
                 {},
-                rewind.undo_to && this.#button("Undo…", undo),
-                this.#button("Done", () => this.#dialog.close(), "primary"),
+                rewind.undo_to && this.#button(t("Undo…"), undo),
+                this.#button(t("Done"), () => this.#dialog.close(), "primary"),
             ),
         );
     }
@@ -183,12 +202,17 @@ class RewindDialog {
     #counts(rewind) {
         const rows = Object.entries(countLabels).filter(([key]) => rewind[key] > 0).map((
             [key, label],
-        ) => h("div", {}, h("dt", {}, label), h("dd", {}, countText(rewind[key], "item"))));
+        ) => h(
+            "div",
+            {},
+            h("dt", {}, label),
+            h("dd", {}, plural(rewind[key], "{count} item", "{count} items")),
+        ));
         return rows.length > 0 && h("dl", {}, rows);
     }
 
     async #items(rewind, onlySkipped) {
-        const label = onlySkipped ? "Skipped items" : "Changes";
+        const label = onlySkipped ? t("Skipped items") : t("Changes");
         const list = h("ul.panel-list", { tabindex: "0", "aria-label": label });
         let cursor = null;
         const load = async () => {
@@ -205,7 +229,7 @@ class RewindDialog {
             more.before(...page.items.map(itemRow));
             if (!cursor) more.remove();
         };
-        const more = h("li", {}, this.#button("Show more", load));
+        const more = h("li", {}, this.#button(t("Show more"), load));
         list.append(more);
         await load();
         return list.children.length > 0 && list;
@@ -213,7 +237,7 @@ class RewindDialog {
 }
 
 function itemRow({ path, action, skipped, message }) {
-    const note = skipped ? `Skipped: ${message}` : actionLabels[action];
+    const note = skipped ? t("Skipped: {message}", { message }) : actionLabels[action];
     return h("li", {}, h("div", {}, h("p", {}, path), h("p.hint", {}, note)));
 }
 

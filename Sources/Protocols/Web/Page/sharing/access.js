@@ -1,34 +1,42 @@
 // Describes who has access to an item. A share is { kind, name, permission, expires_at, … }, as the
 // server lists it.
-import { countText, timeText } from "../base/format.js";
+import { timeText } from "../base/format.js";
+import { plural, t } from "../base/messages.js";
 
 export const permissionPhrases = {
-    read: "can view",
-    comment: "can comment",
-    write: "can edit",
-    owner: "can manage",
-    upload: "can upload only",
-    none: "has no access",
+    read: (who) => t("{who} can view", { who }),
+    comment: (who) => t("{who} can comment", { who }),
+    write: (who) => t("{who} can edit", { who }),
+    owner: (who) => t("{who} can manage", { who }),
+    upload: (who) => t("{who} can upload only", { who }),
+    none: (who) => t("{who} has no access", { who }),
 };
 export const roleNames = {
-    read: "Viewer",
-    comment: "Commenter",
-    write: "Editor",
-    owner: "Owner",
-    upload: "File request",
-    none: "No access",
+    read: t("Viewer"),
+    comment: t("Commenter"),
+    write: t("Editor"),
+    owner: t("Owner"),
+    upload: t("File request"),
+    none: t("No access"),
 };
 const permissionsByStrength = ["owner", "write", "comment", "read", "upload"];
 
 // Joins names, as in "Anna, Bob and 2 others".
 function namesText(names) {
-    if (names.length <= 2) return names.join(" and ");
-    if (names.length === 3) return `${names[0]}, ${names[1]} and ${names[2]}`;
-    return `${names[0]}, ${names[1]} and ${countText(names.length - 2, "other")}`;
+    const [first, second, third] = names;
+    if (names.length === 1) return first;
+    if (names.length === 2) return t("{first} and {second}", { first, second });
+    if (names.length === 3) return t("{first}, {second} and {third}", { first, second, third });
+    return plural(
+        names.length - 2,
+        "{first}, {second} and {count} other",
+        "{first}, {second} and {count} others",
+        { first, second },
+    );
 }
 
 export function nameOfShare(share) {
-    return share.kind === "group" ? `everyone in ${share.name}` : share.name;
+    return share.kind === "group" ? t("everyone in {name}", { name: share.name }) : share.name;
 }
 
 // Returns a share's recipient in the format of `share_with`.
@@ -57,26 +65,24 @@ export function accessText({ items }, currentUserName) {
     const parts = permissionsByStrength.map((permission) => {
         const names = people.filter((share) => share.permission === permission).map(nameOfShare);
         return names.length > 0 &&
-            `${namesText(names.map((name) => (name === currentUserName ? "you" : name)))} ${
-                permissionPhrases[permission]
-            }`;
+            permissionPhrases[permission](
+                namesText(names.map((name) => (name === currentUserName ? t("you") : name))),
+            );
     }).filter(Boolean);
     const linkTexts = new Set(
         links.map((link) =>
-            `anyone with the link ${permissionPhrases[link.permission]}` +
-            `${link.has_password ? ", with a password" : ""}${
-                link.expires_at ? `, until ${timeText(link.expires_at)}` : ""
-            }`
+            [
+                permissionPhrases[link.permission](t("anyone with the link")),
+                link.has_password && t("with a password"),
+                link.expires_at && t("until {time}", { time: timeText(link.expires_at) }),
+            ].filter(Boolean).join(", ")
         ),
     );
     const text = [parts.join(", "), ...linkTexts].filter(Boolean).join("; ");
+    if (!text) return t("Only you have access.");
     // Capitalize the sentence, unless it starts with a name.
-    return text
-        ? `${
-            text.replace(
-                /^(anyone|everyone|you)\b/,
-                (word) => word[0].toUpperCase() + word.slice(1),
-            )
-        }.`
-        : "Only you have access.";
+    const startsWithName = people.some(({ kind, name }) =>
+        kind === "user" && (text.startsWith(`${name} `) || text.startsWith(`${name},`))
+    );
+    return `${startsWithName ? text : text[0].toUpperCase() + text.slice(1)}.`;
 }

@@ -4,36 +4,49 @@ import { h } from "../base/dom.js";
 import { errorMessage } from "../api/request.js";
 import { openDialog } from "../base/dialogs.js";
 import { fullTimeText } from "../base/format.js";
+import { t } from "../base/messages.js";
 import { api } from "../api/client.js";
 
 function eventText(event) {
-    const item = `“${event.resource_name}”`;
+    const user = event.user_id === "0" ? t("A guest") : event.user_name;
+    const { resource_name: name, recipient, version } = event;
     const role = roleNames[event.permission];
-    const action = {
-        shared: `shared ${item} with ${event.recipient} (${role})`,
-        unshared: `stopped sharing ${item} with ${event.recipient}`,
-        link_saved: `created or changed a link to ${item} (${role})`,
-        link_removed: `deleted a link to ${item}`,
-        policy_changed: `changed the policy ${item}`,
-        link_downloaded: `downloaded from the link to ${item}`,
-        deleted: `permanently deleted ${item}`,
-        rewound: `rewound ${item}`,
-        version_deleted: `deleted version ${event.version} of ${item}`,
-        device_added: "linked a device",
-        device_removed: "unlinked a device",
-    }[event.action];
-    return `${event.user_id === "0" ? "A guest" : event.user_name} ${action ?? event.action}`;
+    return {
+        shared: t("{user} shared “{name}” with {recipient} ({role})", {
+            user,
+            name,
+            recipient,
+            role,
+        }),
+        unshared: t("{user} stopped sharing “{name}” with {recipient}", { user, name, recipient }),
+        link_saved: t("{user} created or changed a link to “{name}” ({role})", {
+            user,
+            name,
+            role,
+        }),
+        link_removed: t("{user} deleted a link to “{name}”", { user, name }),
+        policy_changed: t("{user} changed the policy “{name}”", { user, name }),
+        link_downloaded: t("{user} downloaded from the link to “{name}”", { user, name }),
+        deleted: t("{user} permanently deleted “{name}”", { user, name }),
+        rewound: t("{user} rewound “{name}”", { user, name }),
+        version_deleted: t("{user} deleted version {version} of “{name}”", { user, version, name }),
+        device_added: t("{user} linked a device", { user }),
+        device_removed: t("{user} unlinked a device", { user }),
+    }[event.action] ?? `${user} ${event.action}`;
 }
 
 function eventRow(event) {
-    const notes = [fullTimeText(event.time), event.address].filter(Boolean).join(", from ");
+    const notes = [
+        fullTimeText(event.time),
+        event.address && t("from {address}", { address: event.address }),
+    ].filter(Boolean).join(", ");
     return h("li", {}, h("div", {}, h("p", {}, eventText(event)), h("p.hint", {}, notes)));
 }
 
 export function openAuditLog(title, path) {
     const list = h("ul.panel-list", {});
-    const status = h("p.hint", { role: "status" }, "Loading…");
-    const more = h("button.command", { type: "button", onclick: load }, "Show more");
+    const status = h("p.hint", { role: "status" }, t("Loading…"));
+    const more = h("button.command", { type: "button", onclick: load }, t("Show more"));
     const end = h("div", {});
     let cursor = null;
     let isLoading = false;
@@ -50,7 +63,7 @@ export function openAuditLog(title, path) {
                 cursor = page.cursor;
             } while (page.items.length === 0 && cursor);
             list.append(...page.items.map(eventRow));
-            status.textContent = list.children.length > 0 ? "" : "No entries yet.";
+            status.textContent = list.children.length > 0 ? "" : t("No entries yet.");
             if (!cursor) more.remove();
             else if (!more.isConnected) end.append(more);
         } catch (error) {

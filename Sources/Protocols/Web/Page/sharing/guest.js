@@ -5,6 +5,7 @@ import { field, form } from "../base/dialogs.js";
 import { download } from "../actions/file-commands.js";
 import { pickFiles } from "../uploads/collect-files.js";
 import { kindOf, sizeText, timeText } from "../base/format.js";
+import { t } from "../base/messages.js";
 import { api, downloadURL } from "../api/client.js";
 import { update } from "../base/state.js";
 import { startUpload } from "../uploads/uploads.js";
@@ -26,13 +27,13 @@ export async function openLink(code) {
             h(
                 "h1",
                 {},
-                error.isTemporary ? "Couldn't open this link" : "This link isn't available",
+                error.isTemporary ? t("Couldn't open this link") : t("This link isn't available"),
             ),
             h(
                 "p",
                 {},
                 error.status === 404
-                    ? "It may have expired, been deleted or been copied incompletely. Ask the sender for a new one."
+                    ? t("It may have expired, been deleted or been copied incompletely. Ask the sender for a new one.")
                     : errorMessage(error),
             ),
         );
@@ -42,15 +43,15 @@ export async function openLink(code) {
     if (link.needs_password) {
         const key = await new Promise((resolve) => {
             show(
-                h("h1", {}, "This link is password protected"),
-                h("p", {}, "Enter the password that you got from the sender."),
+                h("h1", {}, t("This link is password protected")),
+                h("p", {}, t("Enter the password that you got from the sender.")),
                 form(
-                    [field("Password", {
+                    [field(t("Password"), {
                         name: "password",
                         type: "password",
                         autocomplete: "off",
                     })],
-                    "Open",
+                    t("Open"),
                     async ({ password }) =>
                         resolve(
                             (await request("POST", `links/${code}/open`, { body: { password } }))
@@ -82,13 +83,14 @@ export function showUploadPage(link) {
                 "div.login-card.shared-file",
                 {},
                 icon("upload"),
-                h("h1", {}, `Upload files to “${link.name}”`),
+                h("h1", {}, t("Upload files to “{name}”", { name: link.name })),
                 h(
                     "p",
                     {},
-                    `Drop files here, or select them below. ${
-                        link.shared_by ?? "The owner"
-                    } can see your uploads. Other guests can't.`,
+                    t(
+                        "Drop files here, or select them below. {name} can see your uploads. Other guests can't.",
+                        { name: link.shared_by ?? t("The owner") },
+                    ),
                 ),
                 h(
                     "div.form",
@@ -97,13 +99,13 @@ export function showUploadPage(link) {
                         "button.primary",
                         { type: "button", onclick: add(false) },
                         icon("file"),
-                        "Select files",
+                        t("Select files"),
                     ),
                     h(
                         "button.command.outlined",
                         { type: "button", onclick: add(true) },
                         icon("folder"),
-                        "Select folder",
+                        t("Select folder"),
                     ),
                 ),
             ),
@@ -132,9 +134,12 @@ export async function showSharedFile(link) {
                 h(
                     "p",
                     {},
-                    `${sizeText(item.size)}, modified ${timeText(item.modified_at)}${
-                        link.expires_at ? `. Link expires ${timeText(link.expires_at)}.` : ""
-                    }`,
+                    t("{size}, modified {time}", {
+                        size: sizeText(item.size),
+                        time: timeText(item.modified_at),
+                    }),
+                    link.expires_at &&
+                        [". ", t("Link expires {time}.", { time: timeText(link.expires_at) })],
                 ),
                 h(
                     "div.form",
@@ -147,13 +152,13 @@ export async function showSharedFile(link) {
                             onclick: () => download([item]),
                         },
                         icon("download"),
-                        "Download",
+                        t("Download"),
                     ),
                     h(
                         "button.command.outlined",
                         { type: "button", onclick: () => view(item) },
                         icon("eye"),
-                        "Preview",
+                        t("Preview"),
                     ),
                 ),
             ),

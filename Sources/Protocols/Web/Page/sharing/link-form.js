@@ -5,6 +5,7 @@ import { field, form } from "../base/dialogs.js";
 import { api } from "../api/client.js";
 import { copyAddress } from "./share-commands.js";
 import { timeText } from "../base/format.js";
+import { t } from "../base/messages.js";
 
 // Returns the day in the format of a date field, in local time.
 function dayOf(time) {
@@ -35,16 +36,16 @@ export function linkForm(item, link, finish) {
     const uploadLimits = h(
         "details",
         {},
-        h("summary", {}, "Upload limits"),
-        number("Total size in GB (optional)", "gigabytes", link?.upload_limit / 1e9 || null, {
+        h("summary", {}, t("Upload limits")),
+        number(t("Total size in GB (optional)"), "gigabytes", link?.upload_limit / 1e9 || null, {
             min: 0.001,
             step: "any",
         }),
-        number("Number of files (optional)", "fileCount", link?.upload_file_limit),
+        number(t("Number of files (optional)"), "fileCount", link?.upload_file_limit),
         h(
             "p.hint",
             {},
-            "By default, a link accepts 10,000 files and half your storage, up to 10 GB.",
+            t("By default, a link accepts 10,000 files and half your storage, up to 10 GB."),
         ),
     );
     const showUploadLimits = () => {
@@ -53,25 +54,25 @@ export function linkForm(item, link, finish) {
     showUploadLimits();
     const day = link?.expires_at ? dayOf(link.expires_at) : "";
     const fields = [
-        h("label.field", {}, h("span", {}, "Anyone with the link"), role),
-        field("Expires (optional)", {
+        h("label.field", {}, h("span", {}, t("Anyone with the link")), role),
+        field(t("Expires (optional)"), {
             name: "day",
             type: "date",
             min: dayOf(Date.now()),
             value: day,
         }),
-        field(link?.has_password ? "New password (optional)" : "Password (optional)", {
+        field(link?.has_password ? t("New password (optional)") : t("Password (optional)"), {
             name: "password", // not masked, because the user has to pass it on
             autocapitalize: "none",
             spellcheck: "false",
         }),
-        !isFolder && number("Download limit (optional)", "limit", link?.download_limit),
+        !isFolder && number(t("Download limit (optional)"), "limit", link?.download_limit),
         link?.has_password &&
         h(
             "label.check",
             {},
             h("input", { type: "checkbox", name: "isOpen" }),
-            "Remove the password",
+            t("Remove the password"),
         ),
         uploadLimits,
     ];
@@ -80,11 +81,11 @@ export function linkForm(item, link, finish) {
     const save = async (values) => {
         const { day: dayField, password } = element.elements;
         if (password.required && !values.password) {
-            throw { message: "Enter a password. A policy requires one." };
+            throw { message: t("Enter a password. A policy requires one.") };
         }
         // An incomplete date or number has no value, which would mean "no limit".
         if ([...element.elements].some((input) => input.validity.badInput)) {
-            throw { message: "Complete the date and the numbers, or clear them." };
+            throw { message: t("Complete the date and the numbers, or clear them.") };
         }
         if (values.day !== day && !dayField.validity.valid) {
             throw { message: dayField.validationMessage };
@@ -112,24 +113,28 @@ export function linkForm(item, link, finish) {
         finish();
     };
     /** @type {any} */
-    const element = form(fields, link ? "Save" : "Create and copy link", save);
-    const cancel = h("button.command", { type: "button", onclick: finish }, "Cancel");
+    const element = form(fields, link ? t("Save") : t("Create and copy link"), save);
+    const cancel = h("button.command", { type: "button", onclick: finish }, t("Cancel"));
     element.querySelector(".form-end").prepend(cancel);
     element.classList.add("link-form");
 
     // The server enforces the policies, so the form works without knowing them.
     api("GET", `policies?resource_id=${item.file_id}`).then(({ effective: policy }) => {
         if (policy["links.allowed"] === false || policy["sharing.members-only"]) {
-            const text = "A policy forbids public links in this drive. Share with people instead.";
+            const text = t(
+                "A policy forbids public links in this drive. Share with people instead.",
+            );
             return element.replaceChildren(h("p", { role: "alert" }, text), cancel);
         }
         const { day: dayField, password } = element.elements;
         password.required = Boolean(policy["links.need-password"]) && !link?.has_password;
-        if (password.required) password.previousSibling.textContent = "Password (required)";
+        if (password.required) password.previousSibling.textContent = t("Password (required)");
         if (!policy["links.max-age"]) return;
         latest = (link ? Date.parse(link.granted_at) : Date.now()) + policy["links.max-age"] * 1000;
         dayField.max = dayOf(latest);
-        dayField.previousSibling.textContent = `Expires (${timeText(latest)} at the latest)`;
+        dayField.previousSibling.textContent = t("Expires ({time} at the latest)", {
+            time: timeText(latest),
+        });
     }, () => {});
     return element;
 }

@@ -8,6 +8,7 @@ import { api } from "../api/client.js";
 import { showError, showToast } from "../base/toasts.js";
 import { confirmAction, field, openDialog } from "../base/dialogs.js";
 import { timeText } from "../base/format.js";
+import { t } from "../base/messages.js";
 import { permissionPhrases } from "./access.js";
 
 export function setUpSharing() {
@@ -16,27 +17,27 @@ export function setUpSharing() {
         hasRoute("GET shares") && !isRoot(items[0].file_id);
     defineCommands({
         share: {
-            title: "Share",
+            title: t("Share"),
             icon: "people",
             keys: ["Alt+A"],
             isEnabled,
             run: ([item]) => openSharing(item),
         },
         copyLink: {
-            title: "Copy link",
+            title: t("Copy link"),
             icon: "link",
             keys: ["Alt+L"],
             isEnabled,
             run: ([item]) => copyLink(item),
         },
         decline: {
-            title: "Remove",
+            title: t("Remove"),
             icon: "close",
             isEnabled: (items) => isIncoming(items),
             run: decline,
         },
         block: {
-            title: "Block sender",
+            title: t("Block sender"),
             icon: "lock",
             isEnabled: (items) => isIncoming(items) && items.length === 1,
             run: ([item]) => block(item),
@@ -57,18 +58,20 @@ async function decline(items) {
             .finally(() => state.listing.refresh());
     try {
         await set(true);
-        const undo = () => set(false).catch((error) => showError("Couldn't undo that.", error));
-        showToast("Removed from Shared with me.", { title: "Undo", run: undo });
+        const undo = () => set(false).catch((error) => showError(t("Couldn't undo that."), error));
+        showToast(t("Removed from Shared with me."), { title: t("Undo"), run: undo });
     } catch (error) {
-        showError("Couldn't remove the share.", error);
+        showError(t("Couldn't remove the share."), error);
     }
 }
 
 function block({ shared_by, shared_by_user, shared_by_id }) {
     confirmAction(
-        `Block ${shared_by}${shared_by === shared_by_user ? "" : ` (${shared_by_user})`}?`,
-        "You won't see what they share with you, or their requests for access. You can unblock them in the settings.",
-        "Block",
+        t("Block {name}?", {
+            name: shared_by === shared_by_user ? shared_by : `${shared_by} (${shared_by_user})`,
+        }),
+        t("You won't see what they share with you, or their requests for access. You can unblock them in the settings."),
+        t("Block"),
         async () => {
             await api("PUT", `me/blocked-users/${shared_by_id}`);
             state.listing.refresh();
@@ -109,28 +112,30 @@ export async function copyAddress(item, link = null, onerror = showCopyError) {
     blob.catch(() => {}); // reported through `url`
     try {
         await navigator.clipboard.write([new ClipboardItem({ "text/plain": blob })]);
-        showToast(`Link copied. ${audienceText(await link)}`);
+        showToast(`${t("Link copied.")} ${audienceText(await link)}`);
     } catch {
         await url.then(showAddress, onerror);
     }
 }
 
-const showCopyError = (error) => showError("Couldn't copy the link.", error);
+const showCopyError = (error) => showError(t("Couldn't copy the link."), error);
 
 // For browsers that refuse to copy.
 function showAddress(value) {
-    openDialog("Copy link", [
-        field("Link", { value, readonly: true, onfocus: (event) => event.target.select() }),
+    openDialog(t("Copy link"), [
+        field(t("Link"), { value, readonly: true, onfocus: (event) => event.target.select() }),
     ]);
 }
 
 function audienceText(link) {
-    if (!link) return "Only people with access can open it.";
+    if (!link) return t("Only people with access can open it.");
     const audience = link.has_password
-        ? "Anyone with the link and password"
-        : "Anyone with the link";
-    const end = link.expires_at ? ` It expires ${timeText(link.expires_at)}.` : "";
-    return `${audience} ${permissionPhrases[link.permission]}.${end}`;
+        ? t("Anyone with the link and password")
+        : t("Anyone with the link");
+    const end = link.expires_at
+        ? " " + t("It expires {time}.", { time: timeText(link.expires_at) })
+        : "";
+    return `${permissionPhrases[link.permission](audience)}.${end}`;
 }
 
 // Returns the "Request access" action, { title, run }, for an item that can't be opened, or null.
@@ -140,9 +145,9 @@ export function accessRequest(id, error) {
         api("POST", "access-requests", { resource_id: id }).then(
             () =>
                 showToast(
-                    "Request sent. You'll be notified if the owner shares this item with you.",
+                    t("Request sent. You'll be notified if the owner shares this item with you."),
                 ),
-            (failure) => showError("Couldn't send the request.", failure),
+            (failure) => showError(t("Couldn't send the request."), failure),
         );
-    return { title: "Request access", run };
+    return { title: t("Request access"), run };
 }

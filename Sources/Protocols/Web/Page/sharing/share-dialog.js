@@ -7,22 +7,28 @@ import { linkForm } from "./link-form.js";
 import { api } from "../api/client.js";
 import { state } from "../base/state.js";
 import { errorMessage } from "../api/request.js";
-import { form, openDialog } from "../base/dialogs.js";
+import { confirmAction, form, openDialog } from "../base/dialogs.js";
 import { avatar, PeoplePicker } from "../base/people-picker.js";
-import { countText, sizeText, timeText } from "../base/format.js";
+import { sizeText, timeText } from "../base/format.js";
 import { showError } from "../base/toasts.js";
 import { hasRoute } from "../api/routes.js";
 import { openMenu } from "../base/menus.js";
+import { plural, t } from "../base/messages.js";
 
 const assignablePermissions = ["write", "comment", "read"];
-const expiryOptions = { "Never": 0, "In 1 day": 1, "In 7 days": 7, "In 30 days": 30 };
+const expiryOptions = {
+    [t("Remove expiry date")]: 0,
+    [t("Expire in 1 day")]: 1,
+    [t("Expire in 7 days")]: 7,
+    [t("Expire in 30 days")]: 30,
+};
 
 // The shares of a team drive's root are its members, and its owners are called managers.
 function rolesOf(item) {
     return item.is_team
         ? {
             permissions: [...assignablePermissions, "owner"],
-            names: { ...roleNames, owner: "Manager" },
+            names: { ...roleNames, owner: t("Manager") },
         }
         : { permissions: assignablePermissions, names: roleNames };
 }
@@ -40,7 +46,7 @@ export function openSharing(item) {
         "button.command",
         { type: "button", onclick: () => editLink(null) },
         icon("plus"),
-        "New public link",
+        t("New public link"),
     );
     const footer = h(
         "div.link-part",
@@ -50,7 +56,7 @@ export function openSharing(item) {
             "button.primary",
             { type: "button", onclick: () => copyLink(item) },
             icon("link"),
-            "Copy link",
+            t("Copy link"),
         ),
     );
     const editLink = (link) => {
@@ -88,12 +94,15 @@ export function openSharing(item) {
         }
     };
     show();
-    return openDialog(`${item.is_team ? "Members of" : "Share"} “${item.name}”`, [
+    const title = item.is_team
+        ? t("Members of “{name}”", { name: item.name })
+        : t("Share “{name}”", { name: item.name });
+    return openDialog(title, [
         peopleForm(item, show),
         summary,
-        h("h3", {}, "People with access"),
+        h("h3", {}, t("People with access")),
         people,
-        h("h3", {}, "Links"),
+        h("h3", {}, t("Links")),
         links,
         editor,
         footer,
@@ -102,15 +111,15 @@ export function openSharing(item) {
 
 function peopleForm(item, onshared) {
     const { permissions, names } = rolesOf(item);
-    const picker = new PeoplePicker("Add people or groups");
+    const picker = new PeoplePicker(t("Add people or groups"));
     const role = h(
         "select",
-        { name: "permission", "aria-label": "Role" },
+        { name: "permission", "aria-label": t("Role") },
         permissions.map((value) => h("option", { value }, names[value])),
     );
-    const element = form([picker.element, role], "Share", async ({ permission }) => {
+    const element = form([picker.element, role], t("Share"), async ({ permission }) => {
         const recipients = await picker.recipients();
-        if (recipients.length === 0) throw { message: "Enter a name." };
+        if (recipients.length === 0) throw { message: t("Enter a name.") };
         try {
             await api("POST", "shares", {
                 resource_id: item.file_id,
@@ -139,35 +148,60 @@ function listRow(picture, title, note, ...end) {
 function ownerRow(name, isUser) {
     return listRow(
         avatar(name),
-        isUser ? `${name} (you)` : name,
+        isUser ? t("{name} (you)", { name }) : name,
         null,
-        h("span.hint", {}, "Owner"),
+        h("span.hint", {}, t("Owner")),
     );
 }
 
 function privateRow(item, isPublic) {
     return listRow(
         h("span.avatar", {}, icon("lock")),
-        isPublic ? "Private link" : "Restricted",
-        "Only people with access can open it",
-        iconButton("copy", "Copy the private link", () => copyAddress(item)),
+        isPublic ? t("Private link") : t("Restricted"),
+        t("Only people with access can open it"),
+        iconButton("copy", t("Copy the private link"), () => copyAddress(item)),
     );
 }
 
 function shareNotes(share, isInherited) {
     return [
-        share.is_ended && `ended, because ${share.granted_by} can no longer share it`,
-        isInherited && `inherited from “${share.resource_name}”`,
-        share.expires_at && `expires ${timeText(share.expires_at)}`,
-        share.has_password && "password protected",
-        share.blocked_by && `blocked by the policy ${share.blocked_by}`,
-        share.is_disabled && "disabled",
-        share.download_limit && `${share.download_count} of ${share.download_limit} downloads`,
+        share.is_ended &&
+        t("ended, because {name} can no longer share it", { name: share.granted_by }),
+        isInherited && t("inherited from “{name}”", { name: share.resource_name }),
+        share.expires_at && t("expires {time}", { time: timeText(share.expires_at) }),
+        share.has_password && t("password protected"),
+        share.blocked_by && t("blocked by the policy {name}", { name: share.blocked_by }),
+        share.is_disabled && t("disabled"),
+        share.download_limit &&
+        t("{done} of {total} downloads", {
+            done: share.download_count,
+            total: share.download_limit,
+        }),
         share.upload_limit &&
-        `${sizeText(share.uploaded_bytes)} of ${sizeText(share.upload_limit)} uploaded`,
+        t("{used} of {total} uploaded", {
+            used: sizeText(share.uploaded_bytes),
+            total: sizeText(share.upload_limit),
+        }),
         share.upload_file_limit &&
-        `${share.upload_count} of ${countText(share.upload_file_limit, "file")} uploaded`,
+        plural(
+            share.upload_file_limit,
+            "{done} of {count} file uploaded",
+            "{done} of {count} files uploaded",
+            { done: share.upload_count },
+        ),
     ].filter(Boolean).join(", ");
+}
+
+function leave(item, share) {
+    confirmAction(
+        t("Remove your own access to “{name}”?", { name: item.name }),
+        t("You can't undo this yourself."),
+        t("Remove access"),
+        async () => {
+            await api("DELETE", `shares/${share.share_id}`);
+            location.assign("/drive");
+        },
+    );
 }
 
 function shareRow(share, item, { isOwnDrive, onchanged, editLink }) {
@@ -178,7 +212,7 @@ function shareRow(share, item, { isOwnDrive, onchanged, editLink }) {
         try {
             await api(method, path, body);
         } catch (error) {
-            showError("Couldn't save the change.", error);
+            showError(t("Couldn't save the change."), error);
         }
         onchanged();
     };
@@ -204,58 +238,66 @@ function shareRow(share, item, { isOwnDrive, onchanged, editLink }) {
         null,
         ...Object.entries(expiryOptions).map(([title, days]) =>
             Boolean(days || share.expires_at) && {
-                title: days ? `Expire ${title.toLowerCase()}` : "Remove expiry date",
+                title,
                 run: () => change("PATCH", { expiry: expiryAfter(days) }),
             }
         ),
         null,
         {
-            title: share.permission === "none" ? "Inherit from parent folder" : "Remove access",
+            title: share.permission === "none"
+                ? t("Inherit from parent folder")
+                : t("Remove access"),
             icon: "close",
             isDanger: share.permission !== "none",
-            run: () => change("DELETE"),
+            run: () => share.user_id === state.user.user_id ? leave(item, share) : change("DELETE"),
         },
     ];
     const linkChanges = [
-        { title: "Link settings", icon: "settings", run: () => editLink(share) },
+        { title: t("Link settings"), icon: "settings", run: () => editLink(share) },
         isOwnDrive && hasRoute("GET shares/{}/log") &&
         {
-            title: "Download history",
+            title: t("Download history"),
             icon: "clock",
-            run: () => openAuditLog("Download history", `shares/${share.share_id}/log`),
+            run: () => openAuditLog(t("Download history"), `shares/${share.share_id}/log`),
         },
         {
-            title: share.is_disabled ? "Enable link" : "Disable link",
+            title: share.is_disabled ? t("Enable link") : t("Disable link"),
             icon: "pause",
             run: () => change("PATCH", { is_disabled: !share.is_disabled }),
         },
-        { title: "Delete link", icon: "close", isDanger: true, run: () => change("DELETE") },
+        { title: t("Delete link"), icon: "close", isDanger: true, run: () => change("DELETE") },
     ];
     const changes = [
         Boolean(share.is_ended) &&
-        { title: "Restore access", icon: "undo", run: () => change("PATCH", { adopt: true }) },
+        { title: t("Restore access"), icon: "undo", run: () => change("PATCH", { adopt: true }) },
         ...isLink ? linkChanges : personChanges,
     ].filter((entry) => entry === null || entry);
-    const name = isLink ? "Anyone with the link" : nameOfShare(share);
-    const role = share.is_ended ? "Ended" : names[share.permission];
+    const showOrigin = ({ target }) => {
+        target.closest("dialog").close();
+        openSharing({ file_id: share.resource_id, name: share.resource_name });
+    };
+    const name = isLink ? t("Anyone with the link") : nameOfShare(share);
+    const role = share.is_ended ? t("Ended") : names[share.permission];
     return listRow(
         isLink ? h("span.avatar", {}, icon("link")) : avatar(share.name),
         name,
         shareNotes(share, isInherited),
-        isInherited && isLink ? h("span.hint", {}, role) : h(
-            "button.command",
-            {
-                type: "button",
-                "aria-haspopup": "menu",
-                "aria-label": `${name}: ${role}. Change access`,
-                onclick: (event) =>
-                    openMenu(isInherited ? exceptions : changes, event.currentTarget),
-            },
-            role,
-            icon("down"),
-        ),
+        isInherited && isLink
+            ? h("button.command", { type: "button", onclick: showOrigin }, role, icon("right"))
+            : h(
+                "button.command",
+                {
+                    type: "button",
+                    "aria-haspopup": "menu",
+                    "aria-label": t("{name}: {role}. Change access", { name, role }),
+                    onclick: (event) =>
+                        openMenu(isInherited ? exceptions : changes, event.currentTarget),
+                },
+                role,
+                icon("down"),
+            ),
         // An inherited link opens the whole parent folder, so it isn't offered here.
         share.share_link && !isInherited &&
-            iconButton("copy", "Copy the public link", () => copyAddress(item, share)),
+            iconButton("copy", t("Copy the public link"), () => copyAddress(item, share)),
     );
 }

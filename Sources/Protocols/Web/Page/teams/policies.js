@@ -1,20 +1,21 @@
 // The dialog in which administrators set the cluster's policies, and managers tighten a team's.
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { api } from "../api/client.js";
 import { showError } from "../base/toasts.js";
 
 const day = 86_400;
 // Each switch has a label, and the value that restricts.
 const switches = {
-    "sharing.members-only": ["Only team members have access", true],
-    "links.allowed": ["Forbid public links", false],
-    "links.need-password": ["Require a password for links", true],
+    "sharing.members-only": [t("Only team members have access"), true],
+    "links.allowed": [t("Forbid public links"), false],
+    "links.need-password": [t("Require a password for links"), true],
 };
 const times = {
-    "links.max-age": "Days until a link expires",
-    "trash.time": "Days that the trash keeps items",
-    "versions.time": "Days that old versions are kept",
+    "links.max-age": t("Days until a link expires"),
+    "trash.time": t("Days that the trash keeps items"),
+    "versions.time": t("Days that old versions are kept"),
 };
 const retention = ["trash.time", "versions.time"];
 
@@ -26,24 +27,29 @@ function daysText(seconds) {
 
 function fields({ cluster, own, effective }) {
     return [
-        h("p.hint", {}, "Policies also apply to existing shares, links, trash and versions."),
+        h("p.hint", {}, t("Policies also apply to existing shares, links, trash and versions.")),
         ...Object.entries(switches).map(([name, [label]]) => {
             const [checked, disabled] = [effective[name] !== null, isSet(cluster[name])];
             return h(
                 "label.check",
                 {},
                 h("input", { type: "checkbox", name, checked, disabled }),
-                disabled ? `${label} (set by an administrator)` : label,
+                disabled ? t("{label} (set by an administrator)", { label }) : label,
             );
         }),
         ...Object.entries(times).map(([name, label]) =>
-            field(cluster[name] ? `${label} (at most ${daysText(cluster[name])})` : label, {
-                name,
-                inputmode: "decimal",
-                value: daysText(own[name]),
-                placeholder: daysText(cluster[name]) ||
-                    (retention.includes(name) ? "" : "No limit"),
-            })
+            field(
+                cluster[name]
+                    ? t("{label} (at most {days})", { label, days: daysText(cluster[name]) })
+                    : label,
+                {
+                    name,
+                    inputmode: "decimal",
+                    value: daysText(own[name]),
+                    placeholder: daysText(cluster[name]) ||
+                        (retention.includes(name) ? "" : t("No limit")),
+                },
+            )
         ),
     ];
 }
@@ -60,7 +66,7 @@ function changesOf(values, { cluster, own }) {
         if (text === daysText(own[name])) continue;
         const needsNumber = text || retention.includes(name) && !cluster[name];
         if (needsNumber && !(text > 0 && text <= 36_500)) {
-            throw { message: "Enter a number of days." };
+            throw { message: t("Enter a number of days.") };
         }
         changes[name] = text ? Math.ceil(text * day) : null;
     }
@@ -70,7 +76,7 @@ function changesOf(values, { cluster, own }) {
 // Edits `policies.own`, within the limits of `policies.cluster`.
 export function editPolicies(title, policies, send) {
     openDialog(title, (close) =>
-        form(fields(policies), "Save", async (values) => {
+        form(fields(policies), t("Save"), async (values) => {
             const changes = changesOf(values, policies);
             const save = async () => {
                 await send(changes);
@@ -80,21 +86,23 @@ export function editPolicies(title, policies, send) {
             if (Object.keys(changes).length === 0) close();
             else if (!retention.some(isShorter)) await save();
             else {
-                const text = "Trashed items or versions that exceed the new time are deleted now.";
-                confirmAction("Shorten the retention?", text, "Shorten", save);
+                const text = t(
+                    "Trashed items or versions that exceed the new time are deleted now.",
+                );
+                confirmAction(t("Shorten the retention?"), text, t("Shorten"), save);
             }
         }));
 }
 
-export async function openPolicies({ name, root_folder_id: root }) {
+export async function openPolicies({ name, display_name: title, root_folder_id: root }) {
     let policies;
     try {
         policies = await api("GET", `policies?resource_id=${root}`);
     } catch (error) {
-        return showError("Couldn't load the policies.", error);
+        return showError(t("Couldn't load the policies."), error);
     }
     editPolicies(
-        `Policies of “${name}”`,
+        t("Policies of “{title}”", { title }),
         { ...policies, own: policies.team },
         (changes) => api("PATCH", `teams/${name}/policies`, changes),
     );

@@ -2,9 +2,18 @@
 import { errorMessage } from "../api/request.js";
 import { openDialog } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
+import { t } from "../base/messages.js";
 import { nameOfShare, permissionPhrases } from "../sharing/access.js";
 import { api } from "../api/client.js";
 import { showError } from "../base/toasts.js";
+
+const endedPhrases = {
+    read: (who) => t("{who} could view", { who }),
+    comment: (who) => t("{who} could comment", { who }),
+    write: (who) => t("{who} could edit", { who }),
+    owner: (who) => t("{who} could manage", { who }),
+    upload: (who) => t("{who} could upload only", { who }),
+};
 
 async function allShares(name) {
     const rows = [];
@@ -19,25 +28,28 @@ async function allShares(name) {
     return rows.reverse().sort((a, b) => Number(!a.share.is_ended) - Number(!b.share.is_ended));
 }
 
-export function openTeamAccess({ name, root_folder_id }) {
-    const list = h("ul.panel-list", {}, h("li.hint", {}, "Loading…"));
+export function openTeamAccess({ name, display_name: title, root_folder_id }) {
+    const list = h("ul.panel-list", {}, h("li.hint", {}, t("Loading…")));
 
     function row({ item, share }) {
-        const who = share.kind === "link" ? "Anyone with the link" : nameOfShare(share);
-        const place = item.file_id === root_folder_id ? "the whole drive" : `“${item.name}”`;
-        const phrase = permissionPhrases[share.permission];
+        const who = share.kind === "link" ? t("Anyone with the link") : nameOfShare(share);
+        const place = item.file_id === root_folder_id
+            ? t("the whole drive")
+            : t("“{name}”", { name: item.name });
+        const phrase = share.is_ended && endedPhrases[share.permission] ||
+            permissionPhrases[share.permission];
         const button = (title, method, body) =>
             h("button.command", {
                 type: "button",
                 "aria-label": `${title}: ${who}, ${place}`,
                 onclick: () =>
                     api(method, `shares/${share.share_id}`, body).then(load, (error) =>
-                        showError("Couldn't save the change.", error)),
+                        showError(t("Couldn't save the change."), error)),
             }, title);
         const notes = [
             share.is_ended
-                ? `Ended, because ${share.granted_by} can no longer share it`
-                : `Shared by ${share.granted_by}`,
+                ? t("Ended, because {name} can no longer share it", { name: share.granted_by })
+                : t("Shared by {name}", { name: share.granted_by }),
             share.members?.join(", "),
         ];
         return h(
@@ -49,12 +61,12 @@ export function openTeamAccess({ name, root_folder_id }) {
                 h(
                     "p",
                     {},
-                    `${who} ${share.is_ended ? phrase.replace("can", "could") : phrase}: ${place}`,
+                    `${phrase(who)}: ${place}`,
                 ),
                 h("p.hint", {}, notes.filter(Boolean).join(" · ")),
             ),
-            Boolean(share.is_ended) && button("Restore", "PATCH", { adopt: true }),
-            button("Remove", "DELETE"),
+            Boolean(share.is_ended) && button(t("Restore"), "PATCH", { adopt: true }),
+            button(t("Remove"), "DELETE"),
         );
     }
 
@@ -66,6 +78,6 @@ export function openTeamAccess({ name, root_folder_id }) {
         }
     }
 
-    openDialog(`Who has access to “${name}”`, [list]);
+    openDialog(t("Who has access to “{title}”", { title }), [list]);
     load();
 }

@@ -6,10 +6,12 @@ import { confirmAction, field, form, openDialog, promptForText } from "../base/d
 import { h, icon, iconButton, replaceKeepingFocus } from "../base/dom.js";
 import { sizeText, timeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
+import { t } from "../base/messages.js";
 import { openPolicies } from "./policies.js";
 import { openTeamAccess } from "./team-access.js";
 import { api } from "../api/client.js";
 import { showError } from "../base/toasts.js";
+import { searchLanguageField } from "../account/search-language.js";
 import { go } from "../navigation/go.js";
 import { openSharing } from "../sharing/share-dialog.js";
 import { refreshTeams } from "../navigation/sidebar.js";
@@ -17,16 +19,24 @@ import { refreshTeams } from "../navigation/sidebar.js";
 const gigabyte = 1e9;
 
 function parseQuota(text) {
-    if (!text || !(Number(text) >= 0)) throw { message: "Enter the quota as a number of GB." };
+    if (!text || !(Number(text) >= 0)) throw { message: t("Enter the quota as a number of GB.") };
     return Math.round(Number(text) * gigabyte);
 }
 
-function summaryOf({ permission, deleted_at, used, quota, managers }) {
-    const role = permission === "owner" ? "Manager" : roleNames[permission] ?? "Not a member";
+// Derives the name that paths and commands use: "Sales & Marketing" → "sales-marketing".
+function shortName(title) {
+    if (!title.trim()) throw { message: t("Enter a name.") };
+    const words = title.toLowerCase().normalize("NFD").replace(/\p{M}/gu, "").match(/[a-z\d]+/g);
+    return words?.join("-").slice(0, 50) ?? `team-${Date.now().toString(36)}`;
+}
+
+function summaryOf({ name, permission, deleted_at, used, quota, managers }) {
+    const role = permission === "owner" ? t("Manager") : roleNames[permission] ?? t("Not a member");
     return [
-        deleted_at ? `Deleted ${timeText(deleted_at)}` : role,
-        `${sizeText(used)} of ${sizeText(quota)} used`,
-        `Managed by ${managers.join(", ")}`,
+        deleted_at ? t("Deleted {time}", { time: timeText(deleted_at) }) : role,
+        t("{used} of {total} used", { used: sizeText(used), total: sizeText(quota) }),
+        t("Managed by {names}", { names: managers.join(", ") }),
+        `team:${name}`,
     ].join(" · ");
 }
 
@@ -50,15 +60,19 @@ customElements.define(
                     "button.command.outlined",
                     { type: "button", onclick: () => this.#create() },
                     icon("plus"),
-                    "New team drive",
+                    t("New team drive"),
                 );
                 replaceKeepingFocus(this, [h(
                     "section",
                     {},
-                    h("p.hint", {}, "Their files belong to the team, and stay when members leave."),
+                    h(
+                        "p.hint",
+                        {},
+                        t("Their files belong to the team, and stay when members leave."),
+                    ),
                     items.length > 0
                         ? h("ul.panel-list", {}, items.map((team) => this.#row(team)))
-                        : h("p", {}, "No team drives yet. An administrator can create one."),
+                        : h("p", {}, t("No team drives yet. An administrator can create one.")),
                     isAdministrator && createButton,
                 )]);
             } catch (error) {
@@ -67,7 +81,7 @@ customElements.define(
         }
 
         #row(team) {
-            const { name, permission } = team;
+            const { display_name: name, permission } = team;
             const title = permission
                 ? h("a.item-link", { href: `/drive/folder/${team.root_folder_id}` }, name)
                 : name;
@@ -78,7 +92,7 @@ customElements.define(
                 h("div", {}, h("p", {}, title), h("p.hint", {}, summaryOf(team))),
                 iconButton(
                     "more",
-                    `Actions for ${name}`,
+                    t("Actions for {name}", { name }),
                     (event) => openMenu(this.#actions(team), event.currentTarget),
                     { "aria-haspopup": "menu" },
                 ),
@@ -90,31 +104,47 @@ customElements.define(
             if (team.deleted_at) {
                 const run = () =>
                     this.#change("POST", `teams/${name}/restore`)
-                        .catch((error) => showError("Couldn't restore the team drive.", error));
-                return [{ title: "Restore", icon: "undo", run }];
+                        .catch((error) => showError(t("Couldn't restore the team drive."), error));
+                return [{ title: t("Restore"), icon: "undo", run }];
             }
             const forAdministrators = [
-                { title: "Change quota", icon: "server", run: () => this.#changeQuota(team) },
-                { title: "Appoint manager", icon: "plus", run: () => this.#appoint(team) },
-                { title: "Delete", icon: "close", isDanger: true, run: () => this.#delete(team) },
+                { title: t("Rename"), icon: "pencil", run: () => this.#rename(team) },
+                { title: t("Change quota"), icon: "server", run: () => this.#changeQuota(team) },
+                { title: t("Appoint manager"), icon: "plus", run: () => this.#appoint(team) },
+                {
+                    title: t("Delete"),
+                    icon: "close",
+                    isDanger: true,
+                    run: () => this.#delete(team),
+                },
             ];
             return [
-                permission && { title: "Members", icon: "people", run: () => this.#members(team) },
+                permission &&
+                { title: t("Members"), icon: "people", run: () => this.#members(team) },
                 ["write", "owner"].includes(permission) &&
-                { title: "Trash", icon: "trash", run: () => go({ kind: "trash", team: name }) },
+                { title: t("Trash"), icon: "trash", run: () => go({ kind: "trash", team: name }) },
                 permission === "owner" &&
                 {
-                    title: "Who has access",
+                    title: t("Who has access"),
                     icon: "link",
                     run: () => openTeamAccess(team),
                 },
                 permission === "owner" && {
-                    title: "Audit log",
+                    title: t("Audit log"),
                     icon: "clock",
-                    run: () => openAuditLog(`Audit log of “${name}”`, `teams/${name}/audit`),
+                    run: () =>
+                        openAuditLog(
+                            t("Audit log of “{name}”", { name: team.display_name }),
+                            `teams/${name}/audit`,
+                        ),
                 },
                 permission === "owner" &&
-                { title: "Policies", icon: "lock", run: () => openPolicies(team) },
+                { title: t("Policies"), icon: "lock", run: () => openPolicies(team) },
+                permission === "owner" && {
+                    title: t("Search language"),
+                    icon: "search",
+                    run: () => openDialog(t("Search language"), searchLanguageField(name)),
+                },
                 ...this.#user.is_administrator ? forAdministrators : [],
             ].filter(Boolean);
         }
@@ -124,7 +154,7 @@ customElements.define(
             this.#load();
         }
 
-        #members({ name, root_folder_id }) {
+        #members({ display_name: name, root_folder_id }) {
             const root = { file_id: root_folder_id, name, type: "folder", is_team: true };
             openSharing(root).addEventListener("close", () => this.#load());
         }
@@ -132,14 +162,15 @@ customElements.define(
         #create() {
             const plain = { autocapitalize: "none", spellcheck: "false" };
             const fields = [
-                field("Name (letters, digits and hyphens)", { name: "name", ...plain }),
-                field("Manager", { name: "manager", value: this.#user.name, ...plain }),
-                field("Quota in GB (optional)", { name: "quota", inputmode: "decimal" }),
+                field(t("Name"), { name: "title", placeholder: t("Sales & Marketing") }),
+                field(t("Manager"), { name: "manager", value: this.#user.name, ...plain }),
+                field(t("Quota in GB (optional)"), { name: "quota", inputmode: "decimal" }),
             ];
-            openDialog("New team drive", (close) =>
-                form(fields, "Create", async (values) => {
+            openDialog(t("New team drive"), (close) =>
+                form(fields, t("Create"), async (values) => {
                     await this.#change("POST", "teams", {
-                        name: values.name.trim(),
+                        name: shortName(values.title),
+                        display_name: values.title.trim(),
                         manager: values.manager.trim(),
                         ...(values.quota && { quota: parseQuota(values.quota) }),
                     });
@@ -147,22 +178,32 @@ customElements.define(
                 }));
         }
 
-        #changeQuota({ name, quota }) {
+        #rename({ name, display_name: title }) {
             promptForText(
-                `Quota of “${name}”`,
-                "Quota in GB",
+                t("Rename “{title}”", { title }),
+                t("Name"),
+                title,
+                t("Rename"),
+                (text) => this.#change("PATCH", `teams/${name}`, { display_name: text }),
+            );
+        }
+
+        #changeQuota({ name, display_name: title, quota }) {
+            promptForText(
+                t("Quota of “{title}”", { title }),
+                t("Quota in GB"),
                 quota / gigabyte,
-                "Save",
+                t("Save"),
                 (text) => this.#change("PATCH", `teams/${name}`, { quota: parseQuota(text) }),
             );
         }
 
-        #appoint({ name }) {
+        #appoint({ name, display_name: title }) {
             promptForText(
-                `Appoint a manager of “${name}”`,
-                "Username (all managers will be notified)",
+                t("Appoint a manager of “{title}”", { title }),
+                t("Username (all managers will be notified)"),
                 "",
-                "Appoint",
+                t("Appoint"),
                 async (user) => {
                     await api("POST", `teams/${name}/managers`, { user });
                     this.#load();
@@ -170,11 +211,11 @@ customElements.define(
             );
         }
 
-        #delete({ name }) {
+        #delete({ name, display_name: title }) {
             confirmAction(
-                `Delete “${name}”?`,
-                "Its members and links lose access. By default, you can restore it for 30 days.",
-                "Delete",
+                t("Delete “{title}”?", { title }),
+                t("Its members and links lose access. By default, you can restore it for 30 days."),
+                t("Delete"),
                 () => this.#change("DELETE", `teams/${name}`),
             );
         }

@@ -3,8 +3,6 @@
 // A chunk is identified by its hash. The server reports which chunks it lacks, so a restarted
 // upload sends only those.
 
-import { modificationTime } from "./exif.js";
-
 const batchedFileByteCountMax = 256 << 10;
 const batchByteCountMax = 4 << 20; // the server's limit is 8 MiB
 const batchFileCountMax = 1000;
@@ -26,19 +24,19 @@ export function batchFiles(files) {
     return { batches, others: files.filter(({ file }) => file.size > batchedFileByteCountMax) };
 }
 
-async function metadataOf({ file, name, folder }) {
+function metadataOf({ file, name, folder }) {
     return {
         name,
         size: file.size,
         parent_folder_id: folder,
-        modified_at: (await modificationTime(file)).toISOString(),
+        modified_at: new Date(file.lastModified).toISOString(),
         ...(file.type && { mime_type: file.type }),
     };
 }
 
 // Returns { file_id } or { error } for each file. The browser reads the files as it sends them.
 export async function sendBatch(batch, api) {
-    const metadata = await Promise.all(batch.map(metadataOf));
+    const metadata = batch.map(metadataOf);
     const parts = batch.flatMap((item, index) => [
         `${JSON.stringify(metadata[index])}\n`,
         item.file,
@@ -128,7 +126,7 @@ async function complete(id, api) {
 }
 
 async function sendWhole(item, api, onsent) {
-    const time = (await modificationTime(item.file)).toISOString();
+    const time = new Date(item.file.lastModified).toISOString();
     const path = `folders/${item.folder}/files/${
         encodeURIComponent(item.name)
     }?modified_at=${time}`;

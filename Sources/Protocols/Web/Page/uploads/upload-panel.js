@@ -1,7 +1,9 @@
 // The upload panel appears with the first upload, and stays until the user closes it.
+import { errorMessage } from "../api/request.js";
 import { h, icon, iconButton, setAttributes } from "../base/dom.js";
-import { countText, durationText, sizeText } from "../base/format.js";
+import { durationText, sizeText } from "../base/format.js";
 import { openDialog } from "../base/dialogs.js";
+import { numberText, plural, t, tParts } from "../base/messages.js";
 import { announce } from "../base/toasts.js";
 import { controlUpload, isFinished, uploads } from "./uploads.js";
 
@@ -9,17 +11,17 @@ const uploadList = h("ul.uploads");
 const drawerTitle = h("h2", {});
 const collapseButton = iconButton(
     "down",
-    "Minimize",
+    t("Minimize"),
     () => collapse(!drawer.classList.contains("collapsed")),
     { "aria-expanded": true },
 );
-const closeButton = iconButton("close", "Close", () => {
+const closeButton = iconButton("close", t("Close"), () => {
     for (const [id, upload] of uploads) if (isFinished(upload)) uploads.delete(id);
     showUploads();
 });
 export const drawer = h(
     "section.drawer",
-    { "aria-label": "Uploads", hidden: true },
+    { "aria-label": t("Uploads"), hidden: true },
     h("header", {}, drawerTitle, collapseButton, closeButton),
     uploadList,
 );
@@ -35,12 +37,14 @@ export function showUploads(changed) {
     closeButton.hidden = running.length > 0;
     const failureCount = all.reduce((sum, { progress }) => sum + progress.failureCount, 0);
     drawerTitle.textContent = running.length > 0
-        ? `Uploading ${countText(remainingCount(running), "file")}`
+        ? plural(remainingCount(running), "Uploading {count} file", "Uploading {count} files")
         : failureCount > 0
-        ? `${countText(failureCount, "file")} not uploaded`
+        ? plural(failureCount, "{count} file not uploaded", "{count} files not uploaded")
         : all.every(isSkipped)
-        ? "Nothing uploaded"
-        : "Upload complete";
+        ? t("Nothing uploaded")
+        : all.some(({ progress }) => progress.state === "cancelled")
+        ? t("Upload cancelled")
+        : t("Upload complete");
     const isRunning = running.length > 0;
     if (isRunning !== wasRunning) {
         announce(drawerTitle.textContent);
@@ -78,7 +82,9 @@ function isSkipped({ progress }) {
 
 // Offers to resume an upload whose tab was closed.
 export function showInterrupted(upload, resume, discard) {
-    const name = upload.tops.length === 1 ? upload.tops[0] : countText(upload.tops.length, "item");
+    const name = upload.tops.length === 1
+        ? upload.tops[0]
+        : plural(upload.tops.length, "{count} item", "{count} items");
     const finish = (run) => () => {
         row.remove();
         if (uploads.size === 0 && uploadList.children.length === 0) drawer.hidden = true;
@@ -91,20 +97,24 @@ export function showInterrupted(upload, resume, discard) {
         h(
             "div.upload-main",
             {},
-            h("p.upload-name", {}, h("strong", {}, name), ` to ${upload.folderName}`),
-            h("p.upload-state", {}, "The page was closed before this upload finished."),
+            h("p.upload-name", {}, uploadTitle(name, upload)),
+            h("p.upload-state", {}, t("The page was closed before this upload finished.")),
             h(
                 "button.command.outlined",
                 { type: "button", onclick: finish(resume) },
                 icon("play"),
-                "Resume",
+                t("Resume"),
             ),
         ),
-        iconButton("close", "Discard", finish(discard)),
+        iconButton("close", t("Discard"), finish(discard)),
     );
     drawer.hidden = false;
-    drawerTitle.textContent = "Upload interrupted";
+    drawerTitle.textContent = t("Upload interrupted");
     uploadList.prepend(row);
+}
+
+function uploadTitle(name, { folderName: folder }) {
+    return tParts("{name} to {folder}", { name: h("strong", {}, name), folder });
 }
 
 function remainingCount(running) {
@@ -112,14 +122,14 @@ function remainingCount(running) {
 }
 
 function createUploadRow(upload) {
-    const name = upload.title ?? countText(upload.tops.length, "item");
+    const name = upload.title ?? plural(upload.tops.length, "{count} item", "{count} items");
     const row = {
-        bar: h("progress", { max: 1, "aria-label": `Upload of ${name}` }),
+        bar: h("progress", { max: 1, "aria-label": t("Upload of {name}", { name }) }),
         text: h("p.upload-state", {}),
         failures: h("ul.failures", {}),
-        pause: iconButton("pause", "Pause", () => controlUpload(upload.id, "pause")),
-        resume: iconButton("play", "Resume", () => controlUpload(upload.id, "resume")),
-        cancel: iconButton("close", "Cancel", () => controlUpload(upload.id, "cancel")),
+        pause: iconButton("pause", t("Pause"), () => controlUpload(upload.id, "pause")),
+        resume: iconButton("play", t("Resume"), () => controlUpload(upload.id, "resume")),
+        cancel: iconButton("close", t("Cancel"), () => controlUpload(upload.id, "cancel")),
         sign: h("span.upload-icon", {}, icon("upload")),
     };
     row.element = h(
@@ -129,7 +139,7 @@ function createUploadRow(upload) {
         h(
             "div.upload-main",
             {},
-            h("p.upload-name", {}, h("strong", {}, name), ` to ${upload.folderName}`),
+            h("p.upload-name", {}, uploadTitle(name, upload)),
             row.bar,
             row.text,
             row.failures,
@@ -165,7 +175,9 @@ function showProgress(row, upload) {
     );
     if (row.failures.children.length === progress.failures.length) return;
     row.failures.replaceChildren(
-        ...progress.failures.map(({ path, reason }) => h("li", {}, h("b", {}, path), ` ${reason}`)),
+        ...progress.failures.map(({ path, reason }) =>
+            h("li", {}, h("b", {}, path), ` ${errorMessage(reason)}`)
+        ),
     );
 }
 
@@ -173,29 +185,44 @@ function progressText(upload) {
     const { progress, speed } = upload;
     const { skippedCount, doneCount, fileCount, sentByteCount, byteCount, unchangedCount } =
         progress;
-    const done = `${doneCount.toLocaleString("en")} of ${countText(fileCount, "file")}`;
+    const values = { done: numberText(doneCount) };
+    const done = plural(fileCount, "{done} of {count} file", "{done} of {count} files", values);
     switch (progress.state) {
         case "preparing":
-            return "Checking for existing files";
+            return t("Checking for existing files");
         case "asking":
-            return "Some files already exist";
+            return t("Some files already exist");
         case "paused":
-            return `${done} · paused`;
+            return `${done} · ${t("paused")}`;
         case "waiting":
-            return `${done} · ${progress.reason} The upload will resume automatically.`;
+            return `${done} · ${errorMessage(progress.reason)} ` +
+                t("The upload will resume automatically.");
         case "cancelled":
-            return `Cancelled. ${countText(doneCount, "file")} uploaded.`;
+            return plural(
+                doneCount,
+                "Cancelled. {count} file uploaded.",
+                "Cancelled. {count} files uploaded.",
+            );
         case "done": {
-            const skipped = skippedCount > 0 ? ` ${countText(skippedCount, "file")} skipped.` : "";
-            if (fileCount === 0) return skipped.trim() || "Done.";
-            const known = unchangedCount > 0
-                ? ` ${countText(unchangedCount, "file")} unchanged.`
+            const skipped = skippedCount > 0
+                ? " " + plural(skippedCount, "{count} file skipped.", "{count} files skipped.")
                 : "";
-            return `${done} uploaded.${known}${skipped}`;
+            if (fileCount === 0) return skipped.trim() || t("Done.");
+            const known = unchangedCount > 0
+                ? " " +
+                    plural(unchangedCount, "{count} file unchanged.", "{count} files unchanged.")
+                : "";
+            return plural(
+                fileCount,
+                "{done} of {count} file uploaded.",
+                "{done} of {count} files uploaded.",
+                values,
+            ) + known + skipped;
         }
         default: {
             const rest = speed > 0 ? ` · ${durationText((byteCount - sentByteCount) / speed)}` : "";
-            return `${done} · ${sizeText(sentByteCount)} of ${sizeText(byteCount)}${rest}`;
+            const sizes = { part: sizeText(sentByteCount), total: sizeText(byteCount) };
+            return `${done} · ${t("{part} of {total}", sizes)}${rest}`;
         }
     }
 }
@@ -213,30 +240,34 @@ function askAboutConflicts(upload) {
         close();
     };
     const dialog = openDialog(
-        `${countText(conflictCount, "file")} already ${conflictCount === 1 ? "exists" : "exist"}`,
+        plural(conflictCount, "{count} file already exists", "{count} files already exist"),
         (close) => [
             h(
                 "ul.names",
                 {},
                 conflictNames.map((name) => h("li", {}, name)),
                 conflictCount > conflictNames.length &&
-                    h("li", {}, `and ${conflictCount - conflictNames.length} more`),
+                    h(
+                        "li",
+                        {},
+                        t("and {count} more", { count: conflictCount - conflictNames.length }),
+                    ),
             ),
             h(
                 "div.choices",
                 {},
                 choiceButton(
-                    "Replace",
-                    "The existing files stay in the version history.",
+                    t("Replace"),
+                    t("The existing files stay in the version history."),
                     choose("replace", close),
                     true,
                 ),
                 choiceButton(
-                    "Keep both",
-                    "A number is added to the new files' names.",
+                    t("Keep both"),
+                    t("A number is added to the new files' names."),
                     choose("keep", close),
                 ),
-                choiceButton("Skip", "Upload only the other files.", choose("skip", close)),
+                choiceButton(t("Skip"), t("Upload only the other files."), choose("skip", close)),
             ),
         ],
     );

@@ -3,8 +3,7 @@
 // The page posts { type: "start", id, folder, access, files: [{ path, file }], folders: [path] }.
 // Later it may post "pause", "resume", "cancel", or "choose" with a `choice` for name conflicts:
 // "replace", "keep" or "skip". The worker posts an upload's progress whenever it changes.
-import { errorMessage, requestWithRetry } from "../api/request.js";
-import { captureTime } from "./exif.js";
+import { requestWithRetry } from "../api/request.js";
 import { RemoteFolders, uniqueName } from "./remote-folders.js";
 import { batchFiles, sendBatch, sendFile } from "./send-files.js";
 
@@ -49,7 +48,7 @@ class Upload {
         sentByteCount: 0,
         failureCount: 0,
         failures: [],
-        reason: "",
+        reason: null,
     };
     #job;
     #stop = new AbortController();
@@ -85,7 +84,7 @@ class Upload {
     fail(path, error) {
         this.progress.failureCount += 1;
         if (this.progress.failures.length < failureCountMax) {
-            this.progress.failures.push({ path, reason: errorMessage(error) });
+            this.progress.failures.push({ path, reason: reasonOf(error) });
         }
         this.report();
     }
@@ -128,7 +127,7 @@ class Upload {
                     requestWithRetry(method, path, options, 3)
                 );
                 if (this.progress.state === "waiting") {
-                    this.report({ state: "sending", reason: "" });
+                    this.report({ state: "sending", reason: null });
                 }
                 return response;
             } catch (error) {
@@ -136,7 +135,7 @@ class Upload {
                     throw error;
                 }
                 if (body instanceof Blob && !(await isReadable(body))) throw unreadable();
-                if (!this.#pause) this.report({ state: "waiting", reason: errorMessage(error) });
+                if (!this.#pause) this.report({ state: "waiting", reason: reasonOf(error) });
                 await new Promise((resolve) =>
                     setTimeout(resolve, Math.min(8000, 500 * 2 ** attempt))
                 );
@@ -182,7 +181,7 @@ class Upload {
                 };
                 const existing = items.get(item.name);
                 if (!existing) placed.push(item);
-                else if (await isSame(existing, file)) this.#finish(item, { isUnchanged: true });
+                else if (isSame(existing, file)) this.#finish(item, { isUnchanged: true });
                 else conflicts.push(item);
             } catch (error) {
                 if (this.isCancelled) throw error;
@@ -256,16 +255,12 @@ class Upload {
 
 // Returns whether an earlier attempt has uploaded this file. The server's times have a resolution
 // of one second, so a file uploaded right after its last change may have changed again, and counts
-// as a conflict. So does a file with several versions, whose last upload time is unknown. New
-// photos were uploaded with their capture time.
-async function isSame(item, file) {
+// as a conflict. So does a file with several versions, whose last upload time is unknown.
+function isSame(item, file) {
     const changed = Math.floor(file.lastModified / 1000);
     const isStable = item.version === 1 && Date.parse(item.created_at) / 1000 > changed + 2;
     if (item.type !== "file" || item.size !== file.size || !isStable) return false;
-    const time = Math.floor(Date.parse(item.modified_at) / 1000);
-    if (time === changed) return true;
-    const captured = await captureTime(file);
-    return captured !== null && time === Math.floor(captured.getTime() / 1000);
+    return Math.floor(Date.parse(item.modified_at) / 1000) === changed;
 }
 
 async function isReadable(blob) {
@@ -279,10 +274,12 @@ async function isReadable(blob) {
 }
 
 function unreadable() {
-    return {
-        code: "unreadable",
-        message: "This file was moved or modified during the upload. Upload it again.",
-    };
+    return { code: "upload_unreadable" };
+}
+
+// The page turns this into a message in its language.
+function reasonOf({ code, message }) {
+    return { code, message };
 }
 
 const runningUploads = new Map();

@@ -1,6 +1,7 @@
 // Starts and controls uploads, and tracks the progress that the worker reports.
 import { showLoadError } from "../api/connection.js";
 import { confirmAction } from "../base/dialogs.js";
+import { t } from "../base/messages.js";
 import { workerURL } from "../assets.js";
 import { state } from "../base/state.js";
 import { deleteSavedUpload, interruptedUploads, openHandles, saveUpload } from "./upload-store.js";
@@ -35,7 +36,7 @@ function cancelWithoutWorker({ message }) {
     for (const { id, progress } of [...uploads.values()].filter((one) => !isFinished(one))) {
         receiveProgress({ id, progress: { ...progress, state: "cancelled" }, changed: [] });
     }
-    showLoadError("Nothing was uploaded.");
+    showLoadError(t("Nothing was uploaded."));
 }
 
 function receiveProgress({ id, progress, changed }) {
@@ -61,9 +62,9 @@ export function startUpload(found, folder, folderName, handles = []) {
     const start = () => beginUpload(found, folder, folderName, handles);
     if (state.place?.id !== folder || !state.listing?.isVault) return start();
     confirmAction(
-        "Upload without encryption?",
-        "This page can’t encrypt. The server could read these files, and they wouldn’t appear in the vault.",
-        "Upload unencrypted",
+        t("Upload without encryption?"),
+        t("This page can’t encrypt. The server could read these files, and they wouldn’t appear in the vault."),
+        t("Upload unencrypted"),
         start,
     );
 }

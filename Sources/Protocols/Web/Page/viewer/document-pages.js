@@ -5,7 +5,8 @@
 import { api, pagesPath, pagesURL } from "../api/client.js";
 import { errorMessage } from "../api/request.js";
 import { h, iconButton } from "../base/dom.js";
-import { countText, extensionOf } from "../base/format.js";
+import { extensionOf } from "../base/format.js";
+import { numberText, plural, t } from "../base/messages.js";
 import {
     clearHighlights,
     highlightMatches,
@@ -71,14 +72,14 @@ export class DocumentPages {
         this.#pages = Array.from({ length: shownCount }, (_, index) =>
             h("div.page", {
                 role: "group",
-                "aria-label": `Page ${index + 1}`,
+                "aria-label": t("Page {number}", { number: index + 1 }),
                 "data-page": index + 1,
             }));
         this.element = h(
             "div.pages",
             { style: { "--shape": shapeOf(this.#start.text) } },
             this.#pages,
-            count > shownCount && h("p.hint", {}, "Download the file to see the other pages."),
+            count > shownCount && h("p.hint", {}, t("Download the file to see the other pages.")),
         );
         return [this.element, this.#controls(count)];
     }
@@ -118,7 +119,7 @@ export class DocumentPages {
 
     #controls(count) {
         this.input = h("input", {
-            "aria-label": "Page",
+            "aria-label": t("Page"),
             inputmode: "numeric",
             onfocus: () => this.input.select(),
             onblur: () => this.input.value = this.#current,
@@ -135,17 +136,17 @@ export class DocumentPages {
         return h(
             "div.page-controls",
             {},
-            h("span", {}, "Page"),
+            h("span", {}, t("Page")),
             this.input,
-            `of ${count.toLocaleString("en")}`,
-            iconButton("minus", "Zoom out", () => this.#zoomBy(-1)),
-            iconButton("plus", "Zoom in", () => this.#zoomBy(1)),
-            iconButton("text", "Text only", toggleText, { "aria-pressed": false }),
-            iconButton("search", "Find in document", () => this.#showFindBar()),
+            t("of {total}", { total: numberText(count) }),
+            iconButton("minus", t("Zoom out"), () => this.#zoomBy(-1)),
+            iconButton("plus", t("Zoom in"), () => this.#zoomBy(1)),
+            iconButton("text", t("Text only"), toggleText, { "aria-pressed": false }),
+            iconButton("search", t("Find in document"), () => this.#showFindBar()),
             iconButton(
                 "print",
-                "Print",
-                () => this.#print().catch((error) => showError("Couldn't print.", error)),
+                t("Print"),
+                () => this.#print().catch((error) => showError(t("Couldn't print."), error)),
             ),
         );
     }
@@ -168,8 +169,8 @@ export class DocumentPages {
             this.stage.focus();
         };
         const input = h("input", {
-            "aria-label": "Find",
-            placeholder: "Find",
+            "aria-label": t("Find"),
+            placeholder: t("Find"),
             onkeydown: (event) => {
                 if (event.key === "Enter") find(event.shiftKey ? -1 : 1);
                 else if (event.key === "Escape") close();
@@ -182,9 +183,9 @@ export class DocumentPages {
             { role: "search" },
             input,
             status,
-            iconButton("up", "Previous match", () => find(-1)),
-            iconButton("down", "Next match", () => find(1)),
-            iconButton("close", "Close the search", close),
+            iconButton("up", t("Previous match"), () => find(-1)),
+            iconButton("down", t("Next match"), () => find(1)),
+            iconButton("close", t("Close the search"), close),
         );
     }
 
@@ -201,15 +202,28 @@ export class DocumentPages {
         clearHighlights();
         const matches = this.#pages.map((page) => page.firstChild && this.#highlight(page));
         const isPartial = this.#texts.length < this.#pages.length;
-        const scope = isPartial ? ` in the first ${countText(this.#texts.length, "page")}` : "";
-        if (numbers.length === 0) return `Not found${scope}`;
+        const scope = (result) =>
+            isPartial
+                ? plural(
+                    this.#texts.length,
+                    "{result} in the first {count} page",
+                    "{result} in the first {count} pages",
+                    { result },
+                )
+                : result;
+        if (numbers.length === 0) return scope(t("Not found"));
         const number = step > 0
             ? numbers.find((other) => other >= from) ?? numbers[0]
             : numbers.findLast((other) => other <= from) ?? numbers.at(-1);
         this.#goTo(number);
         this.#wanted = number;
         revealRange(matches[number - 1], this.stage);
-        return `${numbers.indexOf(number) + 1} of ${countText(numbers.length, "page")}${scope}`;
+        const position = numbers.indexOf(number) + 1;
+        return scope(
+            plural(numbers.length, "{position} of {count} page", "{position} of {count} pages", {
+                position,
+            }),
+        );
     }
 
     // Returns the range of a page's first visible match.
@@ -225,9 +239,17 @@ export class DocumentPages {
     async #print() {
         const count = this.#pages.length;
         if (count > printedPageCountMax) {
-            throw { message: `Download the file to print more than ${printedPageCountMax} pages.` };
+            throw {
+                message: plural(
+                    printedPageCountMax,
+                    "Download the file to print more than {count} page.",
+                    "Download the file to print more than {count} pages.",
+                ),
+            };
         }
-        const dismiss = showToast(`Preparing ${countText(count, "page")}…`);
+        const dismiss = showToast(
+            plural(count, "Preparing {count} page…", "Preparing {count} pages…"),
+        );
         const printed = h("div.printed", {});
         try {
             for (let number = 1; number <= count; number += 1) {
@@ -295,7 +317,11 @@ export class DocumentPages {
         if (this.signal.aborted) return;
         const image = h("img", { alt: "", draggable: "false" });
         const layer = textLayer(text);
-        const plain = h("p.page-text", {}, text.text.trim() || "No text was found on this page.");
+        const plain = h(
+            "p.page-text",
+            {},
+            text.text.trim() || t("No text was found on this page."),
+        );
         page.style.setProperty("--shape", shapeOf(text));
         page.replaceChildren(image, layer ?? "", plain);
         const match = this.#highlight(page);
@@ -312,7 +338,7 @@ export class DocumentPages {
             });
             if (isLoaded) return;
             image.removeAttribute("src");
-            if (attempt === pictureAttemptCount) throw { message: "Couldn't load this page." };
+            if (attempt === pictureAttemptCount) throw { message: t("Couldn't load this page.") };
             await new Promise((resolve) => setTimeout(resolve, 500 * attempt));
         }
     }
@@ -329,7 +355,7 @@ export class DocumentPages {
             "div.viewer-none",
             {},
             h("p", {}, errorMessage(error)),
-            h("button.primary", { type: "button", onclick: retry }, "Try again"),
+            h("button.primary", { type: "button", onclick: retry }, t("Try again")),
         ));
     }
 }

@@ -1,5 +1,6 @@
 // Opens files in the viewer and keeps the URL in sync: `?view=ID` names the open file.
 import { showLoadError } from "../api/connection.js";
+import { t } from "../base/messages.js";
 import { showError } from "../base/toasts.js";
 import { urlOf } from "../navigation/places.js";
 import { api } from "../api/client.js";
@@ -17,7 +18,7 @@ function viewURL(item) {
 // is called when the viewer closes.
 export async function view(item, onclose = () => {}, startsEditing = false) {
     const module = await import("./viewer.js")
-        .catch(() => showLoadError("Couldn't open this file."));
+        .catch(() => showLoadError(t("Couldn't open this file.")));
     // During a slow startup, both the user and `viewFromURL` may open the file.
     if (!module || shownViewer) return;
     const files = state.listing?.items.filter((other) => other?.type === "file") ?? [];
@@ -56,6 +57,6 @@ export async function viewFromURL() {
     try {
         if (id) view(await api("GET", `files/${id}`));
     } catch (error) {
-        showError("Couldn't open this file.", error, accessRequest(id, error));
+        showError(t("Couldn't open this file."), error, accessRequest(id, error));
     }
 }

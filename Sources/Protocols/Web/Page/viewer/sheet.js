@@ -1,12 +1,32 @@
-// Shows a CSV file as a table.
+// Shows a CSV file or a workbook as a table.
 import { parseCSV, separatorOf } from "./csv.js";
 import { h } from "../base/dom.js";
-import { countText } from "../base/format.js";
+import { plural, t } from "../base/messages.js";
 
 const cellCountMax = 20_000; // a larger table would freeze the page
 
 export function sheet(text, extension) {
-    const rows = parseCSV(text, extension === "tsv" ? "\t" : separatorOf(text));
+    return table(parseCSV(text, extension === "tsv" ? "\t" : separatorOf(text)));
+}
+
+// Shows one of the sheets, given as { name, rows }, and a button for each.
+export function workbook(sheets) {
+    const tabs = h("div.sheet-tabs", { role: "group", "aria-label": t("Sheets") });
+    const element = h("div", {}, sheets.length > 1 && tabs, h("div"));
+    const show = (index) => {
+        [...tabs.children].forEach((tab, other) => tab.ariaPressed = String(other === index));
+        element.lastChild.replaceWith(table(sheets[index].rows));
+    };
+    tabs.append(
+        ...sheets.map(({ name }, index) =>
+            h("button.command", { type: "button", onclick: () => show(index) }, name)
+        ),
+    );
+    show(0);
+    return element;
+}
+
+function table(rows) {
     const width = Math.min(500, rows.reduce((most, row) => Math.max(most, row.length), 1));
     const shown = rows.slice(0, Math.floor(cellCountMax / width));
     const isWhole = shown.length === rows.length && rows.every((row) => row.length <= width);
@@ -29,7 +49,11 @@ export function sheet(text, extension) {
             h(
                 "p.hint",
                 {},
-                `This is a part of ${countText(rows.length, "row")}. Download the file to see all.`,
+                plural(
+                    rows.length,
+                    "This is a part of {count} row. Download the file to see all.",
+                    "This is a part of {count} rows. Download the file to see all.",
+                ),
             ),
     );
 }

@@ -8,13 +8,14 @@ import { clearHighlights, highlightMatches, revealRange, wordPattern } from "./h
 import { highlightCode, renderMarkdown } from "./render-text.js";
 import { state } from "../base/state.js";
 import { isEnabled, itemButton } from "../base/commands.js";
+import { numberText, t } from "../base/messages.js";
 import { announce } from "../base/toasts.js";
 import { trashItems } from "../actions/operations.js";
 import { canWriteHere, download } from "../actions/file-commands.js";
 import { api, downloadURL, scanRefusal, thumbnailURL } from "../api/client.js";
 import { updateInListings } from "../list/folder-cache.js";
 import { detailsOf } from "../list/details.js";
-import { sheet } from "./sheet.js";
+import { sheet, workbook } from "./sheet.js";
 
 const swipeMin = 60; // pixels
 const slideMilliseconds = 4000;
@@ -29,6 +30,12 @@ function isShownAsText(item) {
     const isText = textKinds.has(kindOf(item)) || item.mime_type?.startsWith("text/") ||
         ["csv", "tsv", "svg", ""].includes(extension);
     return isText && !otherDocuments.has(extension);
+}
+
+// A search result opens as pages, which can show where its words are.
+function isWorkbook(item) {
+    return ["xlsx", "ods"].includes(extensionOf(item.name)) && item.size < 10 << 20 &&
+        !item.snippet;
 }
 
 const isPhoto = (item) => kindOf(item) === "image";
@@ -67,12 +74,12 @@ export class Viewer extends HTMLElement {
         this.actions = h("div.viewer-actions", {});
         this.stage = h("div.viewer-stage", {
             tabindex: "0",
-            "aria-label": "Content",
+            "aria-label": t("Content"),
             role: "region",
         });
-        this.details = h("aside.details", { "aria-label": "Details", hidden: true });
-        const back = iconButton("left", "Previous", () => this.#go(-1));
-        const next = iconButton("right", "Next", () => this.#go(1));
+        this.details = h("aside.details", { "aria-label": t("Details"), hidden: true });
+        const back = iconButton("left", t("Previous"), () => this.#go(-1));
+        const next = iconButton("right", t("Next"), () => this.#go(1));
         back.classList.add("viewer-back");
         next.classList.add("viewer-next");
         back.hidden = next.hidden = this.#items.length < 2;
@@ -82,7 +89,7 @@ export class Viewer extends HTMLElement {
             h(
                 "header",
                 {},
-                iconButton("close", "Close", () => this.canLeave() && this.dialog.close()),
+                iconButton("close", t("Close"), () => this.canLeave() && this.dialog.close()),
                 this.name,
                 this.position,
                 this.actions,
@@ -142,7 +149,7 @@ export class Viewer extends HTMLElement {
 
     canLeave() {
         if (!this.#isDirty) return true;
-        this.alert.textContent = "Save or discard your changes first.";
+        this.alert.textContent = t("Save or discard your changes first.");
         return false;
     }
 
@@ -198,9 +205,10 @@ export class Viewer extends HTMLElement {
         this.#rendering.abort();
         this.name.textContent = this.dialog.ariaLabel = item.name;
         this.position.textContent = this.#items.length > 1
-            ? `${(this.#index + 1).toLocaleString("en")} of ${
-                this.#items.length.toLocaleString("en")
-            }`
+            ? t("{part} of {total}", {
+                part: numberText(this.#index + 1),
+                total: numberText(this.#items.length),
+            })
             : "";
         this.alert = h("span.viewer-alert", { role: "alert" });
         this.actions.replaceChildren(
@@ -209,10 +217,10 @@ export class Viewer extends HTMLElement {
                 isPhoto(item) && this.#items.some((other) => other !== item && isPhoto(other)) &&
                 this.#slideshowButton(),
                 itemButton("share", item),
-                iconButton("download", "Download", () => download([item])),
-                this.#canRemove && iconButton("trash", "Move to trash", () => this.#remove()),
+                iconButton("download", t("Download"), () => download([item])),
+                this.#canRemove && iconButton("trash", t("Move to trash"), () => this.#remove()),
                 !state.guest &&
-                iconButton("info", "Details and comments", () => this.#toggleDetails()),
+                iconButton("info", t("Details and comments"), () => this.#toggleDetails()),
             ].filter(Boolean),
         );
         this.#showDetails();
@@ -254,13 +262,16 @@ export class Viewer extends HTMLElement {
                     onerror: () => this.#showLoadFailure(),
                 }),
             );
-        } else if (hasPages(item)) await this.#showPages(item);
+        } else if (isWorkbook(item)) await this.#showWorkbook(item, source);
+        else if (hasPages(item)) await this.#showPages(item);
         else if (isShownAsText(item)) await this.#showText(item, source);
         else this.#showNoPreview();
     }
 
     #slideshowButton() {
-        const [name, title] = this.#slideshow ? ["pause", "Stop slideshow"] : ["play", "Slideshow"];
+        const [name, title] = this.#slideshow
+            ? ["pause", t("Stop slideshow")]
+            : ["play", t("Slideshow")];
         const button = iconButton(name, title, () => {
             if (this.#slideshow) this.#stopSlideshow();
             else {
@@ -320,11 +331,11 @@ export class Viewer extends HTMLElement {
         await api("GET", "me").catch(() => {}); // finds out whether the server is reachable
         if (this.item !== item) return;
         this.#showNoPreview(
-            state.isConnected ? undefined : "This file isn't available offline.",
+            state.isConnected ? undefined : t("This file isn't available offline."),
         );
     }
 
-    #showNoPreview(reason = "No preview available.") {
+    #showNoPreview(reason = t("No preview available.")) {
         const { item } = this;
         this.#fill(
             h(
@@ -336,17 +347,32 @@ export class Viewer extends HTMLElement {
                     "button.primary",
                     { type: "button", onclick: () => download([item]) },
                     icon("download"),
-                    `Download ${sizeText(item.size)}`,
+                    t("Download {size}", { size: sizeText(item.size) }),
                 ),
             ),
         );
+    }
+
+    async #showWorkbook(item, source) {
+        this.#fill(h("p.hint.delayed", { role: "status" }, t("Preparing the preview…")));
+        try {
+            const [{ readWorkbook }, response] = await Promise.all([
+                import("./workbook.js"),
+                fetch(source),
+            ]);
+            const sheets = await readWorkbook(await response.arrayBuffer());
+            if (this.item === item) this.#fill(workbook(sheets));
+        } catch {
+            // The server may still print the file, and otherwise says what is wrong with it.
+            if (this.item === item) await this.#showPages(item);
+        }
     }
 
     // A search result opens at the page that contains its words.
     async #showPages(item) {
         const { signal } = this.#rendering = new AbortController();
         const pages = new DocumentPages(item, matchedWords(item), this.stage, signal);
-        this.#fill(h("p.hint.delayed", { role: "status" }, "Preparing the preview…"));
+        this.#fill(h("p.hint.delayed", { role: "status" }, t("Preparing the preview…")));
         try {
             const parts = await pages.open();
             if (signal.aborted) return;
@@ -362,12 +388,12 @@ export class Viewer extends HTMLElement {
     async #showText(item, source) {
         if (item.size > shownTextByteCountMax) {
             return this.#showNoPreview(
-                "This file is too large to preview.",
+                t("This file is too large to preview."),
             );
         }
         try {
             const response = await fetch(source);
-            if (!response.ok) throw { message: "Couldn't load this file. Try again." };
+            if (!response.ok) throw { message: t("Couldn't load this file. Try again.") };
             const bytes = new Uint8Array(await response.arrayBuffer());
             if (this.item !== item) return;
             try {
@@ -407,7 +433,7 @@ export class Viewer extends HTMLElement {
                 "button.command",
                 { type: "button", onclick: edit },
                 icon(isReader ? "eye" : "pencil"),
-                h("span", {}, isReader ? "Follow live" : "Edit"),
+                h("span", {}, isReader ? t("Follow live") : t("Edit")),
             ),
         );
         this.#startsEditing = false;
@@ -429,7 +455,7 @@ export class Viewer extends HTMLElement {
             this.alert.textContent = "";
             this.actions.replaceChildren(
                 ...editor.controls,
-                h("button.primary", { type: "button", onclick: done }, "Done"),
+                h("button.primary", { type: "button", onclick: done }, t("Done")),
             );
             this.#fill(editor);
         } catch (error) {
@@ -447,7 +473,7 @@ export class Viewer extends HTMLElement {
             const article = await renderMarkdown(text, signal);
             if (signal.aborted) return;
             if (article) plain.replaceWith(article);
-            else this.alert.textContent = "Couldn't format this file. Showing plain text.";
+            else this.alert.textContent = t("Couldn't format this file. Showing plain text.");
         } else if (["csv", "tsv"].includes(extension)) plain.replaceWith(sheet(text, extension));
         else if (kindOf(item) === "code") {
             const code = await highlightCode(text, extension, signal);
@@ -478,10 +504,10 @@ export class Viewer extends HTMLElement {
                 this.#items[this.#index] = saved;
                 updateInListings(saved.file_id, saved);
                 leave();
-                announce("Saved.");
+                announce(t("Saved."));
             } catch (error) {
                 this.alert.textContent = error.code === "changed"
-                    ? "Someone else has changed this file. Save again to overwrite their version; it stays in the version history."
+                    ? t("Someone else has changed this file. Save again to overwrite their version; it stays in the version history.")
                     : errorMessage(error);
                 if (error.code === "changed") etag = null;
             }
@@ -496,8 +522,8 @@ export class Viewer extends HTMLElement {
         });
         this.actions.replaceChildren(
             this.alert,
-            h("button.command", { type: "button", onclick: leave }, "Discard"),
-            h("button.primary", { type: "button", onclick: save }, "Save"),
+            h("button.command", { type: "button", onclick: leave }, t("Discard")),
+            h("button.primary", { type: "button", onclick: save }, t("Save")),
         );
         this.#fill(editor);
         editor.focus();
