@@ -134,7 +134,9 @@ def test_each_change_has_the_same_effect_audit_entry_and_notification_in_every_w
     routes = {(method.upper(), re.sub(r"\{.*?\}", "{}", path.removeprefix("/api/v1/")))
               for path, methods in OPERATIONS.items() for method in methods if "/admin/" in path and method != "get"}
     # `cairn link revoke` and `cairn team` send their requests to the REST API themselves.
-    assert routes - told == {("DELETE", "admin/links/{}")}
+    # `cairn admin backup` doesn't use `Administration`, and `web/test_journeys.py` covers the page's way.
+    backups = {("PUT", "admin/backups"), ("DELETE", "admin/backups"), ("POST", "admin/backups/key")}
+    assert routes - told == {("DELETE", "admin/links/{}"), *backups}
 
 
 def test_lists_and_health_are_the_same_in_every_way(admin, anna):
