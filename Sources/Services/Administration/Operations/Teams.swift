@@ -44,7 +44,7 @@ extension API.CreateTeam: AdminOperation {
 
 extension API.ConvertAccountToTeam: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.NoContent {
-        try await request.change {
+        _ = try await request.changeTeam {
             let account = try await request.number(ofAccount: user)
             let heir = try await request.authenticator.manager(named: manager).rawValue
             guard heir != account else {
@@ -52,6 +52,7 @@ extension API.ConvertAccountToTeam: AdminOperation {
             }
             return .createTeam(CreateTeam(name: team, manager: heir, account: account))
         }
+        return API.NoContent()
     }
 }
 

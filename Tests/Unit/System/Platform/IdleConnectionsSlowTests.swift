@@ -4,7 +4,8 @@ import TestCertificates
 import Testing
 import World
 
-@Suite(.serialized, .timeLimit(.minutes(2))) struct IdleConnectionsSlowTests {
+// The limit only ends a hang. A thousand handshakes take 20 s of a core, and minutes beside other tests.
+@Suite(.serialized, .timeLimit(.minutes(10))) struct IdleConnectionsSlowTests {
     @Test func `ten thousand idle plain connections cost at most two KiB each`() async {
         // Use a separate process, so that other tests' memory and descriptors don't count.
         let result = await #expect(
