@@ -13,9 +13,9 @@ RUN_PACKAGES = bubblewrap ca-certificates ffmpeg libvips-tools poppler-utils
 # The tests start a clamd of their own, so you can disable the services that Debian starts with it.
 TEST_PACKAGES = $(RUN_PACKAGES) chromium-headless-shell clamav-daemon curl fuse3 iproute2 jq litmus nextcloud-desktop-cmd \
 	nftables openssl patch procps python3-venv rclone tesseract-ocr
-ALL_TEST_PACKAGES = $(TEST_PACKAGES) cadaver chromium davfs2 dbus dunst fio forensics-samples-files glewlwyd \
-	libnotify-bin libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui owncloud-client-cmd restic \
-	rsync s3cmd sqlite3 vim xvfb
+ALL_TEST_PACKAGES = $(TEST_PACKAGES) cadaver chromium davfs2 dbus dunst fio firefox-esr forensics-samples-files \
+	glewlwyd libnotify-bin libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui owncloud-client-cmd \
+	restic rsync s3cmd sqlite3 vim xvfb
 DIST_PACKAGES = binutils patchelf podman zstd
 DIST_TEST_PACKAGES = $(DIST_PACKAGES) caddy catatonit containerd containernetworking-plugins curl dnsmasq-base ffmpeg \
 	golang-github-containernetworking-plugin-dnsname iproute2 iptables jq mmdebstrap nftables nginx-light openssl pebble \

@@ -52,9 +52,18 @@ export function openMenu(entries, at) {
     });
     // A menu outside an open modal dialog would be inert.
     (origin.closest("dialog") ?? document.querySelector("main")).append(menu);
-    menu.showPopover();
-    positionMenu(menu, at);
-    (items.find((item) => item.ariaChecked === "true") ?? items[0])?.focus({ preventScroll: true });
+    const first = items.find((item) => item.ariaChecked === "true") ?? items[0];
+    const show = () => {
+        if (!menu.isConnected) return;
+        menu.togglePopover(true);
+        positionMenu(menu, at);
+        first?.focus({ preventScroll: true });
+    };
+    show();
+    if (at.type !== "contextmenu") return;
+    // Firefox takes the release of the button that opened the menu for a click outside it.
+    addEventListener("pointerup", show, { once: true });
+    addEventListener("pointerdown", () => removeEventListener("pointerup", show), { once: true });
 }
 
 function moveInMenu(items, event, close) {
