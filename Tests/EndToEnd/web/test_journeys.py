@@ -88,6 +88,24 @@ def test_picked_files_are_uploaded_renamed_and_restored(visit, anna, folder):
     assert anna.api("GET", f"files/{video['file_id']}/download") == (SAMPLES / "movie1/VID_20191220_170832.mp4").read_bytes()
 
 
+def test_an_upload_is_tried_again_once_there_is_space(visit):
+    user = person("Mia")
+    put_samples(user, "root")
+    cluster.admin("user", "set", user.name, "--quota", "100kB")
+    page = visit(user=user)
+    page.get_by_role("button", name="New", exact=True).click()
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("menuitem", name="Upload files").click()
+    chooser.value.set_files([SAMPLES / "text1/a-text.pdf", SAMPLES / "pic1/IMG_1054.JPG"])
+    expect(page.get_by_role("button", name="Try again")).to_be_visible()
+    expect_sound(page, "upload-failed")
+    cluster.admin("user", "set", user.name, "--quota", "1GB")
+    eventually(lambda: user.put("root", "probe", bytes(200_000)), ignoring=AssertionError)
+    page.get_by_role("button", name="Try again").click()
+    expect(page.locator(".upload.complete")).to_be_visible()
+    assert len(user.names("root")) == 3
+
+
 def test_five_colleagues_are_found_by_the_names_that_one_knows(visit, anna, folder):
     ben, carla, david, eve, fay = map(person, ["Ben Miller", "Carla Díaz", "David", "Eve", "Fay"])
     group = f"staff{uuid.uuid4().hex[:6]}"
@@ -128,9 +146,11 @@ def test_a_name_that_two_people_have_shares_with_neither(open_page, anna, folder
 
 def test_a_private_link_opens_only_for_people_with_access(visit, anna, bob, folder):
     [file] = put_samples(anna, folder, "text1/a-text.pdf")
+    album = anna.api("POST", "shares/public", {"resource_id": folder})  # It would open more than the file.
     page = visit(f"/drive/folder/{folder}")
     choose(page, "a-text.pdf", "Copy link")
     link = copied(page, "Only people with access can open it.")
+    anna.api("DELETE", f"shares/{album['share_id']}")
     assert anna.api("GET", f"shares?resource_id={file}")["items"] == []
     other = visit(link, user=bob)
     expect(other.get_by_role("button", name="Request access")).to_be_visible()
@@ -264,7 +284,8 @@ def test_a_leaver_s_files_are_kept_and_a_member_leaves_the_team(open_page):
     page.get_by_role("button", name="Folder menu").click()
     page.get_by_role("menuitem", name="Share").click()
     page.get_by_role("button", name=f"{heir.title}: Editor").click()
-    page.get_by_role("menuitem", name="Remove access").click()
+    expect(page.get_by_role("button", name="Change access").or_(page.get_by_label("Add people"))).to_have_count(1)
+    page.get_by_role("menuitem").click()
     page.get_by_role("button", name="Remove access").click()
     expect(page.get_by_text("This folder is empty")).to_be_visible()
     assert not [team for team in heir.api("GET", "teams")["items"] if team["root_folder_id"] == root]
@@ -407,6 +428,10 @@ def test_mail_is_set_up_and_a_forgotten_password_is_replaced(visit):
         return eventually(lambda: [word for mail in mailbox.mails(user) for word in mail.get_content().split() if mark in word])[0]
 
     try:
+        page = visit(user=None)
+        expect(page.get_by_label("Username")).to_be_visible()
+        page.wait_for_load_state("networkidle")
+        expect(page.get_by_role("button", name="Forgot password?")).to_have_count(0)
         page = visit("/drive/admin/settings", user=administrator)
         page.get_by_role("button", name="Set up mail").click()
         page.get_by_label("Server, such as").fill(f"smtp://127.0.0.1:{mailbox.port}")
@@ -498,7 +523,8 @@ def test_a_colleague_is_mentioned_and_the_draft_moves_to_the_team_with_its_histo
     expect_sound(page, "mention")
     page.locator(".mentions").get_by_role("button", name=colleague.title).click()
     page.get_by_role("button", name="Comment", exact=True).click()
-    page.get_by_role("button", name="Resolve").click()
+    for step in "Resolve", "Reopen", "Resolve":
+        page.get_by_role("button", name=step).click()
     expect(page.get_by_text(f"Resolved by {author.title}")).to_be_visible()
 
     page.goto(f"{url()}/drive/search?q=report")

@@ -9,7 +9,7 @@ import { accessText } from "../../../Sources/Protocols/Web/Page/sharing/access.j
 import { decodeBlurHash } from "../../../Sources/Protocols/Web/Page/photos/blurhash.js";
 import { kindOf, sizeText } from "../../../Sources/Protocols/Web/Page/base/format.js";
 import { plural } from "../../../Sources/Protocols/Web/Page/base/messages.js";
-import { MonthLayout } from "../../../Sources/Protocols/Web/Page/list/layouts.js";
+import { MonthLayout, UniformLayout } from "../../../Sources/Protocols/Web/Page/list/layouts.js";
 import { Listing } from "../../../Sources/Protocols/Web/Page/list/listing.js";
 import { Selection } from "../../../Sources/Protocols/Web/Page/list/selection.js";
 import { PhotoListing } from "../../../Sources/Protocols/Web/Page/photos/photo-listing.js";
@@ -172,6 +172,11 @@ Deno.test("requested rows arrive even if the listing is refreshed meanwhile", as
     await listing.refresh();
     await requests;
     assertEqual(listing.items[2000]?.name, "entry 2000");
+});
+
+Deno.test("the cursor moves through tiles by rows", () => {
+    const layout = new UniformLayout(10, 4, 100);
+    assertEqual([1, 3, -1].map((count) => layout.move(5, count)), [9, 9, 1]);
 });
 
 Deno.test("a timeline has a heading above each month, and the cursor keeps its column when it moves up or down", () => {

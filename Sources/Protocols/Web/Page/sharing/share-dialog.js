@@ -33,6 +33,12 @@ function rolesOf(item) {
         : { permissions: assignablePermissions, names: roleNames };
 }
 
+// Only managers choose a team's members. The others can only leave.
+function mayChoose(item) {
+    const team = item.is_team && state.teams.find((team) => team.root_folder_id === item.file_id);
+    return !team || team.permission === "owner";
+}
+
 function expiryAfter(days) {
     return days ? new Date(Date.now() + days * 86_400_000).toISOString() : null;
 }
@@ -98,7 +104,7 @@ export function openSharing(item) {
         ? t("Members of “{name}”", { name: item.name })
         : t("Share “{name}”", { name: item.name });
     return openDialog(title, [
-        peopleForm(item, show),
+        mayChoose(item) && peopleForm(item, show),
         summary,
         h("h3", {}, t("People with access")),
         people,
@@ -270,7 +276,7 @@ function shareRow(share, item, { isOwnDrive, onchanged, editLink }) {
     const changes = [
         Boolean(share.is_ended) &&
         { title: t("Restore access"), icon: "undo", run: () => change("PATCH", { adopt: true }) },
-        ...isLink ? linkChanges : personChanges,
+        ...isLink ? linkChanges : personChanges.slice(mayChoose(item) ? 0 : -1),
     ].filter((entry) => entry === null || entry);
     const showOrigin = ({ target }) => {
         target.closest("dialog").close();
@@ -282,7 +288,9 @@ function shareRow(share, item, { isOwnDrive, onchanged, editLink }) {
         isLink ? h("span.avatar", {}, icon("link")) : avatar(share.name),
         name,
         shareNotes(share, isInherited),
-        isInherited && isLink
+        !isLink && !mayChoose(item) && share.user_id !== state.user.user_id
+            ? h("span.hint", {}, role)
+            : isInherited && isLink
             ? h("button.command", { type: "button", onclick: showOrigin }, role, icon("right"))
             : h(
                 "button.command",

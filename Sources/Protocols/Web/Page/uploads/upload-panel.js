@@ -5,7 +5,7 @@ import { durationText, sizeText } from "../base/format.js";
 import { openDialog } from "../base/dialogs.js";
 import { numberText, plural, t, tParts } from "../base/messages.js";
 import { announce } from "../base/toasts.js";
-import { controlUpload, isFinished, uploads } from "./uploads.js";
+import { controlUpload, isFinished, retryUpload, uploads } from "./uploads.js";
 
 const uploadList = h("ul.uploads");
 const drawerTitle = h("h2", {});
@@ -130,6 +130,7 @@ function createUploadRow(upload) {
         pause: iconButton("pause", t("Pause"), () => controlUpload(upload.id, "pause")),
         resume: iconButton("play", t("Resume"), () => controlUpload(upload.id, "resume")),
         cancel: iconButton("close", t("Cancel"), () => controlUpload(upload.id, "cancel")),
+        retry: iconButton("undo", t("Try again"), () => retryUpload(upload)),
         sign: h("span.upload-icon", {}, icon("upload")),
     };
     row.element = h(
@@ -147,6 +148,7 @@ function createUploadRow(upload) {
         row.pause,
         row.resume,
         row.cancel,
+        row.retry,
     );
     return row;
 }
@@ -159,6 +161,7 @@ function showProgress(row, upload) {
     row.pause.hidden = !["sending", "waiting"].includes(progress.state);
     row.resume.hidden = progress.state !== "paused";
     row.cancel.hidden = isEnded;
+    row.retry.hidden = progress.state !== "done" || progress.failureCount === 0;
     row.text.textContent = progressText(upload);
     if (isEnded) {
         row.sign.replaceChildren(

@@ -80,6 +80,7 @@ function beginUpload({ files, folders }, folder, folderName, handles) {
         id,
         folder,
         folderName,
+        files,
         speed: 0,
         measuredAt: performance.now(),
         measuredByteCount: 0,
@@ -113,6 +114,15 @@ export async function offerInterrupted(offer) {
             if (found) startUpload(found, upload.folder, upload.folderName, upload.handles);
         }, () => deleteSavedUpload(upload));
     }
+}
+
+// Only the first failures are listed. With more, the user is asked about the files that exist.
+export function retryUpload({ id, files, folder, folderName, progress }) {
+    const failed = new Set(progress.failures.map(({ path }) => path));
+    const listed = files.filter(({ path }) => failed.has(path));
+    uploads.delete(id);
+    const again = listed.length === progress.failureCount ? listed : files;
+    beginUpload({ files: again, folders: [] }, folder, folderName, []);
 }
 
 // `type` is "pause", "resume", "cancel", or "choose" with a `choice` for name conflicts.
