@@ -10,10 +10,10 @@ import urllib.parse
 import pytest
 from PIL import Image
 
-from harness.cluster import PORT, TLS
-from harness.machine import needs
+from harness.cluster import PORT, TLS, Cluster
+from harness.machine import FOLDER, needs
 from harness.waiting import eventually
-from search.searcher import Searcher, admin, names
+from search.searcher import Searcher, names
 
 
 def put_photos(user, folder, times):
@@ -73,10 +73,12 @@ def test_the_timeline_merges_what_a_user_may_see_page_by_page():
 
 def test_a_large_library_opens_and_jumps_as_fast_as_a_small_one():
     """Both have photos in each month of ten years. The requests are those of the web page."""
-    admin("settings", "set", "thumbnails.pregenerate", "false")
-    admin("settings", "set", "search.enabled", "false")
-    try:
-        users = {count: Searcher() for count in (500, 50_000)}
+    # The thumbnails of so many photos would keep a shared cluster busy for the following tests.
+    with Cluster(FOLDER / "library") as site:
+        site.run("up", 1)
+        for name in "thumbnails.pregenerate", "search.enabled":
+            site.admin("settings", "set", name, "false")
+        users = {count: Searcher(**site.variables) for count in (500, 50_000)}
         for count, user in users.items():
             seconds = [1_400_000_000 + number * 7919 % count * (315_000_000 // count) for number in range(count)]
             put_photos(user, user.create_folder("Camera"), [time.strftime("%FT%TZ", time.gmtime(moment)) for moment in seconds])
@@ -89,9 +91,6 @@ def test_a_large_library_opens_and_jumps_as_fast_as_a_small_one():
             small, large = map(statistics.median, zip(*[[duration(user) for user in users.values()] for _ in range(41)]))
             print(f"{queries}: {small * 1000:.1f} ms with 500 photos, {large * 1000:.1f} ms with 50,000")
             assert large <= 1.5 * small
-    finally:
-        admin("settings", "reset", "thumbnails.pregenerate")
-        admin("settings", "reset", "search.enabled")
 
 
 def test_each_drive_has_its_language():
