@@ -94,7 +94,7 @@ function syncAppSteps(origin, name, { token }) {
     ];
 }
 
-// A long address doesn't fit into the QR codes that we can draw.
+// Only an address of about 300 characters doesn't fit into the QR codes that we can draw.
 function phoneLogin(url) {
     try {
         return h(

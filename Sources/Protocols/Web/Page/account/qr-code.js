@@ -1,8 +1,14 @@
-// Encodes short texts as QR codes (ISO/IEC 18004): byte mode, versions 1 to 6, error correction
+// Encodes short texts as QR codes (ISO/IEC 18004): byte mode, versions 1 to 13, error correction
 // level L.
 
-// For each QR version: data bytes per block, error correction bytes per block, and block count.
-const versions = [[19, 7, 1], [34, 10, 1], [55, 15, 1], [80, 20, 1], [108, 26, 1], [68, 18, 2]];
+// For each QR version: data bytes, error correction bytes per block, and block count.
+// deno-fmt-ignore
+const versions = [
+    [19, 7, 1], [34, 10, 1], [55, 15, 1], [80, 20, 1], [108, 26, 1], [136, 18, 2], [156, 20, 2],
+    [194, 24, 2], [232, 30, 2], [274, 18, 4], [324, 20, 4], [370, 24, 4], [428, 26, 4],
+];
+// From version 10 on, the length of the text takes two bytes.
+const lengthNibbles = (dataCount) => dataCount > 232 ? 4 : 2;
 
 const masks = [
     (x, y) => (x + y) % 2,
@@ -15,10 +21,12 @@ const masks = [
     (x, y) => ((x + y) % 2 + (x * y) % 3) % 2,
 ];
 
-// Returns the QR code as rows of 0 and 1. Throws if the text is longer than 134 bytes.
+// Returns the QR code as rows of 0 and 1. Throws if the text is longer than 425 bytes.
 export function encodeQRCode(text) {
     const bytes = new TextEncoder().encode(text);
-    const version = versions.findIndex(([count, , blocks]) => count * blocks >= bytes.length + 2);
+    const version = versions.findIndex(([count]) =>
+        count > bytes.length + lengthNibbles(count) / 2
+    );
     if (version < 0) throw new Error("too long for a QR code");
     const size = 21 + 4 * version;
     const content = addErrorCorrection(bytes, ...versions[version]);
@@ -51,22 +59,25 @@ export function drawQRCode(text, label) {
 
 // Returns the codewords: header, data and padding, followed by the error correction of each block.
 function addErrorCorrection(bytes, dataCount, correctionCount, blockCount) {
-    const nibbles = [4, bytes.length >> 4, bytes.length & 15];
+    const length = [12, 8, 4, 0].map((shift) => bytes.length >> shift & 15);
+    const nibbles = [4, ...length.slice(-lengthNibbles(dataCount))];
     for (const byte of bytes) nibbles.push(byte >> 4, byte & 15);
     nibbles.push(0);
     const data = [];
     for (let index = 0; index < nibbles.length; index += 2) {
         data.push(nibbles[index] << 4 | nibbles[index + 1]);
     }
-    for (let filler = 0xec; data.length < dataCount * blockCount; filler ^= 0xec ^ 0x11) {
+    for (let filler = 0xec; data.length < dataCount; filler ^= 0xec ^ 0x11) {
         data.push(filler);
     }
+    // The last blocks may be one byte longer.
     const blocks = Array.from(
         { length: blockCount },
-        (_, block) => data.slice(block * dataCount, (block + 1) * dataCount),
+        (_, block) => data.splice(0, Math.floor(data.length / (blockCount - block))),
     );
     const corrections = blocks.map((block) => correction(block, correctionCount));
-    const interleave = (lists) => lists[0].flatMap((_, index) => lists.map((list) => list[index]));
+    const interleave = (lists) =>
+        lists.at(-1).flatMap((_, index) => lists.flatMap((list) => list[index] ?? []));
     return [...interleave(blocks), ...interleave(corrections)];
 }
 
@@ -92,7 +103,7 @@ function correction(data, count) {
     return rest.slice(data.length);
 }
 
-// Draws the finder, timing and alignment patterns, and the format information.
+// Draws the finder, timing and alignment patterns, and the format and version information.
 function frame(size, mask) {
     const rows = Array.from({ length: size }, () => Array(size).fill(0));
     const isFixed = rows.map((row) => row.map(() => false));
@@ -115,7 +126,22 @@ function frame(size, mask) {
     for (const [x, y] of [[3, 3], [size - 4, 3], [3, size - 4]]) {
         square(x, y, 4, (distance) => distance < 2 || distance === 3);
     }
-    if (size > 21) square(size - 7, size - 7, 2, (distance) => distance !== 1);
+    const version = (size - 17) / 4;
+    const [middle, last] = [(size - 1) / 2, size - 7];
+    const centers = version < 7
+        ? [[last, last]]
+        : [[last, last], [middle, middle], [6, middle], [middle, 6], [last, middle], [
+            middle,
+            last,
+        ]];
+    for (const [x, y] of version > 1 ? centers : []) square(x, y, 2, (distance) => distance !== 1);
+    let check = version;
+    for (let bit = 0; bit < 12; bit++) check = check << 1 ^ (check >> 11) * 0x1f25;
+    for (let bit = 0; bit < 18 && version >= 7; bit++) {
+        const isDark = (version << 12 | check) >> bit & 1;
+        set(size - 11 + bit % 3, Math.floor(bit / 3), isDark);
+        set(Math.floor(bit / 3), size - 11 + bit % 3, isDark);
+    }
     let rest = 8 | mask;
     for (let bit = 0; bit < 10; bit++) rest = rest << 1 ^ (rest >> 9) * 0x537;
     const format = ((8 | mask) << 10 | rest) ^ 0x5412;
