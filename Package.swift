@@ -133,7 +133,8 @@ let package = Package(
                 "Accounts", "Administration", "APIModel", "Archives", "Backup", "BackupDriver",
                 "Client", "Cluster", "Coding", "CommandLine", "Commands", "Control", "Crypto",
                 "Drive", "Embeddings", "Encryption", "Identity", "JSON", "KeyValue", "NativeClient",
-                "Outbound", "Placement", "Platform", "Raft", "Replication", "Requests", "Schema",
+                "Office", "Outbound", "Placement", "Platform", "Raft", "Replication", "Requests",
+                "Schema",
                 "Storage", "Usage", "World",
             ]),
 
@@ -190,9 +191,10 @@ let package = Package(
             uses: [
                 "Administration", "APIModel", "Assembly", "Cluster", "Coding", "Control", "Crypto",
                 "CZlib", "DAV", "Embeddings", "Encryption", "Files", "Frontend", "HTTP", "Identity",
-                "Jobs", "JSON", "Mail", "Node", "Outbound", "Platform", "Push", "Replication",
+                "Jobs", "JSON", "Mail", "Node", "Office", "Outbound", "Platform", "Push",
+                "Replication",
                 "REST", "S3", "Scanner", "Schema", "SCIM", "Supervisor", "Telemetry", "Thumbnails",
-                "Web", "World",
+                "Web", "WOPI", "World",
             ]),
         module(
             "Node", in: "Server", optimize: .size,
@@ -216,7 +218,7 @@ let package = Package(
             "REST", in: "Protocols",
             uses: [
                 "Administration", "APIModel", "Coding", "Crypto", "Files", "Frontend", "HTTP",
-                "Identity", "JSON", "Mail", "TextMerge", "Thumbnails", "Usage", "World",
+                "Identity", "JSON", "Mail", "Office", "TextMerge", "Thumbnails", "Usage", "World",
             ]),
         module(
             "S3", in: "Protocols",
@@ -230,6 +232,9 @@ let package = Package(
         module(
             "Web", in: "Protocols", optimize: .none, excluding: ["Page", "bundle"],
             plugins: ["EmbedWebPage"]),
+        module(
+            "WOPI", in: "Protocols", optimize: .none,
+            uses: ["Files", "Frontend", "HTTP", "Identity", "JSON", "Office", "World"]),
 
         // Workers talk to outside programs and services.
         module(
@@ -252,6 +257,12 @@ let package = Package(
             uses: [
                 "Administration", "APIModel", "Coding", "Control", "Crypto", "Drive", "Files",
                 "Identity", "Jobs", "Outbound", "Platform", "Schema", "Telemetry", "World",
+            ]),
+        module(
+            "Office", in: "Workers", optimize: .none,
+            uses: [
+                "Administration", "APIModel", "Coding", "Control", "Files", "Identity", "JSON",
+                "Outbound", "Platform", "Schema", "World", "XML",
             ]),
         module(
             "Push", in: "Workers", optimize: .none,

@@ -24,7 +24,8 @@ extension Model {
     }
 
     private func holds(_ lock: Lock) -> Bool {
-        lock.row.user == actor.user && actor.locks.contains(ActorLock(token: lock.token))
+        (lock.row.user == actor.user || lock.row.isBearer == true)
+            && actor.locks.contains(ActorLock(token: lock.token))
     }
 
     func isLocked(_ number: UInt64) -> Bool {
@@ -61,7 +62,11 @@ extension Model {
     // MARK: Operations
 
     mutating func lock(_ request: LockItem) throws(Refusal) -> DriveResult {
-        let number = try lockable(request.item)
+        let number = try lockable(request.item, byGuest: request.isBearer == true)
+        locks.removeAll {
+            $0.item == number && $0.token == request.token && $0.row.isBearer == true
+                && request.isBearer == true
+        }
         if request.isDeep, hasRestriction(below: number) { throw Refusal(code: .forbidden) }
         let others = locks(covering: number) + (request.isDeep ? locks(below: number) : [])
         guard others.allSatisfy({ $0.row.isShared && request.isShared }) else {
@@ -76,14 +81,14 @@ extension Model {
         }
         let row = LockRow(
             user: actor.user, expires: expiry(request.duration), isShared: request.isShared,
-            isDeep: request.isDeep, owner: request.owner)
+            isDeep: request.isDeep, owner: request.owner, isBearer: request.isBearer)
         let lock = Lock(item: number, token: request.token, row: row)
         locks.append(lock)
         return DriveResult(item: number, lock: info(lock, on: number))
     }
 
     mutating func refresh(_ request: RefreshLock) throws(Refusal) -> DriveResult {
-        let number = try lockable(request.item)
+        let number = try lockable(request.item, byGuest: !actor.locks.isEmpty)
         guard let lock = locks(covering: number).first(where: holds),
             let place = locks.firstIndex(of: lock)
         else { throw Refusal(code: .noLock) }
@@ -103,7 +108,11 @@ extension Model {
         } else if named.isEmpty {
             throw Refusal(code: .noLock)
         }
-        let removed = named.filter { $0.row.user == actor.user || role(at: $0.item) == .owner }
+        let removed = named.filter {
+            role(at: $0.item) == .owner
+                || ($0.row.isBearer == true
+                    ? role(at: $0.item) == .editor : $0.row.user == actor.user)
+        }
         if removed.isEmpty, !named.isEmpty { throw Refusal(code: .forbidden) }
         locks.removeAll(where: removed.contains)
         return DriveResult(item: number, count: UInt64(removed.count))
@@ -115,11 +124,11 @@ extension Model {
         locks.removeAll { $0.row.expires <= now && rest?.locks.contains($0) != true }
     }
 
-    private func lockable(_ reference: ItemReference) throws(Refusal) -> UInt64 {
+    private func lockable(_ reference: ItemReference, byGuest: Bool) throws(Refusal) -> UInt64 {
         let number = try visible(reference)
         if way(up: number).contains(2) { throw Refusal(code: .noItem) }
         try require(.editor, at: number)
-        if actor.user == 0 { throw Refusal(code: .forbidden) }
+        if actor.user == 0, !byGuest { throw Refusal(code: .forbidden) }
         return number
     }
 

@@ -23,7 +23,8 @@ extension Workload {
             action = .lock(
                 LockItem(
                     item: target, token: token, isShared: draws.chance(50),
-                    isDeep: draws.chance(50), duration: duration, owner: draws.pick([nil, "me"])))
+                    isDeep: draws.chance(50), duration: duration, owner: draws.pick([nil, "me"]),
+                    isBearer: token.array[0] < 64 ? true : nil))
         case 6..<8: action = .refreshLock(RefreshLock(item: target, duration: duration))
         default:
             action = .unlock(UnlockItem(item: target, token: draws.chance(70) ? known?.token : nil))

@@ -42,7 +42,8 @@ package struct AdminAction: Sendable {
             GroupCommands.command,
         ]
         let services = [
-            SettingsCommands.command, MailCommands.command, SearchIndexCommands.command,
+            SettingsCommands.command, MailCommands.command, OfficeCommands.command,
+            SearchIndexCommands.command,
             EmbeddingsCommands.command, QuarantineCommands.command,
         ]
         return section("Health", StatusCommands.commands + health)

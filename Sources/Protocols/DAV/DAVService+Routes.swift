@@ -5,6 +5,8 @@ struct DAVRoute {
     enum Access {
         case anonymous
         case read
+        /// A read whose credentials are sealed in its URL.
+        case signed
         /// Read-only tokens are refused.
         case write
     }

@@ -31,7 +31,11 @@ package final class DAVService: ProtocolService {
         record.kind = route.isUpload ? .upload : .interactive
         try request.requirePlainBody()
         var credentials = Credentials(from: origin.address)
-        if route.access != .anonymous { credentials.token = request.authorizationToken }
+        if route.access == .signed {
+            credentials = try await self.credentials(ofDirectURL: names, from: origin.address)
+        } else if route.access != .anonymous {
+            credentials.token = request.authorizationToken
+        }
         return try await admitter.serve(request, with: credentials, noting: &record) {
             try await authenticate(credentials, for: route, request)
         } handle: { caller, ticket in
@@ -43,12 +47,14 @@ package final class DAVService: ProtocolService {
                 throw DAVError(
                     501, "bad_condition", "this request can't have a condition; leave it out")
             }
-            if route.access != .anonymous { try await applyIfHeader(to: call) }
+            if route.access == .read || route.access == .write { try await applyIfHeader(to: call) }
             return try await route.run(call).compressed(for: request)
         }
     }
 
-    package func errorResponse(for error: any Error, to request: Request) -> ErrorResponse? {
+    package func errorResponse(for error: any Error, to request: Request, _: RequestRecord)
+        -> ErrorResponse?
+    {
         guard let error = DAVError(translating: error) else { return nil }
         let response = OCSEnvelope(for: request)?.response(for: error) ?? error.response
         return ErrorResponse(response, code: error.code)

@@ -11,7 +11,8 @@ package protocol ProtocolService: Sendable {
 
     /// Puts an error of `respond` into the protocol's form. Returns nil for an unexpected error,
     /// which the gateway logs. An `HTTPError` is never unexpected.
-    func errorResponse(for error: any Error, to request: Request) -> ErrorResponse?
+    func errorResponse(for error: any Error, to request: Request, _: RequestRecord)
+        -> ErrorResponse?
 }
 
 /// The response to a failed request, and the error's code for the access log.

@@ -14,6 +14,8 @@ package struct RequestRecord: Sendable {
 
     /// The operation's name, or `unknown`.
     package var operation = "unknown"
+    /// The id by which the logs know the request.
+    package var trace = ""
     package var kind = Kind.interactive
     package var user: String?
     package var client: ClientID?

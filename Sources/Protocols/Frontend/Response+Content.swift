@@ -5,15 +5,15 @@ package import Identity
 
 extension Response {
     /// The response with a file's content, or with the part that the `Range` header asks for.
-    /// `If-Range` is compared with `tag`. The caller checks all other conditions, and supplies all
+    /// `If-Range` is compared with `tag`. `stated` replaces that header. The caller checks all other conditions, and supplies all
     /// headers but those of ranges.
     package static func content(
         _ content: FileContent, tag: String, headers: [HeaderField], for request: Request,
-        from files: Files, _ caller: Caller
+        from files: Files, _ caller: Caller, range stated: String? = nil
     ) async throws -> Response {
         var headers = headers + [HeaderField("Accept-Ranges", "bytes")]
         var (range, status) = (0..<content.byteCount, 200)
-        if let asked = request.list("Range"), request.list("If-Range") ?? tag == tag {
+        if let asked = stated ?? request.list("Range"), request.list("If-Range") ?? tag == tag {
             switch ByteRange(asked, of: content.byteCount) {
             case .whole: break
             case .part(let part):

@@ -47,7 +47,9 @@ extension RESTService: ProtocolService {
         }
     }
 
-    package func errorResponse(for error: any Error, to request: Request) -> ErrorResponse? {
+    package func errorResponse(for error: any Error, to request: Request, _: RequestRecord)
+        -> ErrorResponse?
+    {
         (HTTPError.translating(error) as? HTTPError).map(ErrorResponse.init)
     }
 

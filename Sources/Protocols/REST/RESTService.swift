@@ -4,6 +4,7 @@ package import Files
 package import Frontend
 package import Identity
 package import JSON
+package import Office
 package import Thumbnails
 
 /// The REST API. It translates requests into the use cases of `Files` and `Identity`, and their
@@ -50,6 +51,7 @@ package final class RESTService: Sendable {
     let administration: Administration
     let admitter: RequestAdmitter
     let thumbnails: Thumbnails
+    let office: Office
     let listingPages = ListingPageCache()
     let node: Node
 
@@ -58,12 +60,13 @@ package final class RESTService: Sendable {
 
     package init(
         _ files: Files, _ administration: Administration, _ admitter: RequestAdmitter,
-        _ thumbnails: Thumbnails, node: Node
+        _ thumbnails: Thumbnails, _ office: Office, node: Node
     ) {
         self.files = files
         self.administration = administration
         self.admitter = admitter
         self.thumbnails = thumbnails
+        self.office = office
         self.node = node
     }
 }

@@ -6,7 +6,7 @@ extension RESTService {
             rewindRoutes,
             adviceRoutes, usageRoutes, commentRoutes, transferRoutes, uploadRoutes, downloadRoutes,
             sharingRoutes, policyRoutes, takeoutRoutes, teamRoutes, feedRoutes,
-            editingRoutes,
+            editingRoutes, officeRoutes,
             holdRoutes,
             searchRoutes, subtreeRoutes, commitRoutes, loginFlowRoutes, pageRoutes,
         ].flatMap(\.self))

@@ -36,6 +36,7 @@ package final class S3Service: ProtocolService {
         to request: Request, from origin: RequestOrigin, noting record: inout RequestRecord
     ) async throws -> Response {
         try admitter.requireService()
+        let id = record.trace
         let head = try RequestHead(
             method: request.method, path: request.target.path, prefix: prefix,
             query: request.target.queryItems(), headers: request.headers)
@@ -71,14 +72,19 @@ package final class S3Service: ProtocolService {
                     in: head.bucket, showing: isShown ? call.objectKey : nil,
                     for: .seconds(lifetime), call.caller)
             }
-            return try await run(operation, call)
+            var response = try await run(operation, call)
+            response.headers.append(HeaderField("x-amz-request-id", id))
+            return response
         }
     }
 
-    package func errorResponse(for error: any Error, to request: Request) -> ErrorResponse? {
+    package func errorResponse(for error: any Error, to request: Request, _ record: RequestRecord)
+        -> ErrorResponse?
+    {
         guard let error = S3Error(error) else { return nil }
         return ErrorResponse(
-            error.response(about: String(request.target.path)), code: error.code.rawValue)
+            error.response(about: String(request.target.path), id: record.trace),
+            code: error.code.rawValue)
     }
 
     private func verify(_ head: RequestHead, from address: String) async throws
@@ -112,12 +118,14 @@ package final class S3Service: ProtocolService {
         case .deleteBucket: try await deleteBucket(call)
         case .getBucketLocation: try await getBucketLocation(call)
         case .getBucketVersioning: try await getBucketVersioning(call)
-        case .getBucketPolicy: try await getBucketPolicy(call)
-        case .getBucketCORS: try await getBucketCORS(call)
+        case .putBucketVersioning: try await putBucketVersioning(call)
+        case .getBucketConfiguration: try await getBucketConfiguration(call)
         case .getACL: try await getACL(call)
         case .putACL: try await putACL(call)
         case .listObjects: try await listObjects(call)
+        case .listObjectVersions: try await listObjectVersions(call)
         case .getObject: try await getObject(call)
+        case .getObjectAttributes: try await getObjectAttributes(call)
         case .getObjectTagging: try await getObjectTagging(call)
         case .putObject: try await putObject(recognizingRetry(call))
         case .copyObject: try await copyObject(call)

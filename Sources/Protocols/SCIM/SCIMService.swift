@@ -45,7 +45,9 @@ package struct SCIMService: ProtocolService {
         }
     }
 
-    package func errorResponse(for error: any Error, to request: Request) -> ErrorResponse? {
+    package func errorResponse(for error: any Error, to request: Request, _: RequestRecord)
+        -> ErrorResponse?
+    {
         HTTPError(translating: error).map { ErrorResponse($0.scimResponse, code: $0.code) }
     }
 }

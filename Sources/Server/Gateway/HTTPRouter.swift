@@ -50,7 +50,7 @@ actor HTTPRouter: RequestHandler {
         if path == HealthChecks.descriptionPath { return nil }
         if WebPage.has(path[...]) {
             requests.child("web").add()
-            return try page.known?.answer(request)
+            return try page.known?.answer(request, editor: page.editor)
         }
         requests.child("other").add()
         if path == "/metrics" || path == "/health/deep" {
@@ -58,7 +58,9 @@ actor HTTPRouter: RequestHandler {
                 status: 404, code: "not_found",
                 message: "\(path) is served only at the address of --metrics-listen")
         }
-        if WebPage.wantsHTML(request) { return try page.known?.answer(request) }
+        if WebPage.wantsHTML(request) {
+            return try page.known?.answer(request, editor: page.editor)
+        }
         throw HTTPError(status: 404, code: "not_found", message: "there is nothing at \(path)")
     }
 
@@ -68,7 +70,7 @@ actor HTTPRouter: RequestHandler {
             if request.target.path == HealthChecks.descriptionPath {
                 return try await HealthChecks.describe(request, at: node)
             }
-            return try await page.read().answer(request)
+            return try await page.read().answer(request, editor: page.editor)
         }
         return await monitor.respond(to: request, from: RequestOrigin(of: request), with: service)
     }
@@ -79,6 +81,7 @@ actor WebPageSource {
     private let folder: String?
     private let isCompressed = Atomic(false)
     private let lane: EventLoop
+    private let editorOrigin = Mutex<WebOrigin?>(nil)
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -93,6 +96,12 @@ actor WebPageSource {
     /// The web page, or nil if `read` has to make it. The embedded page is compressed at
     /// its first request, and a source folder is read at each request.
     nonisolated var known: WebPage? { isCompressed.load(ordering: .acquiring) ? .builtIn : nil }
+
+    /// The office editor, which the page may show in a frame.
+    nonisolated var editor: WebOrigin? {
+        get { editorOrigin.withLock { $0 } }
+        set { editorOrigin.withLock { $0 = newValue } }
+    }
 
     func read() throws -> WebPage {
         if let folder { return try WebPage(folder: folder) }

@@ -10,6 +10,7 @@ internal import Identity
 internal import Jobs
 internal import Mail
 package import Node
+internal import Office
 internal import Outbound
 package import Platform
 internal import Push
@@ -21,6 +22,7 @@ internal import Schema
 internal import Supervisor
 package import Telemetry
 internal import Thumbnails
+internal import WOPI
 package import World
 
 /// The client-facing service: an HTTP server on every event loop, all at the same addresses.
@@ -42,7 +44,8 @@ package final class HTTPService: Sendable {
         let running = node.running
         services = try NodeServices(
             running, admission: settings.admissionOfNode,
-            logins: Self.loginOptions(log.logger(for: "login")), operations: Mailer.operations,
+            logins: Self.loginOptions(log.logger(for: "login")),
+            operations: Mailer.operations + Office.operations,
             log: log)
         let (admission, authenticator) = (services.admission, services.authenticator)
         let history = ActivityHistory(clock: SystemClock.shared)
@@ -87,7 +90,7 @@ package final class HTTPService: Sendable {
             logger: log.logger(for: "http"))
         self.loops = [
             running.supervisor.start {
-                await ProxySettingsWatcher.run(authenticator, running, servers)
+                await ProxySettingsWatcher.run(authenticator, running, servers, page)
             },
             running.supervisor.start {
                 await running.supervisor.run("sampling disk space", every: .seconds(30)) {
@@ -200,8 +203,9 @@ package final class HTTPService: Sendable {
         _ admitter: RequestAdmitter,
         _ history: ActivityHistory
     ) throws -> (ServiceTable, [any JobHandler]) {
+        let office = Office(files)
         let rest = RESTService(
-            files, services.administration, admitter, thumbnails,
+            files, services.administration, admitter, thumbnails, office,
             node: RESTService.Node(
                 gateways: { await node.running.gateways() },
                 publicURLs: { await node.running.publicURLs() },
@@ -219,7 +223,7 @@ package final class HTTPService: Sendable {
                 }, backups: NodeBackupSetup(services: services)))
         let table = ServiceTable(
             rest: rest, dav: DAVService(files, admitter, thumbnails),
-            scim: SCIMService(admitter),
+            scim: SCIMService(admitter), wopi: WOPIService(files, admitter, office),
             s3: S3Service(
                 files, admitter, prefix: S3Service.pathPrefix),
             rootS3: S3Service(files, admitter, prefix: "", reserving: ServiceTable.siteNames),

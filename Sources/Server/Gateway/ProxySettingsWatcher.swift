@@ -5,11 +5,14 @@ internal import Identity
 internal import Platform
 internal import Supervisor
 
-/// Passes the cluster's public address and trusted proxies to the HTTP servers.
+/// Passes the cluster's public address and trusted proxies to the HTTP servers, and the office editor's
+/// address to the web page.
 enum ProxySettingsWatcher {
     /// Runs until it is cancelled. While the control group is unreachable, the last settings stay.
-    static func run(_ authenticator: Authenticator, _ node: RunningNode, _ servers: [Server]) async
-    {
+    static func run(
+        _ authenticator: Authenticator, _ node: RunningNode, _ servers: [Server],
+        _ page: WebPageSource
+    ) async {
         var current: ProxySettings?
         var readAt: UInt64?
         await node.supervisor.run("reading proxy settings", backoffMax: .milliseconds(100)) {
@@ -17,6 +20,7 @@ enum ProxySettingsWatcher {
                 try await authenticator.settings()
             }
             guard let settings else { return }
+            page.editor = WebOrigin(settings[.officeURL])
             let proxy = ProxySettings(
                 publicURL: WebOrigin(settings[.clusterURL]),
                 trustedProxies: IPNetwork.list(settings[.trustedProxies]) ?? [])

@@ -5,6 +5,7 @@ internal import HTTP
 internal import REST
 internal import S3
 internal import SCIM
+internal import WOPI
 
 /// Says which protocol answers a request at one listener.
 struct ServiceTable: Sendable {
@@ -12,12 +13,13 @@ struct ServiceTable: Sendable {
     /// a user could put an object into a proxy's cache in place of one of the page's scripts.
     static let siteNames: Set<String> = [
         "api", "dav", "drive", "health", "index.php", "kept", "login", "ocs", "remote.php", "s",
-        "scim", "web",
+        "scim", "web", "wopi",
     ]
 
     let rest: RESTService
     let dav: DAVService
     let scim: SCIMService
+    let wopi: WOPIService
     let s3: S3Service
     /// S3 without a path before the bucket, because many clients can't have one in their endpoint.
     let rootS3: S3Service
@@ -43,6 +45,7 @@ struct ServiceTable: Sendable {
         switch String(decoding: first, as: UTF8.self) {
         case "dav", "remote.php", "ocs", "status.php", "index.php": return dav
         case "scim": return scim
+        case "wopi": return wopi
         case "login" where target.path.hasPrefix("/login/v2/poll"): return dav
         // Windows asks the root for its WebDAV class before it mounts a folder.
         case "" where request.method == "OPTIONS": return dav

@@ -68,12 +68,3 @@ extension API.SendTestMail: AdminOperation {
         }
     }
 }
-
-extension AdminRequest {
-    fileprivate func set(_ texts: [(Setting<String>, String?)]) async throws -> API.NoContent {
-        for (number, (setting, text)) in texts.enumerated() {
-            try await part(number).set(setting.definition, to: text.map { SettingValue(text: $0) })
-        }
-        return API.NoContent()
-    }
-}

@@ -61,6 +61,7 @@ ocs_user                      GET {ocs}/cloud/users/{name}                    20
 ocs_app_password              GET {ocs}/core/getapppassword                   403 403 403 403 403 401 403
 ocs_search_providers          GET {ocs}/search/providers                      200 200 200 200 200 401 200
 ocs_search                    GET {ocs}/search/providers/files/search?term=se 200 200 200 200 200 401 200
+ocs_direct                    POST {ocs}/apps/dav/api/v1/direct?fileId={id}   200 200 200 404 200 401 200
 ocs_sharees                   GET {sharing}/sharees?search=nobody             200 200 200 200 200 401 200
 ocs_share_list                GET {sharing}/shares?path={path}                200 200 200 404 200 401 200
 ocs_share_create              POST {sharing}/shares share                     200 403 403 404 403 401 200
@@ -71,8 +72,11 @@ s3_list_buckets               GET                                             20
 s3_head_bucket                HEAD Plans                                      200 404 404 404 200 403 200
 s3_get_bucket_location        GET Plans?location                              200 404 404 404 200 403 200
 s3_get_bucket_versioning      GET Plans?versioning                            200 404 404 404 200 403 200
-s3_get_bucket_policy          GET Plans?policy                                404 404 404 404 404 403 404
-s3_get_bucket_cors            GET Plans?cors                                  404 404 404 404 404 403 404
+s3_get_bucket_configuration   GET Plans?policy                                404 404 404 404 404 403 404
+s3_get_bucket_configuration   GET Plans?cors                                  404 404 404 404 404 403 404
+s3_put_bucket_versioning      PUT Plans?versioning versioning                 200 404 404 404 403 403 200
+s3_list_object_versions       GET Plans?versions                              200 404 404 404 200 403 200
+s3_get_object_attributes      GET Plans/secret?attributes                     200 404 404 404 200 403 200
 s3_list_objects               GET Plans?list-type=2                           200 404 404 404 200 403 200
 s3_get_object                 GET Plans/secret                                200 404 404 404 200 403 200
 s3_get_object                 GET Shared%20with%20me/Plans/secret             404 404 404 404 404 403 404
@@ -92,12 +96,13 @@ s3_upload_part_copy           PUT {multipart}&partNumber=3 <Plans/secret      20
 s3_complete_multipart_upload  POST {multipart} parts                          200 404 404 404 403 403 200
 s3_abort_multipart_upload     DELETE {abandoned}                              204 404 404 404 403 403 404
 s3_delete_bucket              DELETE empty                                    204 404 404 404 403 403 404
-s3_create_bucket              PUT new                                         200 200 200 200 403 403 409
+s3_create_bucket              PUT new                                         200 200 200 200 403 403 200
 """
 ROWS = [(words[0], words[1:-7], list(map(int, words[-7:]))) for words in map(str.split, TABLE.splitlines()[2:])]
 if not (has("vipsthumbnail") and has("bwrap")):
     ROWS = [row for row in ROWS if row[0] != "dav_preview"]
-ANONYMOUS = {"dav_status", "dav_login", "dav_login_poll", "ocs_capabilities"}
+# `test_rules` has the rows of `dav_direct`.
+ANONYMOUS = {"dav_direct", "dav_link", "dav_status", "dav_login", "dav_login_poll", "ocs_capabilities"}
 BODIES = {
     "text": "text",
     "large": "large" * 20_000,
@@ -110,6 +115,7 @@ BODIES = {
     "lock": '<lockinfo xmlns="DAV:"><lockscope><exclusive/></lockscope><locktype><write/></locktype></lockinfo>',
     "share": "path={path}/secret&shareType=0&shareWith=anna&permissions=1",
     "expiry": "expireDate=2099-01-31",
+    "versioning": "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>",
     "keys": "<Delete><Object><Key>e</Key></Object></Delete>",
     "parts": "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>{part}</ETag></Part></CompleteMultipartUpload>",
 }
@@ -165,6 +171,7 @@ class Scene:
         if operation.startswith("s3_"):
             headers = {"x-amz-copy-source": extra[1:]} if extra.startswith("<") else {}
             headers |= {"x-amz-acl": "private"} if operation == "s3_put_acl" else {}
+            headers |= {"x-amz-object-attributes": "ETag"} if operation == "s3_get_object_attributes" else {}
             return Signer(self.user, node=node).request(method, target, body, headers)
         headers = {"OCS-APIRequest": "true"} if operation.startswith("ocs_") else {}
         headers |= {"Destination": extra[1:].format(**self.values)} if extra.startswith(">") else {}

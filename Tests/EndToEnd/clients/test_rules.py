@@ -28,11 +28,12 @@ from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 
 from clients import test_rights
-from clients.test_nextcloud import members, put, upload_pieces, url
+from clients.test_nextcloud import members, ocs, put, upload_pieces, url
 from harness.accounts import Account, Reply
 from harness.cluster import TLS, Cluster
 from harness.documents import pdf
-from harness.machine import FOLDER, has
+from harness.machine import FOLDER, ROOT, has
+from harness.office import office_editor
 from harness.signer import Signer
 from harness.waiting import SECONDS_MAX, eventually
 
@@ -72,6 +73,9 @@ dav_version_get              GET $version                                  403  
 dav_trash_get                GET $trashed                                  403   200 403      -      403    -    -      yes
 dav_copy                     COPY $dav/$name >/dav/$name                   403   201 404      404    403    -    -      yes
 dav_move                     MOVE $dav/$name >/dav/$name                   403   201 404      404    403    -    -      yes
+dav_direct                   GET $direct                                   403   200 -        404    403    -    -      yes
+wopi_get_file                GET $wopi                                     401   200 -        401    401    200  401    yes
+s3_get_object                GET $s3/$name?versionId=$version_id           403   200 404      404    403    200  403    yes
 s3_get_object                GET $s3/$name                                 403   200 404      404    403    200  403    yes
 s3_copy_object               PUT own/$name <$s3/$name                      403   200 404      404    403    200  403    yes
 s3_upload_part_copy          PUT $own_parts&partNumber=1 <$s3/$name        403   200 404      404    403    200  403    yes
@@ -117,6 +121,8 @@ dav_delete                   DELETE $dav/$name                             204 4
 dav_version_restore          MOVE $version >$restore_version               201 403    403       403    -    -      423  507
 dav_trash_restore            MOVE $trashed >$restore                       201 -      403       403    -    -      423  -
 dav_trash_delete             DELETE $trashed                               204 -      403       403    -    -      -    -
+wopi_put_file                POST $locked_wopi text                        200 401    -         401    200  401    -    413
+s3_delete_object             DELETE $s3/$name?versionId=$version_id        204 403    403       403    204  403    -    -
 s3_put_object                PUT $s3/$name text                            200 403    403       403    200  403    409  403
 s3_copy_object               PUT $s3/$name <$own_path                      200 403    403       403    200  403    409  403
 s3_create_multipart_upload   POST $s3/$name?uploads                        200 403    403       403    200  403    409  403
@@ -141,17 +147,20 @@ OTHERS = """
     updateTeam deleteTeam listTeamAuditTrail appointManager updateTeamPolicy restoreTeam listTeamShares listTeamTrash
     listTrash listSharedTrash listUploads cancelUpload findRecipients listDeletedFiles watchFolders
     listPhotos getMovedItem streamChanges getSearchLanguage setSearchLanguage
+    getOfficeFormats openOffice wopi_check_file_info wopi_get_lock wopi_change_lock
     dav_options dav_root dav_propfind dav_report dav_search dav_unlock dav_version_list dav_trash_list dav_upload_list
-    dav_upload_begin dav_upload_delete ocs_user ocs_app_password ocs_search_providers ocs_search ocs_sharees
+    dav_upload_begin dav_upload_delete ocs_user ocs_app_password ocs_search_providers ocs_search ocs_sharees ocs_direct
     ocs_share_list ocs_share_create ocs_share_get ocs_share_update ocs_share_delete
-    s3_list_buckets s3_head_bucket s3_get_bucket_location s3_get_bucket_versioning s3_get_bucket_policy
-    s3_get_bucket_cors s3_list_objects s3_get_object_tagging s3_get_acl s3_put_acl s3_list_multipart_uploads
+    s3_list_buckets s3_head_bucket s3_get_bucket_location s3_get_bucket_versioning s3_put_bucket_versioning
+    s3_get_bucket_configuration s3_list_object_versions s3_get_object_attributes
+    s3_list_objects s3_get_object_tagging s3_get_acl s3_put_acl s3_list_multipart_uploads
     s3_list_parts s3_abort_multipart_upload""".split()
 # This one does, but only a copy of over 1,000 items reaches it, which would take a second for each cell.
 TOO_SLOW = "continueTransfer"
 # The team's manager sends these, and an editor all others.
 PRIVILEGED = "downloadTakeout", "downloadHeldVersion", "deleteVersion", "rewindFolder", "confirmRewind", "emptyTeamTrash"
 RENDERED = "getThumbnail", "countDocumentPages", "getDocumentPage", "getDocumentPageText", "listDocumentPageTexts", "dav_preview"
+BY_NUMBER = re.compile(r"\$(version|direct)$")
 INNER_ERROR = re.compile(rb'"status": ?([45]\d\d)|HTTP/1.1 ([45]\d\d)|<Code>(\w+)|"code": ?"(\w+)')
 STATUSES = {"forbidden": 403, "read_only_token": 403, "quota_exceeded": 403, "locked": 423, "AccessDenied": 403,
             "OperationAborted": 409}
@@ -218,7 +227,8 @@ def site():
             limited.app_password = user.api("POST", "me/tokens", {"name": "Reader", "is_read_only": True})["token"]
             key = user.api("POST", "me/access-keys", {"name": "Reader", "is_read_only": True})
             limited.access_key = key["access_key_id"], key["secret_access_key"]
-        yield site
+        with office_editor(site):
+            yield site
         scanner.shutdown()
 
 
@@ -304,7 +314,7 @@ class Cell:
     def __init__(self, scene, operation, request, expected):
         self.scene, self.operation, self.request, self.expected = scene, operation, request, expected
         site, self.team, self.label = scene.site, scene.team, f"{scene.rule}-{secrets.token_hex(4)}"
-        self.user = user = site.manager if operation in PRIVILEGED else site.editor
+        self.user = user = site.manager if operation in PRIVILEGED or request[0] == "DELETE" and "versionId" in request[1] else site.editor
         self.sender = {"stranger": site.stranger, "denied": site.editor, "viewer": site.editor,
                        "read-only": site.read_only[user]}.get(scene.rule, user)
         self.secret, self.text = f"secret-{self.label}", secrets.token_hex(50)
@@ -386,6 +396,21 @@ class Cell:
     def version(self):
         path = "versions/" + put(self.user, f"Shared with me/{self.team}/{self.key}/{self.name}", b"newer")
         return url(self.sender, "versions", f"{path}/{list(members(self.user, url(self.user, 'versions', path)))[-1]}")
+
+    def version_id(self):
+        found = Signer(self.user).request("HEAD", f"{self.s3}/{self.name}").headers["x-amz-version-id"]
+        return self["old"] and found
+
+    def direct(self):
+        return local(ocs(self.user, "POST", "apps/dav/api/v1/direct", fileId=self.file.split("-")[1])["url"])
+
+    def wopi(self):
+        return f"/wopi/files/{self.file}/contents?access_token={self.api('POST', f'files/{self.file}/office')['access_token']}"
+
+    def locked_wopi(self):
+        headers = {"X-WOPI-Override": "LOCK", "X-WOPI-Lock": "lock"}
+        assert self.user.request("POST", self["wopi"].replace("/contents", ""), None, headers, signs_in=False).status == 200
+        return self["wopi"]
 
     def case(self):
         self.user.api("POST", "holds", {"case": self.label, "name": f"team:{self.team}"})
@@ -471,6 +496,8 @@ class Cell:
             request = AWSRequest(method, f"https://127.0.0.1:{user.port + 10}/s3/{target}", headers)
             S3SigV4QueryAuth(Credentials(*user.access_key), "s3", "anywhere").add_auth(request)
             return user.request(method, local(request.url), body, headers, signs_in=False)
+        if self.operation.startswith(("wopi_", "dav_direct")):
+            return user.request(method, target, body, {"X-WOPI-Lock": "lock"}, signs_in=False)
         if self.operation.startswith("dav_"):
             return user.request(method, target, body, headers)
         if self.request[1].startswith("$signed"):
@@ -504,7 +531,8 @@ def test_each_operation_has_a_row_or_touches_no_content(site):
     rest = {operation["operationId"] for path, methods in paths.items() for operation in methods.values()
             if path.split("/")[3] not in OTHER_PATHS}
     # `test_rights` compares its table with the sources.
-    others = set(re.findall(r"(?m)^\w+", test_rights.TABLE))
+    others = set(re.findall(r"(?m)^\w+", test_rights.TABLE)) | {"dav_direct"}
+    others |= set(re.findall(r'"(wopi_\w+)"', (ROOT / "Sources/Protocols/WOPI/WOPIService.swift").read_text()))
     assert rest | others == {*re.findall(r"(?m)^\w+", READS + WRITES), *OTHERS, TOO_SLOW}
 
 
@@ -515,9 +543,9 @@ def test_the_rule_holds_for_each_way(site, table, rule):
     can_render = all(map(has, ["bwrap", "vipsthumbnail", "pdftoppm"]))
     rows = [row for row in columns(table)[rule] if can_render or row[0] not in RENDERED]
     with ThreadPoolExecutor(4) as threads, Scene(site, rule) as scene:
-        cells = list(threads.map(lambda row: Cell(scene, *row), [row for row in rows if "$version" not in row[1]]))
+        cells = list(threads.map(lambda row: Cell(scene, *row), [row for row in rows if not BY_NUMBER.search(row[1][1])]))
         # Items that are created in two drives at the same moment can have the same `oc:fileid`.
-        cells += [Cell(scene, *row) for row in rows if "$version" in row[1]]
+        cells += [Cell(scene, *row) for row in rows if BY_NUMBER.search(row[1][1])]
         scene.impose(cells)
         before = rule in ("viewer", "read-only", "lock", "quota") and scene.state()
         found = [cell.outcome() for cell in cells]

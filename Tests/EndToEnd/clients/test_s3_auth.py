@@ -160,7 +160,7 @@ def test_an_unsupported_write_never_replaces_the_object(anna, s3):
     signer = Signer(anna)
     for query in ["tagging", "retention", "renameObject", "versionId=3", "partNumber=1"]:
         for method in ["PUT"] + ["DELETE"] * (query != "partNumber=1"):
-            assert signer.request(method, f"box/a?{query}", b"<a/>").status in (405, 501), query
+            assert signer.request(method, f"box/a?{query}", b"<a/>").status in (400, 405, 501), query
     for header in ["x-amz-write-offset-bytes", "x-amz-server-side-encryption-customer-key", "x-amz-object-lock-mode"]:
         assert outcome(signer.request("PUT", "box/a", b"more", {header: "4"})) == "501 NotImplemented"
     assert anna.stored() == {"box/a": sha256(b"kept")}

@@ -38,13 +38,13 @@ def test_buckets_are_the_top_level_folders(anna, ben, s3):
     anna.dav("MKCOL", "Photos")
     anna.dav("PUT", "file", "text")
     assert [bucket["Name"] for bucket in s3.list_buckets()["Buckets"]] == ["Photos", "b"]
-    assert refusal(s3.create_bucket) == "BucketAlreadyOwnedByYou"
+    s3.create_bucket(Bucket="b")
     assert refusal(s3.create_bucket, Bucket="file") == "NameConflict"
     assert refusal(s3.head_bucket, Bucket="file") == "404"
     assert refusal(ben.s3().list_objects_v2) == "NoSuchBucket"
     assert refusal(s3.put_object, Bucket="missing", Key="k", Body=bytes(100_000)) == "NoSuchBucket"
     assert s3.get_bucket_location(Bucket="b")["LocationConstraint"] is None
-    assert "Status" not in s3.get_bucket_versioning(Bucket="b")
+    assert s3.get_bucket_versioning(Bucket="b")["Status"] == "Enabled"
     assert refusal(s3.get_bucket_policy) == "NoSuchBucketPolicy"
     assert refusal(s3.get_bucket_cors) == "NoSuchCORSConfiguration"
     s3.put_object(Bucket="b", Key="x/y")
@@ -162,13 +162,15 @@ def test_a_copy_keeps_or_replaces_the_metadata(s3, size):
     found = s3.head_object(Bucket="b", Key="x/copy")
     assert (found["ETag"], found["Metadata"]) == (tag, {"m": "2"})
     assert refusal(s3.copy_object, Key="k", CopySource="b/x/copy", CopySourceIfNoneMatch=tag) == "PreconditionFailed"
+    assert refusal(s3.copy_object, Key="x/copy", CopySource="b/ü +", IfNoneMatch=tag) == "PreconditionFailed"
+    s3.copy_object(Bucket="b", Key="x/copy", CopySource="b/ü +", IfNoneMatch="other")
     assert refusal(s3.copy_object, Key="k", CopySource="b/missing") == "NoSuchKey"
 
 
 def test_deleting_many_reports_each_key_and_takes_no_version_for_the_object(anna, s3):
     for key in "x/1", "x/2", " y ", "kept":
         s3.put_object(Bucket="b", Key=key)
-    assert refusal(s3.delete_objects, Delete={"Objects": [{"Key": "kept", "VersionId": "1"}]}) == "NotImplemented"
+    assert refusal(s3.delete_objects, Delete={"Objects": [{"Key": "kept", "VersionId": "1"}]}) == "InvalidArgument"
     assert refusal(s3.delete_objects, Delete={"Objects": [{"Key": "kept"}] * 1001}) == "MalformedXML"
     doomed = [{"Key": key} for key in ("x/1", "x/2", " y ", "missing")]
     assert s3.delete_objects(Bucket="b", Delete={"Objects": doomed})["Deleted"] == doomed

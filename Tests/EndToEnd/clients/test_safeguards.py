@@ -32,7 +32,7 @@ def base64(data):
 def test_s3_applies_or_refuses_each_header_of_a_write(anna, s3):
     signer, refused = Signer(anna), "501 NotImplemented"
     for method, header, value, expected in [
-            ("DELETE", "x-amz-if-match-size", "1", refused),
+            ("DELETE", "x-amz-if-match-size", "1", "412 PreconditionFailed"),
             ("PUT", "if-unmodified-since", "Fri, 02 Jan 1970 00:00:00 GMT", refused),
             ("PUT", "x-amz-acl", "public-read", refused), ("PUT", "x-amz-tagging", "a=b", refused),
             ("PUT", "x-amz-grant-read", "id=ben", refused),

@@ -9,6 +9,7 @@ import time
 import pytest
 
 from harness.cluster import PORT, TLS, cluster
+from harness.office import Editor
 from harness.waiting import eventually
 from search.test_mail import Mailbox
 from teams.members import Member, admin_command, unique
@@ -39,6 +40,9 @@ settings reset trash.time                             | PATCH admin/policies {"t
 mail set $smtp --from cairn@example.org               | PUT admin/mail {"server":"$smtp","from":"cairn@example.org"}
 mail test $user@example.org                           | POST admin/mail/test {"to":"$user@example.org"}
 mail disable                                          | DELETE admin/mail
+office set $office --callback-url http://cairn        | PUT admin/office {"url":"$office","callback_url":"http://cairn"}
+office test                                           | POST admin/office/test
+office disable                                        | DELETE admin/office
 sso disable                                           | DELETE admin/sso
 sso set $issuer --client cairn --credentials $secret  | PUT admin/sso {"issuer":"$issuer","client_id":"cairn","client_secret":"hush"}
 sso test                                              | POST admin/sso/check
@@ -121,7 +125,8 @@ def test_each_change_has_the_same_effect_audit_entry_and_notification_in_every_w
         lambda command, _: json.loads(admin.cairn("admin", *command, "--json", "--admin-token", token, "--address", address)),
         lambda command, _: json.loads(admin.cairn("admin", *command, "--json"))]
     names = {"smtp": f"smtp://127.0.0.1:{mailbox.port}", "issuer": provider.issuer, "secret": tmp_path / "secret"}
-    (page, notified), *others = [tell(admin, way, **names) for way in ways]
+    with Editor() as editor:
+        (page, notified), *others = [tell(admin, way, office=editor.url, **names) for way in ways]
     mailbox.stop()
     admin_command("settings", "reset", "mail.from")
     assert len(mailbox.attempts) == len(ways)

@@ -1,10 +1,14 @@
 """The dialog "Connect a device". Its commands run in a shell as they are shown."""
 
+import base64
+import io
 import os
 import subprocess
 import uuid
 
 import pytest
+import zxingcpp
+from PIL import Image
 from playwright.sync_api import expect
 
 from harness.cluster import User
@@ -48,6 +52,25 @@ def test_a_phone_that_opens_the_settings_directly_gets_its_key(open_page, user):
     assert page.get_by_role("dialog").evaluate("(dialog) => dialog.scrollWidth <= dialog.clientWidth")
     page.keyboard.press("Escape")
     expect(page.get_by_role("button", name="Revoke Backup program (S3)")).to_be_visible()
+
+
+def test_the_qr_code_fits_a_long_address(open_page, user):
+    page = open_page(user=user, service_workers="block")
+    tokens = ["x" * length for length in (60, 90, 120, 160, 200, 240, 290, 350)]
+    for token in tokens:
+        page.route("**/me/tokens", lambda route: route.fulfill(json={"token": token}), times=1)
+        open_from_menu(page, user)
+        connect(page, "Nextcloud")
+        picture = page.locator("canvas.code").evaluate("(canvas) => canvas.toDataURL()")
+        [found] = zxingcpp.read_barcodes(Image.open(io.BytesIO(base64.b64decode(picture.split(",")[1]))).convert("L"))
+        assert f"&password:{token}&" in found.text and found.extra["UEC"] == 1  # No error had to be corrected.
+        page.keyboard.press("Escape")
+
+
+def test_the_internal_link_of_a_phone_opens_the_file(open_page, user):
+    file = user.put(user.create_folder("Letters"), "Note.txt", b"Dear all")
+    page = open_page(f"/index.php/f/{file.split('-')[1]}", user=user)
+    expect(page.get_by_text("Dear all")).to_be_visible()
 
 
 def test_an_older_session_confirms_with_its_password(open_page, user):

@@ -227,6 +227,9 @@ import Testing
         "PUT admin/users/{user_id}/sso", "DELETE admin/users/{user_id}/sso",
         "POST admin/scim-adoptions",
         "PUT admin/mail", "DELETE admin/mail", "POST admin/mail/test",
+        // These need an office editor.
+        "PUT admin/office", "DELETE admin/office", "POST admin/office/test",
+        "POST files/{file_id}/office",
         // These need a mail server or an archive, and take no key.
         "POST me/email", "PUT me/email", "PUT admin/backups", "DELETE admin/backups",
     ]

@@ -58,6 +58,7 @@ import Testing
             GET files/{file_id}/pages/{number}
             GET files/{file_id}/pages/{number}/text
             GET files/{file_id}/pages/texts
+            POST files/{file_id}/office
             GET files/{file_id}/download?redirect=true
             GET files/{file_id}/chunks
             GET files/{file_id}/chunks/{offset}
@@ -86,6 +87,7 @@ import Testing
         ),
         // A made-up token is invalid for every caller with credentials.
         (accounts.union([.guest]), #"POST transfers/continue {"token":"x"}"#),
+        (accounts.union([.guest]), "GET office"),
         (commenters, #"PATCH files/{file_id}/comments/{comment_id} {"is_resolved":true}"#),
         // No item has moved. The end-to-end tests of moves check who may follow one.
         ([], "GET files/{file_id}/moved"),
@@ -174,6 +176,9 @@ import Testing
             PUT admin/mail {}
             DELETE admin/mail
             POST admin/mail/test {}
+            PUT admin/office {}
+            DELETE admin/office
+            POST admin/office/test
             POST command-line/relay {}
             GET admin/alerts
             GET admin/users/{user_id}/rewinds
@@ -317,7 +322,7 @@ import Testing
                     let isRead =
                         request.hasPrefix("GET") || request.contains("check-hash")
                         || request.contains("files/fetch") || request.hasSuffix("/warm")
-                        || request.contains("sync/folders")
+                        || request.contains("sync/folders") || request.hasSuffix("/office")
                     let managesCredentials =
                         !isRead && !request.contains("blocked-users")
                         && (request.contains(" me/") || request.hasPrefix("PATCH me ")

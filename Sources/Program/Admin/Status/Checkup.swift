@@ -3,12 +3,13 @@ internal import Cluster
 internal import CommandLine
 internal import Control
 internal import JSON
+internal import Office
 internal import Schema
 
 /// The advice of `status` by subject, and the mistakes of a new installation.
 struct Checkup {
     enum Subject: String, CaseIterable {
-        case address, certificate, proxy, clock, previews, mail, backups, disk, cluster
+        case address, certificate, proxy, clock, previews, office, mail, backups, disk, cluster
     }
 
     struct Finding {
@@ -37,6 +38,7 @@ struct Checkup {
         add(.certificate, look.nodeAdvice { $0 == "certificate" })
         add(.clock, look.nodeAdvice { $0 == "clock" }, else: "no node reports a wrong clock")
         checkPreviews(look)
+        await checkOffice(settings)
         checkMail(look, settings)
         if look.backups?.state == .off {
             add(
@@ -75,6 +77,17 @@ struct Checkup {
             add(.previews, job.obstacles.map { "\(job.kind) jobs are limited; \($0)" }, as: .note)
         }
         add(.previews, [], else: jobs.isEmpty ? nil : "the sandbox and the renderers work")
+    }
+
+    private mutating func checkOffice(_ settings: SettingsAnswer) async {
+        guard let server = OfficeServer(settings) else {
+            let text = "office files have only a preview; see `cairn admin office set`"
+            return add(.office, [text], as: .note)
+        }
+        do {
+            let (summary, isComplete) = try await server.test()
+            add(.office, [summary], as: isComplete ? .ok : .note)
+        } catch { add(.office, [error.description]) }
     }
 
     private mutating func checkMail(_ look: ClusterStatus, _ settings: SettingsAnswer) {

@@ -38,6 +38,12 @@ extension DAVCall {
         return time
     }
 
+    /// The time at which the phone has created the file. Android compares it to recognize its uploads.
+    var statedProperties: [ItemProperty] {
+        request.header("X-OC-Ctime").flatMap { WallTime(secondsText: $0) }
+            .map { [LiveProperty.creationTime.stored($0.secondsSince1970)] } ?? []
+    }
+
     /// The size that the client states for the whole file.
     func totalByteCount() throws -> Int? {
         guard let text = request.header("OC-Total-Length") else { return nil }

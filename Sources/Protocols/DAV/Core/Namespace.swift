@@ -7,12 +7,14 @@ enum Namespace: String, CaseIterable {
     case dav = "DAV:"
     case ownCloud = "http://owncloud.org/ns"
     case nextcloud = "http://nextcloud.org/ns"
+    case collaboration = "http://open-collaboration-services.org/ns"
 
     var prefix: String {
         switch self {
         case .dav: "d:"
         case .ownCloud: "oc:"
         case .nextcloud: "nc:"
+        case .collaboration: "x1:"
         }
     }
 }
@@ -45,7 +47,8 @@ extension XMLWriter {
         markup("<")
         markup(name)
         markup(#" xmlns:d="DAV:" xmlns:oc="http://owncloud.org/ns""#)
-        markup(#" xmlns:nc="http://nextcloud.org/ns">"#)
+        markup(#" xmlns:nc="http://nextcloud.org/ns""#)
+        markup(#" xmlns:x1="http://open-collaboration-services.org/ns">"#)
     }
 
     /// Writes a tree, with the prefixes of `Namespace` where they apply.

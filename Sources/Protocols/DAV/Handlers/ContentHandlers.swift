@@ -62,8 +62,13 @@ extension DAVService {
                 "the body has \(byteCount) bytes, not \(total) as declared; send the whole file")
         }
         do {
+            if request.header("X-NC-WebDAV-Auto-Mkcol") ?? request.header("X-NC-WebDAV-AutoMkcol")
+                == "1"
+            {
+                try await files.createFolders(at: call.path.dropLast(), for: call.caller)
+            }
             var file = UploadRequest(try await files.uploadTarget(at: call.path, for: call.caller))
-            file.byteCount = byteCount
+            (file.byteCount, file.properties) = (byteCount, call.statedProperties)
             file.modified = try call.modified()
             // The name's extension determines the type if the header is unusable.
             file.mediaType = request.header("Content-Type").flatMap { type in

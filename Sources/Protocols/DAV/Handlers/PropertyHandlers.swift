@@ -23,9 +23,11 @@ extension DAVService {
         let href = call.href(of: path, isFolder: isFolder)
         // The apps expect the folder itself to come first.
         var (first, isFirst): ([TreeEntry]?, Bool) = ([listing.entry], true)
-        return try await multistatus(call) {
-            if let page = first.take() { return page }
-            return try await listing.next()
+        return try await multistatus(call) { [files] in
+            var page = first.take()
+            if page == nil { page = try await listing.next() }
+            try await writer.prepare(page ?? [], files)
+            return page
         } write: { (entry: TreeEntry, body) in
             writer.write(entry, href: href, appendsName: !isFirst, to: &body.xml)
             isFirst = false
@@ -40,6 +42,7 @@ extension DAVService {
         let hasFolders = entries.contains { $0.entry.item.isFolder }
         var writer = try await entryWriter(selection, hasFolders: hasFolders, call)
         writer.locks = locks
+        try await writer.prepare(entries.map(\.entry), files)
         var page = Optional(entries)
         return try await multistatus(call) {
             page.take()

@@ -83,7 +83,7 @@ extension DAVService {
             var file = UploadRequest(
                 try await files.uploadTarget(at: destination, for: call.caller))
             file.byteCount = try call.totalByteCount()
-            file.modified = try call.modified()
+            (file.modified, file.properties) = (try call.modified(), call.statedProperties)
             (file.checksum, file.declaredHashes) = try call.checksums()
             // The source has no ETag, so a condition without a URL can only mean the destination.
             file.precondition =

@@ -1,3 +1,4 @@
+internal import Files
 internal import HTTP
 
 // The addresses that the Nextcloud and ownCloud apps use besides the tree of files.
@@ -5,6 +6,11 @@ extension DAVService {
     /// Returns nil for an address that doesn't belong to these apps.
     func nextcloudRoute(for names: [String], _ method: String) throws -> DAVRoute? {
         if names.first == "ocs" { return try ocsRoute(for: names, method) }
+        if names.count == 4, names.starts(with: ["remote.php", "direct"]),
+            method == "GET" || method == "HEAD"
+        {
+            return DAVRoute(name: "dav_direct", access: .signed, run: getDirect)
+        }
         guard names.starts(with: ["remote.php", "dav"]) else {
             return pageRoute(for: names.dropFirst(names.first == "index.php" ? 1 : 0), method)
         }
@@ -42,6 +48,14 @@ extension DAVService {
             return DAVRoute(name: "dav_login", access: .anonymous, run: beginLogin)
         case ("POST", ["login", "v2", "poll"]):
             return DAVRoute(name: "dav_login_poll", access: .anonymous, run: pollLogin)
+        case ("GET", _) where names.count == 2 && names.first == "f":
+            // The apps make this "internal link" themselves. The web page knows who opens it.
+            guard let number = names.last.flatMap(ItemID.number(inFileID:)) else { return nil }
+            return DAVRoute(name: "dav_link", access: .anonymous) { _ in
+                Response(status: 302, headers: [HeaderField("Location", "/drive?number=\(number)")])
+            }
+        case ("GET", ["apps", "files_trashbin", "preview"]):
+            return DAVRoute(name: "dav_preview", access: .read, run: getTrashPreview)
         case ("GET", ["core", "preview"]), ("GET", ["core", "preview.png"]):
             return DAVRoute(name: "dav_preview", access: .read, run: getPreview)
         case ("GET", _) where names.starts(with: ["apps", "files", "api", "v1", "thumbnail"]):

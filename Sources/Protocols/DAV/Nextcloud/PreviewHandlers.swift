@@ -19,6 +19,14 @@ extension DAVService {
         return try await preview(of: content, pixelCount: pixelCount, call)
     }
 
+    func getTrashPreview(_ call: DAVCall) async throws -> Response {
+        let fields = try await readFields(call)
+        let number = ItemID.number(inFileID: try fields.required("fileId")) ?? 0
+        let content = try await files.content(
+            of: ItemID(drive: call.caller.drive, number: number), for: call.caller)
+        return try await preview(of: content, pixelCount: try fields.number("x") ?? 0, call)
+    }
+
     /// The URL ends in the width, the height and the file's path.
     func getPreview(sizeAndPath names: ArraySlice<String>, _ call: DAVCall) async throws -> Response
     {

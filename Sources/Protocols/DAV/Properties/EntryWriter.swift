@@ -15,6 +15,20 @@ struct EntryWriter {
     var usage: DriveUsage?
     /// The locks, if the selection needs them. Search results have none.
     var locks: LockDiscovery?
+    private let marks = ShareMarks()
+
+    init(selection: PropertySelection, caller: Caller, epoch: UInt64, site: String) {
+        (self.selection, self.caller, self.epoch, self.site) = (selection, caller, epoch, site)
+    }
+
+    /// Reads the shares of the entries that are written next, if the selection needs them.
+    func prepare(_ entries: [TreeEntry], _ files: Files) async throws {
+        guard selection.kind != .names,
+            selection.live.contains(where: { $0 == .shareTypes || $0 == .sharees })
+        else { return }
+        let shared = entries.filter { $0.place == .own && $0.item.isShared }.map(\.item.id)
+        marks.shares = try await files.sharing.ownShares(of: shared, for: caller)
+    }
 
     /// `href` is the entry's encoded URL, or that of its folder if `appendsName` is set.
     func write(
@@ -106,10 +120,24 @@ struct EntryWriter {
         case .hasPreview: xml.put(tag, markup: entry.item.hasPreview ? "true" : "false")
         case .mountType: xml.put(tag, markup: entry.isSharedWithCaller ? "shared" : "")
         case .isEncrypted: xml.put(tag, markup: "0")
-        case .creationTime: xml.put(tag, UInt64(clamping: entry.item.created.secondsSince1970))
+        case .creationTime:
+            xml.put(
+                tag,
+                property.storedNumber(of: entry)
+                    ?? UInt64(clamping: entry.item.created.secondsSince1970))
+        case .livePhoto: xml.put(tag, property.storedNumber(of: entry))
+        case .photoSize: xml.put(tag, sizeOf: entry.item)
+        case .sharePermissions: xml.put(tag, UInt64(sharePermissions(of: entry).rawValue))
+        case .shareTypes, .sharees: xml.put(property, marks.shares[entry.item.id] ?? [])
         case .uploadTime:
             xml.put(tag, entry.item.file.map { UInt64(clamping: $0.saved.secondsSince1970) })
         }
+    }
+
+    /// The most that a share of the entry may allow. These apps can share only the user's own items.
+    private func sharePermissions(of entry: TreeEntry) -> SharePermissions {
+        let all = SharePermissions(.role(entry.role), isFolder: entry.item.isFolder)
+        return entry.place == .own && !caller.isReadOnly ? all.union(.share) : all
     }
 
     /// The sync apps, which ask for `oc:id`, refuse to download a file whose time is 0.
@@ -123,6 +151,10 @@ struct EntryWriter {
     private func usage(at entry: TreeEntry) -> DriveUsage? {
         entry.item.isFolder && !entry.isSharedWithCaller ? usage : nil
     }
+}
+
+private final class ShareMarks {
+    var shares: [ItemID: [Share]] = [:]
 }
 
 // Each of these writes an element if there is a value, and returns whether there is one.
@@ -150,6 +182,38 @@ extension XMLWriter {
         } else {
             element(tag) { $0.markup(content) }
         }
+        return true
+    }
+
+    /// The apps look for these children without a prefix.
+    fileprivate mutating func put(_ tag: StaticString, sizeOf item: Item) -> Bool {
+        guard let media = item.file?.media else { return false }
+        element(tag) {
+            $0.element("width", media.width)
+            $0.element("height", media.height)
+        }
+        return true
+    }
+
+    /// Android finds an item's links among its sharees.
+    fileprivate mutating func put(_ property: LiveProperty, _ all: [Share]) -> Bool {
+        let shares = all.filter { $0.access != .role(.denied) && !$0.isEnded }
+        guard !shares.isEmpty else { return put(property.tag, markup: "") }
+        open(property.tag)
+        if property == .shareTypes {
+            for kind in Set(shares.map { OCSShare.Kind($0.recipient).rawValue }).sorted() {
+                element("oc:share-type", kind)
+            }
+        } else {
+            for share in shares {
+                element("nc:sharee") {
+                    $0.element("nc:id", "")
+                    $0.element("nc:display-name", share.recipientName)
+                    $0.element("nc:type", OCSShare.Kind(share.recipient).rawValue)
+                }
+            }
+        }
+        close(property.tag)
         return true
     }
 

@@ -1,3 +1,4 @@
+internal import Files
 internal import XML
 
 /// A property whose value the server computes. Clients may store any other property, which WebDAV
@@ -8,6 +9,7 @@ enum LiveProperty: CaseIterable {
     case id, fileID, permissions, size, checksums, dataFingerprint, favorite
     case ownerID, ownerName, commentCount, privateLink
     case hasPreview, mountType, isEncrypted, creationTime, uploadTime
+    case sharePermissions, shareTypes, sharees, livePhoto, photoSize
 
     /// The properties of `allprop`, which are those of RFC 4918.
     static let standard: [LiveProperty] = [
@@ -53,6 +55,20 @@ enum LiveProperty: CaseIterable {
         case .isEncrypted: "nc:is-encrypted"
         case .creationTime: "nc:creation_time"
         case .uploadTime: "nc:upload_time"
+        case .sharePermissions: "x1:share-permissions"
+        case .shareTypes: "oc:share-types"
+        case .sharees: "nc:sharees"
+        case .livePhoto: "nc:metadata-files-live-photo"
+        case .photoSize: "nc:metadata-photos-size"
         }
+    }
+
+    /// The phone apps state `creationTime` and `livePhoto`. These numbers are stored under their tags.
+    func stored(_ number: some BinaryInteger) -> ItemProperty {
+        ItemProperty(name: "\(tag)", value: "\(number)")
+    }
+
+    func storedNumber(of entry: TreeEntry) -> UInt64? {
+        entry.properties.first { $0.name == "\(tag)" }.flatMap { UInt64($0.value) }
     }
 }

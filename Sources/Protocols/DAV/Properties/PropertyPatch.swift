@@ -74,6 +74,11 @@ struct PropertyPatch {
             }
             update.modified = time
         case .ownCloud("favorite"): update.isStarred = text == "1" || text == "true"
+        case .nextcloud("metadata-files-live-photo"):
+            // The value is the `oc:fileid` of the photo's video, or of the video's photo.
+            guard !text.isEmpty else { return remove(property.name) }
+            guard let partner = ItemID.number(inFileID: text) else { return 409 }
+            update.properties.append(LiveProperty.livePhoto.stored(partner))
         // rclone repeats the checksum when it sets a time. The stored checksum stays anyway.
         case .ownCloud("checksums"): break
         case let name:
@@ -90,6 +95,10 @@ struct PropertyPatch {
     private mutating func remove(_ name: XMLName) -> Int {
         if name == .ownCloud("favorite") {
             update.isStarred = false
+            return 200
+        }
+        if LiveProperty(name) == .livePhoto {
+            update.removedProperties.append("\(LiveProperty.livePhoto.tag)")
             return 200
         }
         guard name.isDeadProperty else { return 403 }

@@ -26,7 +26,11 @@ struct PropertySelection {
     /// What `Files` has to read besides the entries themselves.
     var details: TreeDetails {
         var details: TreeDetails = []
-        if kind != .listed || !dead.isEmpty { details.insert(.properties) }
+        if kind != .listed || !dead.isEmpty || live.contains(.creationTime)
+            || live.contains(.livePhoto)
+        {
+            details.insert(.properties)
+        }
         if kind != .names, live.contains(.size) { details.insert(.folderSizes) }
         return details
     }

@@ -4,6 +4,7 @@ internal import Coding
 internal import HTTP
 package import Identity
 internal import Mail
+internal import Office
 
 // Handlers for administrators. `Administration` runs most of their operations.
 extension RESTService {
@@ -12,7 +13,7 @@ extension RESTService {
             Route(getClusterStatus), Route(getJobStatus), Route(relayAdminRequest),
             Route(createBackupKey), Route(scheduleBackups), Route(stopBackups),
         ]
-        + (Administration.operations + Mailer.operations).map { route($0) }
+        + (Administration.operations + Mailer.operations + Office.operations).map { route($0) }
 
     private static func route<Operation: AdminOperation>(_: Operation.Type) -> Route {
         Route { service in

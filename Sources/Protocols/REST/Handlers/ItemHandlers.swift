@@ -15,8 +15,13 @@ extension RESTService {
     ]
 
     private func findItem(_ input: API.FindItem, _ call: APICall) async throws -> API.Item {
+        var start = "root"
+        if let number = input.number.map({ UInt64(clamping: $0) }) {
+            let found = try await files.entry(numbered: number, for: call.caller)
+            start = "\(found?.entry.item.id ?? ItemID(drive: call.caller.drive, number: number))"
+        }
         let get = API.GetItem {
-            ($0.id, $0.path, $0.includesAncestors) = ("root", input.path, input.includesAncestors)
+            ($0.id, $0.path, $0.includesAncestors) = (start, input.path, input.includesAncestors)
         }
         return try await getItem(get, call)
     }

@@ -30,39 +30,56 @@ struct PartChecksums {
         "\(field.name.dropFirst(BodyChecksum.prefix.count)):\(field.value)"
     }
 
-    /// `parts` are the stored parts, in the order of the list.
-    func verify(_ parts: [UploadPart]) throws {
+    /// `parts` are the stored parts, in the order of the list. `headers` are those of the upload's
+    /// start, and become those of the object.
+    func verify(_ parts: [UploadPart], _ headers: inout [ContentHeader]) throws {
         for (part, checksums) in zip(parts, listed)
         where checksums.contains(where: { $0 != part.verifiedChecksum }) {
             throw S3Error(
                 .invalidPart,
                 "part \(part.number) wasn't uploaded with the listed checksum; send it again")
         }
-        guard let whole else { return }
-        let algorithm = String(whole.name.dropFirst(BodyChecksum.prefix.count))
-        let values = try parts.map { part in
-            guard let text = part.verifiedChecksum, text.hasPrefix(algorithm + ":"),
-                let value = Base64.decode(text.dropFirst(algorithm.count + 1))
-            else {
-                throw S3Error(
-                    .invalidRequest,
-                    "to have \(whole.name) verified, upload each part with that kind of checksum")
+        let type = headers.first { $0.name == ContentFacts.typeName }?.value
+        headers.removeAll(where: ContentFacts.isFact)
+        let checksum = try checksum(of: parts, isFull: type == "FULL_OBJECT")
+        ContentFacts(checksum: checksum, partSizes: parts.map(\.byteCount)).add(to: &headers)
+    }
+
+    /// The checksum of the object, if all parts have one of the same kind.
+    private func checksum(of parts: [UploadPart], isFull: Bool) throws -> HeaderField? {
+        let stated = whole?.name.dropFirst(BodyChecksum.prefix.count)
+        let algorithm = String(stated ?? parts.first?.verifiedChecksum?.prefix { $0 != ":" } ?? "")
+        let values = parts.compactMap { part in
+            part.verifiedChecksum.flatMap {
+                $0.hasPrefix(algorithm + ":")
+                    ? Base64.decode($0.dropFirst(algorithm.count + 1)) : nil
             }
-            return value
+        }
+        guard values.count == parts.count else {
+            guard let whole else { return nil }
+            throw S3Error(
+                .invalidRequest,
+                "to have \(whole.name) verified, upload each part with that kind of checksum")
+        }
+        let hasher = try BodyChecksum(BodyChecksum.prefix + algorithm, declared: nil)
+        let joined = values.flatMap { $0 }
+        hasher.add(unsafe joined.span.bytes)
+        let ofParts = Base64.encode(hasher.finish())
+        let composite = "\(ofParts)-\(parts.count)"
+        let full = Self.polynomials[algorithm].map {
+            Base64.encode(Self.crc(joining: values, of: parts, $0))
+        }
+        guard let declared = whole?.declared else {
+            let usesFull = isFull || algorithm == "crc64nvme"
+            return HeaderField(hasher.name, usesFull ? full ?? composite : composite)
         }
         // Clients declare the CRC of the content, or the checksum of the parts' checksums. Not all
         // of them say which, or append the number of parts to the latter.
-        let joined = values.flatMap { $0 }
-        whole.add(unsafe joined.span.bytes)
-        let composite = Base64.encode(whole.finish())
-        var accepted = [composite, "\(composite)-\(parts.count)"]
-        if let polynomial = Self.polynomials[algorithm] {
-            accepted.append(Base64.encode(Self.crc(joining: values, of: parts, polynomial)))
-        }
-        guard accepted.contains(whole.declared ?? "") else {
+        guard [ofParts, composite, full].contains(declared) else {
             throw S3Error(
-                .badDigest, "the parts don't have the declared \(whole.name); check their list")
+                .badDigest, "the parts don't have the declared \(hasher.name); check their list")
         }
+        return HeaderField(hasher.name, declared == full ? declared : composite)
     }
 
     /// Computes the CRC of the joined parts. Appending n bytes multiplies a CRC by x^(8n), modulo

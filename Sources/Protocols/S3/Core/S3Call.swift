@@ -1,3 +1,4 @@
+internal import Files
 internal import HTTP
 internal import Identity
 
@@ -61,6 +62,18 @@ final class S3Call {
         return number
     }
 
+    /// The version that the request names, if any.
+    func version() throws -> ObjectVersion? { try Self.version(parameter("versionId")) }
+
+    /// The id `null` stands for the current version.
+    static func version(_ id: String?) throws -> ObjectVersion? {
+        guard let id, id != "null" else { return nil }
+        guard let version = ObjectVersion(id) else {
+            throw S3Error(.invalidArgument, "the version id is not one that this server has made")
+        }
+        return version
+    }
+
     /// Applies the fields that name the expected owner of a bucket. Responses name the signer as
     /// the owner of every bucket.
     func checkExpectedOwner() throws {
@@ -77,16 +90,16 @@ final class S3Call {
     }
 
     /// The object that `x-amz-copy-source` names.
-    func copySource() throws -> (bucket: String, key: String) {
+    func copySource() throws -> (bucket: String, key: String, version: ObjectVersion?) {
         let text = header("x-amz-copy-source") ?? ""
         let path = Substring(text.utf8.prefix { $0 != UInt8(ascii: "?") })
-        guard ["", "?versionId=null"].contains(text[path.endIndex...]) else {
-            throw S3Error.notImplemented("copying an earlier version")
-        }
+        let query = text[path.endIndex...]
+        let version = try Self.version(
+            query.isEmpty ? nil : String(query.trimmingPrefix("?versionId=")))
         let source = try RequestHead.split(path)
         guard !source.bucket.isEmpty, !source.key.isEmpty else {
             throw S3Error(.invalidArgument, "x-amz-copy-source must have the form bucket/key")
         }
-        return source
+        return (source.bucket, source.key, version)
     }
 }

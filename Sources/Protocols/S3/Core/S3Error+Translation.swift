@@ -36,6 +36,7 @@ extension S3Error {
         case "bucket_not_empty": .bucketNotEmpty
         case "key_too_long": .keyTooLong
         case "headers_too_large": .metadataTooLarge
+        case "no_version": .noSuchVersion
         case "no_upload": .noSuchUpload
         case "invalid_part": .invalidPart
         case "invalid_part_order": .invalidPartOrder

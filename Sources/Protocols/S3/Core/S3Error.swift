@@ -8,7 +8,6 @@ package struct S3Error: Error, Equatable, Sendable {
         case authorizationHeaderMalformed = "AuthorizationHeaderMalformed"
         case authorizationQueryParametersError = "AuthorizationQueryParametersError"
         case badDigest = "BadDigest"
-        case bucketAlreadyOwnedByYou = "BucketAlreadyOwnedByYou"
         case bucketNotEmpty = "BucketNotEmpty"
         case contentSHA256Mismatch = "XAmzContentSHA256Mismatch"
         case entityTooLarge = "EntityTooLarge"
@@ -21,7 +20,6 @@ package struct S3Error: Error, Equatable, Sendable {
         case invalidBucketName = "InvalidBucketName"
         case invalidDigest = "InvalidDigest"
         case invalidPart = "InvalidPart"
-        case invalidPartNumber = "InvalidPartNumber"
         case invalidPartOrder = "InvalidPartOrder"
         case invalidRange = "InvalidRange"
         case invalidRequest = "InvalidRequest"
@@ -36,8 +34,13 @@ package struct S3Error: Error, Equatable, Sendable {
         case noSuchBucket = "NoSuchBucket"
         case noSuchBucketPolicy = "NoSuchBucketPolicy"
         case noSuchCORSConfiguration = "NoSuchCORSConfiguration"
+        case noSuchEncryptionConfiguration = "ServerSideEncryptionConfigurationNotFoundError"
         case noSuchKey = "NoSuchKey"
+        case noSuchLifecycleConfiguration = "NoSuchLifecycleConfiguration"
+        case noSuchLockConfiguration = "ObjectLockConfigurationNotFoundError"
+        case noSuchTagSet = "NoSuchTagSet"
         case noSuchUpload = "NoSuchUpload"
+        case noSuchVersion = "NoSuchVersion"
         case notImplemented = "NotImplemented"
         case operationAborted = "OperationAborted"
         case preconditionFailed = "PreconditionFailed"
@@ -54,13 +57,14 @@ package struct S3Error: Error, Equatable, Sendable {
                 .signatureDoesNotMatch:
                 403
             case .noSuchBucket, .noSuchBucketPolicy, .noSuchCORSConfiguration, .noSuchKey,
-                .noSuchUpload:
+                .noSuchUpload, .noSuchEncryptionConfiguration, .noSuchLifecycleConfiguration,
+                .noSuchLockConfiguration, .noSuchTagSet, .noSuchVersion:
                 404
             case .methodNotAllowed: 405
-            case .bucketAlreadyOwnedByYou, .bucketNotEmpty, .nameConflict, .operationAborted: 409
+            case .bucketNotEmpty, .nameConflict, .operationAborted: 409
             case .missingContentLength: 411
             case .preconditionFailed: 412
-            case .invalidPartNumber, .invalidRange: 416
+            case .invalidRange: 416
             case .internalError: 500
             case .notImplemented: 501
             case .serviceUnavailable, .slowDown: 503
@@ -83,18 +87,27 @@ package struct S3Error: Error, Equatable, Sendable {
         S3Error(.notImplemented, "this server doesn't support \(feature)")
     }
 
+    /// The answers to requests for what no bucket has, by their query parameter.
+    static let missingConfigurations: [String: Code] = [
+        "cors": .noSuchCORSConfiguration, "encryption": .noSuchEncryptionConfiguration,
+        "lifecycle": .noSuchLifecycleConfiguration, "object-lock": .noSuchLockConfiguration,
+        "policy": .noSuchBucketPolicy, "tagging": .noSuchTagSet,
+    ]
+
     /// Unlike all other documents, an error has no namespace.
-    package func response(about resource: String) -> Response {
+    package func response(about resource: String, id: String) -> Response {
         var xml = XMLWriter()
         xml.declaration()
         xml.element("Error") {
             $0.element("Code", code.rawValue)
             $0.element("Message", message)
             $0.element("Resource", resource)
+            $0.element("RequestId", id)
         }
         let retry = code.status == 503 ? [HeaderField("Retry-After", "1")] : []
         return Response(
-            status: code.status, headers: Response.xmlHeaders + headers + retry,
+            status: code.status,
+            headers: Response.xmlHeaders + headers + retry + [HeaderField("x-amz-request-id", id)],
             body: .bytes(xml.bytes))
     }
 }

@@ -13,7 +13,8 @@ extension S3Operation {
         "algorithm", "content-sha256", "credential", "date", "decoded-content-length", "expires",
         "security-token", "signature", "signedheaders",
         // These protect nothing, or nothing that Cairn has.
-        "api-version", "checksum-algorithm", "checksum-mode", "checksum-type", "metadata-directive",
+        "api-version", "bypass-governance-retention", "checksum-algorithm", "checksum-mode",
+        "checksum-type", "metadata-directive",
         "object-ownership",
         "request-payer", "sdk-checksum-algorithm", "storage-class", "tagging-directive",
         "user-agent",
@@ -55,6 +56,7 @@ extension S3Operation {
         case "acl": ["private", "bucket-owner-full-control", "bucket-owner-read"].contains(value)
         case "tagging": value.isEmpty
         case "bucket-object-lock-enabled": value.lowercased() == "false"
+        case "if-match-last-modified-time", "if-match-size": self == .deleteObject
         case "copy-source-range": self == .uploadPartCopy
         case "mp-object-size": self == .completeMultipartUpload && UInt(value) != nil
         default: (self == .copyObject || self == .uploadPartCopy) && Self.copyFields.contains(name)
@@ -67,6 +69,9 @@ extension S3Operation {
 
     private var verifiesChecksum: Bool {
         isUpload
-            || [.completeMultipartUpload, .deleteObjects, .createBucket, .putACL].contains(self)
+            || [
+                .completeMultipartUpload, .deleteObjects, .createBucket, .putACL,
+                .putBucketVersioning,
+            ].contains(self)
     }
 }

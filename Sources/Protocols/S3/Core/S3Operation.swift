@@ -6,12 +6,15 @@ package enum S3Operation: String, Sendable {
     case deleteBucket = "s3_delete_bucket"
     case getBucketLocation = "s3_get_bucket_location"
     case getBucketVersioning = "s3_get_bucket_versioning"
-    case getBucketPolicy = "s3_get_bucket_policy"
-    case getBucketCORS = "s3_get_bucket_cors"
+    case putBucketVersioning = "s3_put_bucket_versioning"
+    /// Reads a policy, lifecycle rules, or anything else that no bucket has.
+    case getBucketConfiguration = "s3_get_bucket_configuration"
     case getACL = "s3_get_acl"
     case putACL = "s3_put_acl"
     case listObjects = "s3_list_objects"
+    case listObjectVersions = "s3_list_object_versions"
     case getObject = "s3_get_object"
+    case getObjectAttributes = "s3_get_object_attributes"
     case getObjectTagging = "s3_get_object_tagging"
     case putObject = "s3_put_object"
     case copyObject = "s3_copy_object"
@@ -27,16 +30,15 @@ package enum S3Operation: String, Sendable {
 
     /// The query parameters that select one of these operations.
     private static let selectors: Set<String> = [
-        "acl", "cors", "delete", "location", "policy", "tagging", "uploadId", "uploads",
-        "versioning",
+        "acl", "attributes", "cors", "delete", "encryption", "lifecycle", "location", "object-lock",
+        "policy", "tagging", "uploadId", "uploads", "versioning", "versions",
     ]
     /// The query parameters that select a read which isn't implemented.
     private static let unsupportedReads: Set<String> = [
-        "abac", "accelerate", "analytics", "attributes", "encryption", "intelligent-tiering",
-        "inventory", "legal-hold", "lifecycle", "logging", "metadataConfiguration",
-        "metadataTable", "metrics", "notification", "object-lock", "ownershipControls",
-        "policyStatus", "publicAccessBlock", "replication", "requestPayment", "retention",
-        "session", "torrent", "versions", "website",
+        "abac", "accelerate", "analytics", "intelligent-tiering", "inventory", "legal-hold",
+        "logging", "metadataConfiguration", "metadataTable", "metrics", "notification",
+        "ownershipControls", "policyStatus", "publicAccessBlock", "replication", "requestPayment",
+        "retention", "session", "torrent", "website",
     ]
     /// The further parameters that a write may have, besides those that begin with `x-`.
     private static let writeParameters: Set<String> = [
@@ -59,6 +61,9 @@ package enum S3Operation: String, Sendable {
                 ?? S3Error(.methodNotAllowed, "\(head.method) is not allowed on this resource")
         }
         self = operation
+        guard head.parameter("versionId") ?? "null" == "null" || takesVersion else {
+            throw S3Error(.invalidArgument, "this request can't name a version")
+        }
         if head.method != "GET", head.method != "HEAD" { try checkFields(of: head) }
     }
 
@@ -67,14 +72,12 @@ package enum S3Operation: String, Sendable {
     private static func selector(of head: RequestHead) throws -> String? {
         let isRead = head.method == "GET" || head.method == "HEAD"
         var selector: String?
-        for (name, value) in head.query {
+        for (name, _) in head.query {
             if selectors.contains(name) {
                 guard selector == nil else {
                     throw S3Error(.invalidRequest, "the query names more than one operation")
                 }
                 selector = name
-            } else if name == "versionId", value != "null" {
-                throw S3Error.notImplemented("?versionId")
             } else if isRead
                 ? unsupportedReads.contains(name)
                 : !writeParameters.contains(name) && !name.lowercased().hasPrefix("x-")
@@ -95,8 +98,10 @@ package enum S3Operation: String, Sendable {
         case ("GET", "uploads"): .listMultipartUploads
         case ("GET", "location"): .getBucketLocation
         case ("GET", "versioning"): .getBucketVersioning
-        case ("GET", "policy"): .getBucketPolicy
-        case ("GET", "cors"): .getBucketCORS
+        case ("PUT", "versioning"): .putBucketVersioning
+        case ("GET", "versions"): .listObjectVersions
+        case ("GET", let name?) where S3Error.missingConfigurations[name] != nil:
+            .getBucketConfiguration
         case ("GET", "acl"): .getACL
         case ("PUT", "acl"): .putACL
         default: nil
@@ -116,11 +121,16 @@ package enum S3Operation: String, Sendable {
         case ("POST", "uploadId"): .completeMultipartUpload
         case ("DELETE", "uploadId"): .abortMultipartUpload
         case ("GET", "uploadId"): .listParts
+        case ("GET", "attributes"): .getObjectAttributes
         case ("GET", "tagging"): .getObjectTagging
         case ("GET", "acl"): .getACL
         case ("PUT", "acl"): .putACL
         default: nil
         }
+    }
+
+    private var takesVersion: Bool {
+        [.getObject, .getObjectAttributes, .getObjectTagging, .getACL, .deleteObject].contains(self)
     }
 
     var isUpload: Bool { self == .putObject || self == .uploadPart }

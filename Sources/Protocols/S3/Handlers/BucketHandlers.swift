@@ -7,19 +7,26 @@ internal import XML
 extension S3Service {
     func listBuckets(_ call: S3Call) async throws -> Response {
         let prefix = call.parameter("prefix") ?? ""
-        let buckets = try await files.bucketsWithTeams(for: call.caller).filter {
-            !reservedBuckets.contains($0.name)
+        let after = call.parameter("continuation-token") ?? ""
+        let all = try await files.bucketsWithTeams(for: call.caller).filter {
+            !reservedBuckets.contains($0.name) && $0.name.utf8.starts(with: prefix.utf8)
+                && after.utf8.lexicographicallyPrecedes($0.name.utf8)
         }
+        let buckets = all.sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
+            .prefix(max(1, try call.number("max-buckets") ?? .max))
         return .xml("ListAllMyBucketsResult") { xml in
             xml.element("Owner") { $0.account(call.caller) }
             xml.open("Buckets")
-            for bucket in buckets where bucket.name.utf8.starts(with: prefix.utf8) {
+            for bucket in buckets {
                 xml.element("Bucket") {
                     $0.element("Name", bucket.name)
                     $0.element("CreationDate", bucket.created.s3Text)
                 }
             }
             xml.close("Buckets")
+            if let last = buckets.last, buckets.count < all.count {
+                xml.element("ContinuationToken", last.name)
+            }
         }
     }
 
@@ -38,10 +45,11 @@ extension S3Service {
             guard refusal.code == "name_taken" else {
                 throw S3Error(.invalidBucketName, refusal.description)
             }
-            throw try await bucketExists(call)
-                ? S3Error(.bucketAlreadyOwnedByYou, "you already have a bucket with that name")
-                : S3Error(
+            // As in us-east-1, creating one's own bucket again succeeds. So a retry does too.
+            guard try await bucketExists(call) else {
+                throw S3Error(
                     .nameConflict, "a top-level file or a team drive has that name; choose another")
+            }
         }
         return Response()
     }
@@ -69,24 +77,30 @@ extension S3Service {
         return .xml("LocationConstraint") { _ in }
     }
 
-    /// Files have versions, but S3's clients don't see them.
     func getBucketVersioning(_ call: S3Call) async throws -> Response {
         try await files.requireBucket(call.bucket, for: call.caller)
-        return .xml("VersioningConfiguration") { _ in }
+        return .xml("VersioningConfiguration") { $0.element("Status", "Enabled") }
     }
 
-    func getBucketPolicy(_ call: S3Call) async throws -> Response {
+    /// Accepts only what every bucket has already.
+    func putBucketVersioning(_ call: S3Call) async throws -> Response {
+        let settings = try await readXML(call, byteCountMax: Self.settingsByteCountMax)
         try await files.requireBucket(call.bucket, for: call.caller)
-        throw S3Error(.noSuchBucketPolicy, "the bucket has no policy")
+        guard settings?.child(local: "Status")?.trimmedText == "Enabled",
+            settings?.child(local: "MfaDelete")?.trimmedText != "Enabled"
+        else { throw S3Error.notImplemented("changing how versions are kept") }
+        return Response()
     }
 
-    func getBucketCORS(_ call: S3Call) async throws -> Response {
+    func getBucketConfiguration(_ call: S3Call) async throws -> Response {
         try await files.requireBucket(call.bucket, for: call.caller)
-        throw S3Error(.noSuchCORSConfiguration, "the bucket has no CORS configuration")
+        let code = call.head.query.compactMap { S3Error.missingConfigurations[$0.name] }.first
+        throw S3Error(code ?? .notImplemented, "the bucket has no such configuration")
     }
 
     func getACL(_ call: S3Call) async throws -> Response {
-        _ = try await files.objectMetadata(call.objectKey, for: call.caller)
+        _ = try await files.objectMetadata(
+            call.objectKey, version: call.version(), for: call.caller)
         return .xml("AccessControlPolicy") { xml in
             xml.element("Owner") { $0.account(call.caller) }
             xml.markup("<AccessControlList><Grant>")

@@ -11,6 +11,14 @@ extension S3Service {
         let page = try await files.objects(in: call.bucket, listing.filter, for: call.caller)
         return .xml("ListBucketResult") { listing.write(page, to: &$0) }
     }
+
+    func listObjectVersions(_ call: S3Call) async throws -> Response {
+        let listing = try Listing(call)
+        let marker = call.parameter("version-id-marker").flatMap { $0.isEmpty ? nil : $0 }
+        let page = try await files.objectVersions(
+            in: call.bucket, listing.filter, after: S3Call.version(marker), for: call.caller)
+        return .xml("ListVersionsResult") { listing.write(page, to: &$0) }
+    }
 }
 
 /// The parameters of a listing, most of which its response repeats.
@@ -19,12 +27,14 @@ private struct Listing {
 
     private let call: S3Call
     private let isVersion2: Bool
+    private let listsVersions: Bool
     private let encodesKeys: Bool
     private(set) var filter = ObjectFilter()
 
     init(_ call: S3Call) throws {
         self.call = call
-        isVersion2 = call.parameter("list-type") == "2"
+        listsVersions = call.parameter("versions") != nil
+        isVersion2 = call.parameter("list-type") == "2" && !listsVersions
         let encoding = call.parameter("encoding-type")
         guard encoding == nil || encoding == "url" else {
             throw S3Error(.invalidArgument, "encoding-type must be url")
@@ -33,7 +43,8 @@ private struct Listing {
         filter.prefix = call.parameter("prefix") ?? ""
         filter.delimiter = call.parameter("delimiter") ?? ""
         filter.countMax = min(try call.number("max-keys") ?? .max, Self.keyCountMax)
-        filter.after = call.parameter(isVersion2 ? "start-after" : "marker")
+        filter.after = call.parameter(
+            isVersion2 ? "start-after" : listsVersions ? "key-marker" : "marker")
         guard isVersion2, let token = call.parameter("continuation-token"), !token.isEmpty else {
             return
         }
@@ -53,17 +64,23 @@ private struct Listing {
         if encodesKeys { xml.element("EncodingType", "url") }
         xml.element("IsTruncated", page.next != nil)
         writePosition(of: page, to: &xml)
-        let showsOwner = call.parameter("fetch-owner") == "true"
+        let showsOwner = !isVersion2 || call.parameter("fetch-owner") == "true"
+        let tag: StaticString = listsVersions ? "Version" : "Contents"
         for object in page.objects {
-            xml.open("Contents")
+            xml.open(tag)
             write("Key", key: object.key, to: &xml)
+            if listsVersions {
+                xml.element("VersionId", object.versionID)
+                xml.element("IsLatest", object.isCurrent)
+            }
             xml.element("LastModified", object.saved.s3Text)
             xml.open("ETag")
             object.tag.shortText.withBytes { xml.markup(ascii: $0) }
             xml.close("ETag")
             xml.element("Size", Int(clamping: object.byteCount))
             if showsOwner { xml.element("Owner") { $0.account(call.caller) } }
-            xml.markup("<StorageClass>STANDARD</StorageClass></Contents>")
+            xml.markup("<StorageClass>STANDARD</StorageClass>")
+            xml.close(tag)
         }
         for prefix in page.commonPrefixes {
             xml.element("CommonPrefixes") { write("Prefix", key: prefix, to: &$0) }
@@ -71,6 +88,16 @@ private struct Listing {
     }
 
     private func writePosition(of page: ObjectPage, to xml: inout XMLWriter) {
+        guard !listsVersions else {
+            write("KeyMarker", key: filter.after ?? "", to: &xml)
+            xml.element("VersionIdMarker", call.parameter("version-id-marker") ?? "")
+            guard let next = page.next else { return }
+            write("NextKeyMarker", key: next, to: &xml)
+            if let last = page.objects.last, last.key.utf8.elementsEqual(next.utf8) {
+                xml.element("NextVersionIdMarker", last.versionID)
+            }
+            return
+        }
         guard isVersion2 else {
             write("Marker", key: filter.after ?? "", to: &xml)
             if let next = page.next { write("NextMarker", key: next, to: &xml) }

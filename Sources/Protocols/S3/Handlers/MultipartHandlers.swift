@@ -13,10 +13,14 @@ extension S3Service {
     private static let partListByteCountMax = 3 << 20
 
     func createMultipartUpload(_ call: S3Call) async throws -> Response {
+        var file = try uploadRequest(for: call)
+        let chosen = call.headers.filter {
+            [ContentFacts.algorithmName, ContentFacts.typeName].contains($0.name)
+        }
+        file.headers.append(ifTheyFit: chosen.map { ContentHeader(name: $0.name, value: $0.value) })
         let id = try await files.uploads.beginMultipartUpload(
-            named: call.objectKey.path, in: .objects, of: uploadRequest(for: call),
-            for: call.caller)
-        return .xml("InitiateMultipartUploadResult") {
+            named: call.objectKey.path, in: .objects, of: file, for: call.caller)
+        return .xml("InitiateMultipartUploadResult", headers: chosen) {
             $0.element("Bucket", call.bucket)
             $0.element("Key", call.key)
             $0.element("UploadId", id.description)
@@ -69,7 +73,11 @@ extension S3Service {
         }
         let saved = try await files.uploads.completeMultipartUpload(
             id, parts, as: file, for: call.caller, verifying: checksums.verify)
-        return .xml("CompleteMultipartUploadResult") {
+        // A repeated completion has verified nothing, so the checksum is read from the version.
+        let object = try? await files.objectMetadata(
+            call.objectKey, version: saved.objectVersion, for: call.caller)
+        return .xml("CompleteMultipartUploadResult", headers: saved.objectVersion.headers) {
+            ContentFacts(of: object?.content).writeChecksum(to: &$0)
             $0.element("Location", String(call.head.path))
             $0.element("Bucket", call.bucket)
             $0.element("Key", call.key)

@@ -29,6 +29,10 @@ extension S3Service {
                     $0.element("LastModified", part.created.s3Text)
                     $0.element("ETag", part.entityTag)
                     $0.element("Size", Int(part.byteCount))
+                    if let stored = part.verifiedChecksum?.split(separator: ":"), stored.count == 2
+                    {
+                        $0.write(checksum: stored[0], String(stored[1]))
+                    }
                 }
             }
         }

@@ -32,7 +32,7 @@ struct ObjectConditions {
 
 extension ObjectTag {
     /// Whether a list of ETags has this one. S3 accepts them with and without quotes.
-    fileprivate func isAmong(_ list: String) -> Bool {
+    func isAmong(_ list: String) -> Bool {
         let own = description.dropFirst().dropLast()
         return list == "*" || list.split { ", \t\"".contains($0) }.contains(own)
     }
@@ -47,18 +47,21 @@ extension S3Service {
     /// The conditions of a write. The shard knows versions rather than MD5s, so an ETag is replaced
     /// by the version that has it now.
     func precondition(of call: S3Call) async throws -> Precondition {
-        var precondition = Precondition()
-        if let list = call.header("if-none-match") {
-            guard list == "*" else {
-                throw S3Error.notImplemented("If-None-Match with an ETag here")
-            }
-            precondition.ifNoneMatch = .any
+        let (wanted, unwanted) = (call.header("if-match"), call.header("if-none-match"))
+        var precondition = Precondition(ifNoneMatch: unwanted == "*" ? .any : nil)
+        guard wanted != nil || unwanted ?? "*" != "*" else { return precondition }
+        let object: StoredObject
+        do { object = try await files.objectMetadata(call.objectKey, for: call.caller) } catch {
+            guard wanted == nil, S3Error(error)?.code == .noSuchKey else { throw error }
+            return Precondition(ifNoneMatch: .any)
         }
-        guard let list = call.header("if-match") else { return precondition }
-        let object = try await files.objectMetadata(call.objectKey, for: call.caller)
-        guard object.info.tag.isAmong(list) else { throw S3Error.conditionFailed }
+        let tag = object.info.tag
+        guard wanted.map(tag.isAmong) != false, unwanted.map(tag.isAmong) != true else {
+            throw S3Error.conditionFailed
+        }
         precondition.ifMatch =
-            object.content.flatMap { list == "*" ? nil : .tags([$0.tag]) } ?? .any
+            object.content.flatMap { wanted == "*" && unwanted == nil ? nil : .tags([$0.tag]) }
+            ?? .any
         return precondition
     }
 }

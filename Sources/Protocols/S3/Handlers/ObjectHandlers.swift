@@ -13,14 +13,10 @@ extension S3Call {
 extension S3Service {
     /// Serves `GET` and `HEAD`.
     func getObject(_ call: S3Call) async throws -> Response {
-        // The parts of an upload aren't remembered, so each object counts as one part.
-        guard try call.number("partNumber") ?? 1 == 1 else {
-            throw S3Error(.invalidPartNumber, "objects have one part here; request a range instead")
-        }
         let object =
             try await call.request.method == "HEAD"
-            ? files.objectMetadata(call.objectKey, for: call.caller)
-            : files.object(call.objectKey, for: call.caller)
+            ? files.objectMetadata(call.objectKey, version: call.version(), for: call.caller)
+            : files.object(call.objectKey, version: call.version(), for: call.caller)
         let conditions = ObjectConditions(of: call)
         guard conditions.isExpected(object.info) else { throw S3Error.conditionFailed }
         let tag = object.info.tag.description
@@ -34,9 +30,70 @@ extension S3Service {
             let type = HeaderField("Content-Type", "application/x-directory")
             return Response(headers: validators + [type, .privateCaching], body: .bytes([]))
         }
+        var headers =
+            try validators + ObjectMetadata.headers(of: content, for: call)
+            + object.info.version.headers
+        let facts = ContentFacts(of: content)
+        var range = call.header("range")
+        if let number = try call.number("partNumber") {
+            guard range == nil else {
+                throw S3Error(.invalidRequest, "ask for either a range or a part")
+            }
+            let part = try facts.range(ofPart: number, in: content.byteCount)
+            if !facts.partSizes.isEmpty {
+                headers.append(HeaderField("x-amz-mp-parts-count", "\(facts.partSizes.count)"))
+            }
+            if part.count < content.byteCount {
+                guard !part.isEmpty else { return Response(headers: headers, body: .bytes([])) }
+                range = "bytes=\(part.lowerBound)-\(part.upperBound - 1)"
+            }
+        }
+        if range == nil, call.header("x-amz-checksum-mode")?.uppercased() == "ENABLED" {
+            headers += facts.checksumHeaders
+        }
         return try await .content(
-            content, tag: tag, headers: validators + ObjectMetadata.headers(of: content, for: call),
-            for: call.request, from: files, call.caller)
+            content, tag: tag, headers: headers, for: call.request, from: files, call.caller,
+            range: range)
+    }
+
+    func getObjectAttributes(_ call: S3Call) async throws -> Response {
+        let object = try await files.objectMetadata(
+            call.objectKey, version: call.version(), for: call.caller)
+        let (info, facts) = (object.info, ContentFacts(of: object.content))
+        let wanted = call.header("x-amz-object-attributes")?.fields(separatedBy: ",").map(trimmed)
+        guard let wanted else {
+            throw S3Error(.invalidRequest, "name the attributes in x-amz-object-attributes")
+        }
+        let marker = max(0, call.header("x-amz-part-number-marker").flatMap { Int($0) } ?? 0)
+        let limit = min(max(0, call.header("x-amz-max-parts").flatMap { Int($0) } ?? .max), 1_000)
+        let headers = [HeaderField("Last-Modified", info.saved.httpText)] + info.version.headers
+        return .xml("GetObjectAttributesResponse", headers: headers) { xml in
+            if wanted.contains("ETag") {
+                xml.element("ETag", info.tag.description.filter { $0 != "\"" })
+            }
+            if wanted.contains("Checksum"), facts.checksum != nil {
+                xml.element("Checksum") { facts.writeChecksum(to: &$0, withPartCount: false) }
+            }
+            if wanted.contains("StorageClass") { xml.element("StorageClass", "STANDARD") }
+            if wanted.contains("ObjectSize") {
+                xml.element("ObjectSize", Int(clamping: info.byteCount))
+            }
+            guard wanted.contains("ObjectParts"), !facts.partSizes.isEmpty else { return }
+            let shown = facts.partSizes.dropFirst(marker).prefix(limit)
+            xml.open("ObjectParts")
+            xml.element("PartsCount", facts.partSizes.count)
+            xml.element("PartNumberMarker", marker)
+            xml.element("NextPartNumberMarker", shown.endIndex)
+            xml.element("MaxParts", limit)
+            xml.element("IsTruncated", shown.endIndex < facts.partSizes.count)
+            for index in shown.indices {
+                xml.element("Part") {
+                    $0.element("PartNumber", index + 1)
+                    $0.element("Size", Int(clamping: shown[index]))
+                }
+            }
+            xml.close("ObjectParts")
+        }
     }
 
     // MARK: Putting
@@ -53,9 +110,12 @@ extension S3Service {
             try await putFolder(call, upload.precondition)
             return Response(headers: [HeaderField("ETag", ObjectTag.empty.description)])
         }
-        let saved = try await files.uploads.upload(upload, from: body, for: call.caller)
+        let saved = try await files.uploads.upload(upload, from: body, for: call.caller) {
+            body.checksumHeaders.map { ContentHeader(name: $0.name, value: $0.value) }
+        }
         let tag = saved.item?.file.map { [HeaderField("ETag", $0.objectTag)] } ?? []
-        return Response(headers: tag + body.checksumHeaders)
+        let facts = ContentFacts(checksum: body.checksumHeaders.first)
+        return Response(headers: tag + facts.checksumHeaders + saved.objectVersion.headers)
     }
 
     /// The target and the metadata of the object that a request puts.
@@ -97,6 +157,14 @@ extension S3Service {
         var upload = try uploadRequest(for: call)
         upload.precondition = try await precondition(of: call)
         let source = try await sourceObject(of: call)
+        let from = try call.copySource()
+        guard
+            from != (call.bucket, call.key, nil) || directive == "REPLACE"
+                || call.header("x-amz-storage-class") != nil
+        else {
+            throw S3Error(
+                .invalidRequest, "a copy of an object onto itself must change its metadata")
+        }
         if call.objectKey.isFolder {
             guard source.info.byteCount == 0 else { throw Self.folderHasContent }
             try await putFolder(call, upload.precondition)
@@ -105,19 +173,25 @@ extension S3Service {
         guard let content = source.content else { throw Self.sourceIsFolder }
         if directive == "COPY" {
             // Without a time of its own, the copy is as old as its content, like any object.
-            let modified = content.item?.modified
+            let modified = source.info.isCurrent ? content.item?.modified : nil
             upload.modified = modified == source.info.saved ? nil : modified
             (upload.mediaType, upload.headers) = (content.mediaType, content.headers)
-        } else if upload.mediaType == nil, content.mediaType == "inode/symlink" {
+        } else {
+            ContentFacts(of: content).add(to: &upload.headers)
             // Clients set a modification time by such a copy, which must leave a link a link.
-            upload.mediaType = content.mediaType
+            if content.mediaType == "inode/symlink" {
+                upload.mediaType = upload.mediaType ?? content.mediaType
+            }
         }
-        guard
-            let file = try await files.uploads.save(copyOf: content, as: upload, for: call.caller)
-                .item?
-                .file
-        else { throw S3Error(.internalError, "the copy was saved, but can't be described") }
-        return copyResult(tag: file.objectTag, saved: file.saved)
+        // The type is that of the current version, and an earlier text must not become a link.
+        if !source.info.isCurrent, upload.mediaType == "inode/symlink" { upload.mediaType = nil }
+        let saved = try await files.uploads.save(copyOf: content, as: upload, for: call.caller)
+        guard let file = saved.item?.file else {
+            throw S3Error(.internalError, "the copy was saved, but can't be described")
+        }
+        var response = copyResult(tag: file.objectTag, saved: file.saved)
+        response.headers += saved.objectVersion.headers
+        return response
     }
 
     /// The file that `x-amz-copy-source` names, if it meets the request's conditions.
@@ -129,14 +203,14 @@ extension S3Service {
     }
 
     private func sourceObject(of call: S3Call) async throws -> StoredObject {
-        let (bucket, key) = try call.copySource()
+        let (bucket, key, version) = try call.copySource()
         let caller = try await files.caller(inBucket: bucket, call.signer)
         let source = ObjectKey(bucket: bucket, key: key)
         if let lifetime = call.lifetime {
             try await files.requireMayPresign(
                 in: bucket, showing: source, for: .seconds(lifetime), caller)
         }
-        let object = try await files.object(source, for: caller)
+        let object = try await files.object(source, version: version, for: caller)
         let conditions = ObjectConditions(of: call, prefix: "x-amz-copy-source-")
         guard conditions.isExpected(object.info), conditions.isModified(object.info) else {
             throw S3Error.conditionFailed
@@ -157,30 +231,71 @@ extension S3Service {
     // MARK: Deleting
 
     func deleteObject(_ call: S3Call) async throws -> Response {
-        let precondition: Precondition
-        do { precondition = try await self.precondition(of: call) } catch {
-            guard S3Error(error)?.code == .noSuchKey else { throw error }
-            return Response(status: 204)
+        let deletion = Deletion(
+            key: call.key, versionID: call.parameter("versionId"), tag: call.header("if-match"),
+            size: call.header("x-amz-if-match-size"),
+            time: call.header("x-amz-if-match-last-modified-time"))
+        guard call.header("if-none-match") == nil else {
+            throw S3Error.notImplemented("If-None-Match with a deletion")
         }
-        try await files.deleteObject(call.objectKey, if: precondition, for: call.caller)
-        return Response(status: 204)
+        try await delete(deletion, call)
+        return Response(status: 204, headers: try call.version().headers)
+    }
+
+    /// The shard knows only versions, so the conditions become the version that meets them now.
+    private func delete(_ deletion: Deletion, _ call: S3Call) async throws {
+        let key = ObjectKey(bucket: call.bucket, key: deletion.key)
+        let version = try S3Call.version(deletion.versionID)
+        var precondition = Precondition()
+        if deletion.isConditional {
+            let object: StoredObject
+            do {
+                object = try await files.objectMetadata(key, version: version, for: call.caller)
+            } catch {
+                guard [.noSuchKey, .noSuchVersion].contains(S3Error(error)?.code) else {
+                    throw error
+                }
+                return
+            }
+            guard deletion.accepts(object.info) else { throw S3Error.conditionFailed }
+            if version == nil { precondition.ifMatch = object.content.map { .tags([$0.tag]) } }
+        }
+        try await files.deleteObject(key, version: version, if: precondition, for: call.caller)
     }
 
     func deleteObjects(_ call: S3Call) async throws -> Response {
         let document = try await readXML(call, byteCountMax: Self.deletionMax.byteCount)
-        let keys = try Self.keys(inDeletion: document)
+        let deletions = try Self.deletions(in: document)
         let isQuiet = document?.child(local: "Quiet")?.trimmedText == "true"
-        let refusals = try await files.deleteObjects(keys, in: call.bucket, for: call.caller)
+        let plain = deletions.filter { !$0.isConditional }
+        var versions: [Int: ObjectVersion] = [:]
+        for (index, deletion) in plain.enumerated() {
+            versions[index] = try S3Call.version(deletion.versionID)
+        }
+        var refusals = try await files.deleteObjects(
+            plain.map(\.key), versions: versions, in: call.bucket, for: call.caller
+        ).map { $0.flatMap { S3Error($0) } }
+        let conditional = deletions.filter(\.isConditional)
+        for deletion in conditional {
+            do {
+                try await delete(deletion, call)
+                refusals.append(nil)
+            } catch {
+                guard let refusal = S3Error(error), refusal.code != .noSuchBucket else {
+                    throw error
+                }
+                refusals.append(refusal)
+            }
+        }
         return .xml("DeleteResult") { xml in
-            for (key, refusal) in zip(keys, refusals) {
-                if let refusal {
-                    xml.element("Error") {
-                        $0.element("Key", key)
-                        $0.element("Code", (S3Error(refusal)?.code ?? .internalError).rawValue)
-                        $0.element("Message", refusal.description)
-                    }
-                } else if !isQuiet {
-                    xml.element("Deleted") { $0.element("Key", key) }
+            for (deletion, refusal) in zip(plain + conditional, refusals)
+            where refusal != nil || !isQuiet {
+                xml.element(refusal == nil ? "Deleted" : "Error") {
+                    $0.element("Key", deletion.key)
+                    if let id = deletion.versionID { $0.element("VersionId", id) }
+                    guard let refusal else { return }
+                    $0.element("Code", refusal.code.rawValue)
+                    $0.element("Message", refusal.message)
                 }
             }
         }
@@ -188,21 +303,53 @@ extension S3Service {
 
     private static let deletionMax = (keyCount: 1_000, byteCount: 2 << 20)
 
-    private static func keys(inDeletion document: XMLElement?) throws -> [String] {
+    private static func deletions(in document: XMLElement?) throws -> [Deletion] {
         let malformed = S3Error(
             .malformedXML, "the body must be a Delete with 1 to \(deletionMax.keyCount) keys")
         guard let document, document.name.local == "Delete" else { throw malformed }
         let objects = document.children.filter { $0.name.local == "Object" }
         guard (1...deletionMax.keyCount).contains(objects.count) else { throw malformed }
         return try objects.map { object in
-            // A version or a condition that was ignored would delete more than the client intends.
-            for child in object.children where child.name.local != "Key" {
-                guard child.name.local == "VersionId", ["", "null"].contains(child.text) else {
-                    throw S3Error.notImplemented("\(child.name.local) in a list of deletions")
-                }
+            // A condition that was ignored would delete more than the client intends.
+            let known = ["Key", "VersionId", "ETag", "Size", "LastModifiedTime"]
+            if let child = object.children.first(where: { !known.contains($0.name.local) }) {
+                throw S3Error.notImplemented("\(child.name.local) in a list of deletions")
             }
             guard let key = object.child(local: "Key")?.text else { throw malformed }
-            return key
+            let texts = known.map { object.child(local: $0)?.trimmedText }
+            return Deletion(
+                key: key, versionID: texts[1] == "" ? nil : texts[1], tag: texts[2], size: texts[3],
+                time: texts[4])
         }
     }
+}
+
+/// One object or version to delete, and what it must be like.
+private struct Deletion {
+    let key: String
+    let versionID: String?
+    let tag: String?
+    let size: String?
+    let time: String?
+
+    var isConditional: Bool { tag ?? size ?? time != nil }
+
+    func accepts(_ object: ObjectInfo) -> Bool {
+        let stated = time.flatMap { WallTime(httpText: $0) ?? WallTime(text: $0) }
+        return tag.map(object.tag.isAmong) != false
+            && (size == nil || size == "\(object.byteCount)")
+            && (time == nil || stated?.secondsSince1970 == object.saved.secondsSince1970)
+    }
+}
+
+extension ObjectInfo {
+    var versionID: String { version?.description ?? "null" }
+}
+
+extension ObjectVersion? {
+    var headers: [HeaderField] { map { [HeaderField("x-amz-version-id", "\($0)")] } ?? [] }
+}
+
+extension SavedFile {
+    var objectVersion: ObjectVersion? { item?.file.map { ObjectVersion($0.tag) } }
 }

@@ -43,7 +43,9 @@ enum ObjectMetadata {
 
     /// The headers that describe a file in the response to `GET` or `HEAD`.
     static func headers(of content: FileContent, for call: S3Call) throws -> [HeaderField] {
-        var headers = content.headers.map { HeaderField($0.name, $0.value) }
+        var headers = content.headers.filter { !ContentFacts.isFact($0) }.map {
+            HeaderField($0.name, $0.value)
+        }
         func value(_ name: String) -> String? { headers.first { $0.name == name }?.value }
         func set(_ name: String, _ value: String) {
             headers.removeAll { $0.name == name }
@@ -51,7 +53,7 @@ enum ObjectMetadata {
         }
         // Another protocol may have stated the time, or changed it since the object was put.
         let stated = value(timeName).flatMap { WallTime(secondsText: $0) }
-        if let modified = content.item?.modified,
+        if let modified = content.item?.modified, content.item?.file?.version == content.version,
             modified != stated ?? WallTime(stored: content.saved)
         {
             set(timeName, modified.secondsText)

@@ -7,10 +7,11 @@ internal import World
 package struct SignatureV2 {
     /// The only query parameters that this version signs. They include all that select an operation.
     private static let signedParameters: Set<String> = [
-        "acl", "cors", "delete", "location", "partNumber", "policy", "response-cache-control",
+        "acl", "attributes", "cors", "delete", "encryption", "lifecycle", "location", "object-lock",
+        "partNumber", "policy", "response-cache-control",
         "response-content-disposition", "response-content-encoding", "response-content-language",
         "response-content-type", "response-expires", "tagging", "uploadId", "uploads", "versionId",
-        "versioning",
+        "versioning", "versions",
     ]
 
     let accessKey: String

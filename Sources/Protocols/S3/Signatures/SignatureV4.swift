@@ -57,7 +57,7 @@ package struct SignatureV4 {
     init(presigned head: RequestHead, at now: WallTime) throws {
         guard head.parameter("X-Amz-Algorithm") == Self.algorithm,
             let lifetime = head.parameter("X-Amz-Expires").flatMap({ Int64($0) }),
-            (0...Signature.lifetimeMax).contains(lifetime)
+            (-Signature.lifetimeMax...Signature.lifetimeMax).contains(lifetime)
         else {
             throw S3Error(
                 .authorizationQueryParametersError,

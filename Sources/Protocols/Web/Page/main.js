@@ -24,7 +24,7 @@ import {
     placeOf,
     urlOf,
 } from "./navigation/places.js";
-import { refreshRoutes } from "./api/routes.js";
+import { refreshOffice, refreshRoutes } from "./api/routes.js";
 import { keepSessionAlive } from "./api/session-refresh.js";
 import { searchFilters, searchForm, setUpSearch, showSearch } from "./navigation/search.js";
 import { setUpSharing } from "./sharing/share-commands.js";
@@ -195,6 +195,7 @@ async function finishStartup() {
         showSearch();
     }
     followPlace();
+    refreshOffice();
     api("GET", "gateways").then(({ gateways }) => savePreference("gateways", gateways)).catch(
         () => {},
     );
@@ -209,6 +210,7 @@ async function startAsGuest(place) {
     if (link.permission === "upload") return showUploadPage(link);
     await show(place);
     refreshRoutes().catch(() => {});
+    if (link.permission === "write") refreshOffice();
 }
 
 // The consent screen and the end of single sign-on need none of the page's other parts.

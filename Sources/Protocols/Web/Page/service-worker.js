@@ -12,7 +12,7 @@ const receivePath = "/drive/receive";
 const timeoutMilliseconds = 5000;
 // These addresses never show the page. Some serve users' files, which must not be cached as the
 // page, and whose download must not end at the timeout.
-const otherPaths = /^\/(api|web|s3|dav|ocs|remote\.php|index\.php)\//;
+const otherPaths = /^\/(api|web|s3|dav|ocs|wopi|remote\.php|index\.php)\//;
 const signedQuery = /[?&](X-Amz-Credential|AWSAccessKeyId)=/;
 
 addEventListener("install", (event) => {

@@ -8,11 +8,15 @@ extension API {
             .get, "files", "Get a file or folder by its path.", access: .read)
 
         package var path = ""
+        package var number: Int?
         package var includesAncestors: Bool?
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .required("path", \.path, in: .query, "A path in your drive: `/a/b`."),
+            .optional(
+                "number", \.number, in: .query,
+                "Begin at the item that has this `oc:fileid` in WebDAV, and not at the root."),
             .optional(
                 "ancestors", \.includesAncestors, in: .query, "Include the item's parent folders."),
         ]

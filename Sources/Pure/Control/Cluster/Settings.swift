@@ -225,7 +225,8 @@ extension Setting<String> {
     static let all = [
         readOnlyReason, clusterTitle, trustedProxies, clusterURL, costCurrency,
         costPerGigabyteMonth, embeddingsAPIKey, embeddingsModel, embeddingsURL, mailCredentials,
-        mailSender, mailServer, scanMode, searchLanguage, ssoLocalAdministrator,
+        mailSender, mailServer, officeCallbackURL, officeURL, scanMode, searchLanguage,
+        ssoLocalAdministrator,
     ]
 
     package static let readOnlyReason = Setting(
@@ -264,6 +265,13 @@ extension Setting<String> {
     package static let mailServer = Setting(
         "mail.server", byteCountMax: 255, default: "", setBy: "mail",
         "The SMTP server. Without one, no mail is sent.")
+    package static let officeCallbackURL = Setting(
+        "office.callback-url", byteCountMax: 255, default: "", setBy: "office",
+        "The address at which the office editor reaches Cairn, if that isn't the public one.")
+    package static let officeURL = Setting(
+        "office.url", byteCountMax: 255, default: "", setBy: "office",
+        "The office editor, such as Collabora Online. Without one, office files have only a preview."
+    )
     package static let scanMode = Setting(
         "scan.mode", choice: ["off", "flag", "hold"], default: "off",
         "The virus scan: off; flag blocks infected files; hold also blocks new files until they "

@@ -29,7 +29,7 @@ extension Transaction {
         version.created = time
         version.user = actor.user
         version.device = actor.device
-        (version.byteCountShared, version.origin) = (nil, nil)
+        (version.byteCountShared, version.origin, version.formerTag) = (nil, nil, nil)
         if let manifest = version.manifest { try share(manifest: manifest) }
         try shareText(of: version)
         return version
@@ -217,8 +217,15 @@ extension Transaction {
         changed.user = actor.user
         changed.revision = try record(
             .content, walk.number, walk.item, version: changed.version)
-        try prune(&changed)
-        if let run { try thin(&changed, inRun: run) }
+        if isReplacingSave, let previous = entry.version {
+            try drop(version: previous, of: walk.number)
+            try recharge(walk.number, afterRemoving: [previous])
+            changed.replacedCount = (entry.replacedCount ?? 0) + 1
+            try setAging(agingVersions(of: changed, countMax: 0).next, of: &changed)
+        } else {
+            try prune(&changed)
+            if let run { try thin(&changed, inRun: run) }
+        }
         try replaceEntry(of: walk.number, walk.item, entry, with: changed)
         return result(walk.number, walk.item.name, changed)
     }
@@ -227,10 +234,7 @@ extension Transaction {
         of walk: AncestorWalk, _ original: EntryRow, _ version: VersionRow, type: String? = nil,
         mode: UInt32? = nil
     ) throws(Failure) -> DriveResult {
-        let device = actor.deviceName ?? "unknown device"
-        let marked = Names.conflictedCopy(
-            of: walk.item.name, device: device, date: "\(CalendarDate(nanosecondsSince1970: time))")
-        let name = try freeName(Names.checked(marked), in: walk.item.parent, .rename)
+        let name = try freeName(conflictedName(of: walk), in: walk.item.parent, .rename)
         var copy = EntryRow(
             item: takeNumber(), kind: .file, created: time, modified: version.modified,
             user: actor.user, revision: 0, type: original.type, mode: original.mode)
@@ -248,6 +252,13 @@ extension Transaction {
             NoticeRow(
                 kind: .conflict, time: time, user: actor.user, item: result.item, name: name))
         return result
+    }
+
+    func conflictedName(of walk: AncestorWalk) throws(Failure) -> String {
+        try Names.checked(
+            Names.conflictedCopy(
+                of: walk.item.name, device: actor.deviceName ?? "unknown device",
+                date: "\(CalendarDate(nanosecondsSince1970: time))"))
     }
 
     // MARK: Retention
@@ -424,7 +435,7 @@ extension Transaction {
             version: number, byteCount: version.byteCount, chunks: [], pageCount: 1,
             page: query.page, start: 0, info: info, checksum: version.checksum,
             saved: saved)
-        answer.hashes = version.hashes
+        (answer.hashes, answer.formerTag) = (version.hashes, version.formerTag)
         if query.wantsOrigin == true {
             answer.origin =
                 version.origin ?? VersionOrigin(user: version.user, created: version.created)

@@ -21,7 +21,8 @@ extension Transaction {
         if write.isObject == true { return try writeObject(write) }
         let destination = try destination(write.item, write.name)
         let isConflict = try conflicts(
-            destination, with: write.conditions, mayCopy: write.copiesOnConflict == true)
+            destination, with: write.conditions,
+            mayCopy: write.copiesOnConflict == true || write.office != nil)
         let link = try limitingLink()
         if let link {
             // A batch has to start over if one of its files is refused after it has changed rows.
@@ -38,6 +39,8 @@ extension Transaction {
                     parent: write.item, name: name, kind: .file, onClash: onClash,
                     modified: write.modified, type: write.type ?? write.defaultType,
                     content: write.content, mode: write.mode))
+        case .file(let walk, let entry) where write.office != nil:
+            result = try saveFromOffice(write, over: walk, entry, isOutdated: isConflict)
         case .file(let walk, let entry):
             try requireMayReplace(entry)
             let version = try version(

@@ -7,6 +7,7 @@ internal import Schema
 //    protected.
 // 2. A protected item can be changed only by an actor who holds one of the locks that cover it. To
 //    hold a lock, the actor must be its user and submit its token. The drive's owner is no exception.
+//    For a **bearer** lock the token is enough, because an office editor acts for several users.
 // 3. Moving or trashing an item changes the place of everything below it, and ends all those locks.
 //    So the ancestors of a locked item never change, and can be part of the lock's key.
 // 4. An expired lock has no effect, even before a sweep has removed it.
@@ -41,7 +42,8 @@ extension Transaction {
     }
 
     func isHeld(_ lock: StoredLock) -> Bool {
-        lock.row.user == actor.user && actor.locks.contains { $0.token == lock.token }
+        (lock.row.user == actor.user || lock.row.isBearer == true)
+            && actor.locks.contains { $0.token == lock.token }
     }
 
     /// Takes an item out of its folder as far as locks are concerned (invariant 3).

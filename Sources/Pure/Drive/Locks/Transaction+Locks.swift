@@ -8,8 +8,12 @@ internal import Schema
 // 3. A lock is no change of its item: it doesn't appear in the feed, and no ETag depends on it.
 extension Transaction {
     func lock(_ request: LockItem) throws(Failure) -> DriveResult {
-        let walk = try lockable(request.item)
+        let walk = try lockable(request.item, isBearer: request.isBearer == true)
         let path = walk.numbersFromTop
+        let earlier = try storedLocks(keys.locks(on: path)).first {
+            $0.token == request.token && $0.row.isBearer == true && request.isBearer == true
+        }
+        if let earlier { try remove(earlier) }
         let isDeep = try entry(of: walk).kind == .folder && request.isDeep
         if isDeep { try requireMayEdit(allBelow: walk, withTrash: false) }
         let overlapping = try locks(covering: path) + (isDeep ? locks(below: path) : [])
@@ -25,7 +29,8 @@ extension Transaction {
         }
         let row = LockRow(
             user: actor.user, expires: expiry(after: request.duration), isShared: request.isShared,
-            isDeep: request.isDeep, owner: request.owner)
+            isDeep: request.isDeep, owner: request.owner, isBearer: request.isBearer,
+            lastSaved: earlier?.row.lastSaved, replacesUntil: earlier?.row.replacesUntil)
         let lock = StoredLock(path: path, token: request.token, row: row)
         guard try bytes(at: keys.lock(lock)) == nil else { throw refusal(.malformed) }
         try put(lock, isNew: true)
@@ -33,7 +38,7 @@ extension Transaction {
     }
 
     func refresh(_ request: RefreshLock) throws(Failure) -> DriveResult {
-        let walk = try lockable(request.item)
+        let walk = try lockable(request.item, isBearer: !actor.locks.isEmpty)
         guard var lock = try locks(covering: walk.numbersFromTop).first(where: isHeld) else {
             throw refusal(.noLock, item: walk.number)
         }
@@ -79,17 +84,22 @@ extension Transaction {
         return answer
     }
 
-    /// Resolves an item that the actor may lock. Guests may not, because they all are user 0.
-    private func lockable(_ reference: ItemReference) throws(Failure) -> AncestorWalk {
+    /// Resolves an item that the actor may lock. Guests can have only bearer locks, because they all
+    /// are user 0.
+    private func lockable(_ reference: ItemReference, isBearer: Bool) throws(Failure)
+        -> AncestorWalk
+    {
         let walk = try visible(reference)
         guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
         try require(.editor, on: walk)
-        guard actor.user != 0 else { throw refusal(.forbidden, item: walk.number) }
+        guard actor.user != 0 || isBearer else { throw refusal(.forbidden, item: walk.number) }
         return walk
     }
 
     private func mayRemove(_ lock: StoredLock) throws(Failure) -> Bool {
-        try role(on: walk(from: lock.item)) == .owner || lock.row.user == actor.user
+        let role = try role(on: walk(from: lock.item))
+        if lock.row.isBearer == true { return role?.includes(.editor) == true }
+        return role == .owner || lock.row.user == actor.user
     }
 
     private func expiry(after duration: UInt64) -> UInt64 {

@@ -1,3 +1,4 @@
+internal import KeyValue
 internal import Names
 internal import Schema
 
@@ -34,6 +35,8 @@ extension EntryRow {
 //    with their last object. A folder stays if a user has shared or otherwise annotated it.
 // 4. A team drive is one bucket, whatever the first name of a path is. Its members use it with their
 //    rights. A hidden item looks missing, and its name can't be taken.
+// 5. A version's id is the tag that it got when it was saved. If the current version is deleted, the
+//    one before it is saved again, and keeps its id. The object goes with its last version.
 extension Transaction {
     /// Refuses the path unless its bucket exists.
     func lookUpObject(at path: String) throws(Failure) -> ObjectLookup {
@@ -70,11 +73,25 @@ extension Transaction {
         guard let entry = lookup.found.count == 1 ? lookup.item : lookup.object else {
             throw refusal(.noItem)
         }
+        if let id = query.version {
+            guard let number = try versionNumber(id, of: entry) else { throw refusal(.noVersion) }
+            return try manifest(ManifestQuery(item: entry.item, version: number, page: 0))
+        }
         if entry.kind == .file { return try manifest(ManifestQuery(item: entry.item, page: 0)) }
         let item = try walk(from: entry.item).item
         return ManifestAnswer(
             version: 0, byteCount: 0, chunks: [], pageCount: 0, page: 0, start: 0,
             info: info(item.parent, item.name, entry))
+    }
+
+    /// A version is saved again only when no later one is left, so it keeps its place (invariant 5).
+    private func versionNumber(_ id: FileTag, of entry: EntryRow) throws(Failure) -> UInt64? {
+        guard entry.item == id.item, id.version > 0,
+            let (number, row) = try versions(
+                of: entry.item, beyond: id.version - 1, descending: false, laterThan: 0, countMax: 1
+            ).first
+        else { return nil }
+        return row.formerTag == id || number == id.version && row.created == id.saved ? number : nil
     }
 
     // MARK: Putting
@@ -186,9 +203,17 @@ extension Transaction {
     func delete(_ delete: DeleteObject) throws(Failure) -> DriveResult {
         let lookup = try lookUpObject(at: delete.path)
         guard let entry = lookup.object else { return DriveResult() }
-        if !isOwner { try require(.editor, on: walk(from: entry.item)) }
+        if !isOwner {
+            try require(delete.version == nil ? .editor : .owner, on: walk(from: entry.item))
+        }
         guard delete.conditions.allSatisfy({ $0.holds(for: entry) }) else {
             throw refusal(.changed, item: entry.item)
+        }
+        if let id = delete.version {
+            guard let number = try versionNumber(id, of: entry) else { return DriveResult() }
+            if try deleteUnlessLast(version: number, of: entry) {
+                return DriveResult(item: entry.item)
+            }
         }
         guard entry.folder?.childCount ?? 0 == 0 else { return try setOrigin(.implicit, of: entry) }
         // The topmost folder is trashed with the object inside, so a restore brings back the key.
@@ -199,7 +224,41 @@ extension Transaction {
             top = folder
         }
         _ = try trash(TrashItem(item: ItemReference(number: top.item)))
+        if delete.version != nil {
+            _ = try self.delete(DeleteItem(item: ItemReference(number: top.item)))
+        }
         return DriveResult(item: entry.item)
+    }
+
+    /// Returns false, and changes nothing, if the file has no other version (invariant 5).
+    private func deleteUnlessLast(version number: UInt64, of entry: EntryRow) throws(Failure)
+        -> Bool
+    {
+        let file = ItemReference(number: entry.item)
+        var doomed = [number]
+        if number == entry.version {
+            guard
+                let (earlier, row) = try versions(
+                    of: entry.item, beyond: number, descending: true, laterThan: .max, countMax: 1
+                ).first
+            else { return false }
+            var version = try shared(readableVersion(earlier, of: entry.item))
+            version.formerTag =
+                row.formerTag ?? FileTag(item: entry.item, version: earlier, saved: row.created)
+            version.origin = row.origin ?? VersionOrigin(user: row.user, created: row.created)
+            try compare(&version, with: latestVersions(of: entry))
+            try chargeRestored(version.byteCountCharged)
+            let isKept = try keptVersions(of: entry.item).contains(earlier)
+            _ = try setCurrent(
+                version, of: walk(from: entry.item), entry, type: version.linkType, isRestore: true)
+            if isKept { try put(bytes: [], at: keys.kept(entry.item, number + 1)) }
+            doomed.append(earlier)
+        }
+        // The save may have removed an expired version.
+        for number in doomed where try bytes(at: keys.version(entry.item, number)) != nil {
+            _ = try delete(DeleteVersion(item: file, version: number))
+        }
+        return true
     }
 
     /// Whether the folder is implicit, has one child, and is of no other use (invariant 3).

@@ -85,24 +85,27 @@ final class RequestMonitor: Sendable {
         _ outcome: inout Outcome
     ) async -> Response {
         var response: Response
+        outcome.record.trace = outcome.trace.text
         do {
             response = try await service.respond(to: request, from: origin, noting: &outcome.record)
         } catch {
             let failure: ErrorResponse
-            if let known = service.errorResponse(for: error, to: request) {
+            if let known = service.errorResponse(for: error, to: request, outcome.record) {
                 failure = known
                 await admitter.delayIfRefused(
                     request, from: origin, status: known.response.status, outcome.record)
             } else {
                 let error = describe(error, outcome)
-                failure = service.errorResponse(for: error, to: request) ?? ErrorResponse(error)
+                failure =
+                    service.errorResponse(for: error, to: request, outcome.record)
+                    ?? ErrorResponse(error)
             }
             (response, outcome.code) = (failure.response, failure.code)
         }
         outcome.status = response.status
         count(outcome)
         request.whenFinished { [self, outcome] in finish($0, outcome) }
-        response.headers.append(HeaderField("Cairn-Trace-Id", outcome.trace.text))
+        response.headers.append(HeaderField("Cairn-Trace-Id", outcome.record.trace))
         if request.target.text.hasPrefix(API.prefix) {
             response.headers += request.crossOriginHeaders
         }

@@ -2,7 +2,7 @@ internal import CZlib
 internal import Coding
 internal import Crypto
 package import HTTP
-internal import Platform
+package import Platform
 internal import Web
 
 /// The web page at `/`: one HTML, one CSS and one JavaScript file, plus bundles that load on demand.
@@ -125,28 +125,31 @@ package struct WebPage: Sendable {
             && !request.target.path.hasPrefix("/api/")
     }
 
-    package func answer(_ request: Request) throws(HTTPError) -> Response {
+    package func answer(_ request: Request, editor: WebOrigin? = nil) throws(HTTPError) -> Response
+    {
         guard request.method == "GET" || request.method == "HEAD" else {
             throw HTTPError(
                 status: 405, code: "method_not_allowed", message: "the web page takes GET and HEAD")
         }
         let path = request.target.path
-        if Self.isView(path) { return response(index, Self.documentHeaders, request) }
+        if Self.isView(path) { return response(index, Self.documentHeaders(editor), request) }
         if let item = items[String(path)] { return response(item, Self.assetHeaders, request) }
         guard Self.wantsHTML(request) else {
             throw HTTPError(
                 status: 404, code: "not_found",
                 message: "this file belongs to another version of the web page; reload the page")
         }
-        return response(notFound, Self.documentHeaders, request, status: 404)
+        return response(notFound, Self.documentHeaders(nil), request, status: 404)
     }
 
-    private static let documentHeaders = [
-        HeaderField("Cache-Control", "no-cache"),
-        HeaderField("Content-Security-Policy", policy),
-        HeaderField("Referrer-Policy", "no-referrer"),
-        HeaderField("X-Frame-Options", "DENY"),
-    ]
+    private static func documentHeaders(_ editor: WebOrigin?) -> [HeaderField] {
+        let frames = editor.map { "form-action \($0); frame-src \($0)" } ?? "form-action 'none'"
+        return [
+            HeaderField("Cache-Control", "no-cache"),
+            HeaderField("Content-Security-Policy", "\(policy); \(frames)"),
+            HeaderField("Referrer-Policy", "no-referrer"), HeaderField("X-Frame-Options", "DENY"),
+        ]
+    }
 
     private static let assetHeaders = [
         HeaderField("Cache-Control", "public, max-age=31536000, immutable"),
@@ -174,7 +177,7 @@ package struct WebPage: Sendable {
     private static let policy = [
         "default-src 'none'", "script-src 'self'", "style-src 'self'", "worker-src 'self'",
         "img-src 'self' blob: data:", "media-src 'self' blob:", "connect-src 'self'",
-        "manifest-src 'self'", "base-uri 'none'", "form-action 'none'", "frame-ancestors 'none'",
+        "manifest-src 'self'", "base-uri 'none'", "frame-ancestors 'none'",
         "require-trusted-types-for 'script'",
     ].joined(separator: "; ")
 }

@@ -76,6 +76,14 @@ extension API.UpdateClusterPolicy: AdminOperation {
 }
 
 extension AdminRequest {
+    /// Changes several settings, one after the other.
+    package func set(_ texts: [(Setting<String>, String?)]) async throws -> API.NoContent {
+        for (number, (setting, text)) in texts.enumerated() {
+            try await part(number).set(setting.definition, to: text.map { SettingValue(text: $0) })
+        }
+        return API.NoContent()
+    }
+
     /// Changes a setting. Nil restores its default.
     @discardableResult
     package func set(_ setting: SettingDefinition, to value: SettingValue?, ifRevision: Int? = nil)

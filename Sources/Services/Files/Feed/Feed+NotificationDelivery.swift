@@ -71,6 +71,8 @@ extension NoticeRow {
             case .commented where isMention == true: "\(user) mentioned you in a comment on \(item)"
             case .commented: "\(user) commented on \(item)"
             case .conflict: "\(item) was saved as a conflicted copy"
+            case .quota where detail != nil:
+                "“\(detail ?? "")” couldn't be saved, because the storage is full"
             case .quota where name != nil: "The team drive \(item) is 90% full"
             case .quota: "Your storage is 90% full"
             case .accessRequested: "\(user) requests access to \(item)"

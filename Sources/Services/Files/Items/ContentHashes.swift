@@ -67,9 +67,7 @@ package struct ContentHeader: Equatable, Sendable {
 
     /// Refuses oversized headers, and characters that would break an HTTP response.
     static func check(_ headers: [ContentHeader]) throws {
-        let byteCount = headers.reduce(0) { $0 + $1.name.utf8.count + $1.value.utf8.count }
-        guard headers.count <= Limits.headerCountMax, byteCount <= Limits.headersByteCountMax
-        else { throw DriveError(code: .headersTooLarge) }
+        guard headers.fit else { throw DriveError(code: .headersTooLarge) }
         guard headers.allSatisfy(\.isValid) else {
             throw ServiceError(
                 .invalid, "bad_header",
@@ -82,6 +80,19 @@ package struct ContentHeader: Equatable, Sendable {
         (1...256).contains(name.utf8.count)
             && name.utf8.allSatisfy { (0x21..<0x7f).contains($0) && $0 != UInt8(ascii: ":") }
             && value.utf8.allSatisfy { $0 >= 0x20 && $0 != 0x7f || $0 == UInt8(ascii: "\t") }
+    }
+}
+
+extension [ContentHeader] {
+    fileprivate var fit: Bool {
+        count <= Limits.headerCountMax
+            && reduce(0) { $0 + $1.name.utf8.count + $1.value.utf8.count }
+                <= Limits.headersByteCountMax
+    }
+
+    /// Adds what the server has found out about the content. The client's own headers come first.
+    package mutating func append(ifTheyFit others: [ContentHeader]) {
+        if !others.isEmpty, (self + others).fit { self += others }
     }
 }
 

@@ -65,7 +65,7 @@ extension Files {
     }
 
     /// Removes the locks that cover an item or are below it. Owners can remove any lock, and editors
-    /// their own.
+    /// their own and those of office editors.
     package func breakLocks(on id: ItemID, for caller: Caller) async throws {
         let unlock = UnlockItem(item: id.reference)
         _ = try await change(.unlock(unlock), in: id.drive, caller, request: caller.request)

@@ -63,11 +63,12 @@ package struct ItemLock: Sendable {
     init(_ info: LockInfo, at path: [String], _ place: TreeEntry.Place) {
         let top = place == .share || place == .insideShare ? 2 : 0
         root = Array(path.prefix(max(top, path.count - Int(info.distance))))
-        token = info.token.map(LockToken.init)
+        let isOffice = info.row.isBearer == true
+        token = isOffice ? nil : info.token.map(LockToken.init)
         isShared = info.row.isShared
         isDeep = info.row.isDeep
         remaining = .nanoseconds(info.remaining)
-        owner = info.row.owner
+        owner = isOffice ? nil : info.row.owner
     }
 }
 

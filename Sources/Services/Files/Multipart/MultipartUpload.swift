@@ -36,7 +36,7 @@ package struct MultipartUpload: Sendable {
     let revision: UInt64
     /// The metadata that was stated at the start.
     let draft: FileDraft?
-    let headers: [ContentHeader]
+    package let headers: [ContentHeader]
 
     init(_ info: UploadInfo, in namespace: Namespace, of drive: DriveID) throws {
         guard let mark = info.upload.upload, let state = mark.multipart,

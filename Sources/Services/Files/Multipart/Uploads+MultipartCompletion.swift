@@ -19,10 +19,10 @@ internal import World
 extension Uploads {
     /// Joins an upload's parts into a file, and ends the upload. Metadata that `file` lacks comes
     /// from the upload's start. Its size and checksums are verified, and `verify` may refuse the
-    /// chosen parts.
+    /// chosen parts, and change the file's headers.
     package func completeMultipartUpload(
         _ id: UploadID, _ selection: PartSelection, as file: UploadRequest, for caller: Caller,
-        verifying verify: ([UploadPart]) throws -> Void = { _ in }
+        verifying verify: ([UploadPart], inout [ContentHeader]) throws -> Void = { _, _ in }
     ) async throws -> SavedFile {
         if caller.isReadOnly { throw ServiceError.readOnly }
         try file.check(for: caller)
@@ -67,18 +67,19 @@ extension Uploads {
 
     private func complete(
         _ id: UploadID, _ selection: PartSelection, as request: UploadRequest,
-        _ key: IdempotencyKey, _ caller: Caller, _ verify: ([UploadPart]) throws -> Void
+        _ key: IdempotencyKey, _ caller: Caller,
+        _ verify: ([UploadPart], inout [ContentHeader]) throws -> Void
     ) async throws -> DriveAnswer {
         let upload = try await multipartUpload(id, in: selection.namespace, for: caller)
         let parts = try await choose(selection, of: upload, caller)
-        try verify(parts)
+        var file = request.adding(metadataOf: upload)
+        try verify(parts, &file.headers)
         let byteCount = parts.reduce(0) { $0 + $1.byteCount }
         if let stated = request.byteCount, stated != byteCount {
             throw ServiceError(
                 .invalid, "size_mismatch",
                 "the parts have \(byteCount) bytes, not \(stated); send the missing parts")
         }
-        let file = request.adding(metadataOf: upload)
         var begin = file.beginning
         begin.byteCount = byteCount
         if file.drive == id.drive { begin.multipart = id.number }

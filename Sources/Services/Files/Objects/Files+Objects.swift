@@ -7,25 +7,31 @@ internal import Schema
 extension Files {
     /// Looks up an object whose bytes won't be read, so the virus scan doesn't refuse it. Clients do
     /// that before they replace or delete an object.
-    package func objectMetadata(_ key: ObjectKey, for caller: Caller) async throws -> StoredObject {
-        do { return try await object(key, for: caller) } catch let error as DriveError
+    package func objectMetadata(_ key: ObjectKey, version: ObjectVersion? = nil, for caller: Caller)
+        async throws -> StoredObject
+    {
+        do { return try await object(key, version: version, for: caller) } catch let error
+            as DriveError
             where error.isFromScan
         {
             var caller = caller
             caller.actor.ignoresScan = true
-            let found = try await object(key, for: caller)
+            let found = try await object(key, version: version, for: caller)
             guard var page = found.content?.firstPage else { return found }
             (page.chunks, page.data) = ([], nil)
             return StoredObject(info: found.info, content: try content(page, in: caller.drive))
         }
     }
 
-    package func object(_ key: ObjectKey, for caller: Caller) async throws -> StoredObject {
+    package func object(_ key: ObjectKey, version: ObjectVersion? = nil, for caller: Caller)
+        async throws -> StoredObject
+    {
         try key.checkBucket()
         guard key.isPossible else { throw Self.noObject }
         let found: DriveQueryAnswerAnswer
         do {
-            found = try await query(.object(ObjectQuery(path: key.path)), in: caller.drive, caller)
+            let question = ObjectQuery(path: key.path, version: version?.stored)
+            found = try await query(.object(question), in: caller.drive, caller)
         } catch let error as DriveError where error.code == .noItem {
             throw Self.noObject
         }
@@ -33,7 +39,7 @@ extension Files {
             throw ServiceError.unexpectedAnswer
         }
         return StoredObject(
-            info: ObjectInfo(key: key.key, entry),
+            info: ObjectInfo(key: key.key, entry, page),
             content: entry.kind == .file ? try content(page, in: caller.drive) : nil)
     }
 
@@ -48,19 +54,24 @@ extension Files {
         _ = try await change(.putFolderMarker(put), in: caller.drive, caller)
     }
 
-    /// Moves an object to the trash. Succeeds if there is no such object.
+    /// Moves an object to the trash, or deletes one version permanently. Succeeds if there is no such
+    /// object or version.
     package func deleteObject(
-        _ key: ObjectKey, if precondition: Precondition = Precondition(), for caller: Caller
+        _ key: ObjectKey, version: ObjectVersion? = nil,
+        if precondition: Precondition = Precondition(), for caller: Caller
     ) async throws {
         try key.checkBucket()
         guard key.isPossible else { return }
-        let delete = DeleteObject(path: key.path, conditions: precondition.conditions)
+        let delete = DeleteObject(
+            path: key.path, conditions: precondition.conditions, version: version?.stored)
         _ = try await change(.deleteObject(delete), in: caller.drive, caller)
     }
 
     /// Deletes objects independently of each other. Returns why each one was refused, if it was.
+    /// `versions` has the indexes of the keys of which only a version is deleted.
     package func deleteObjects(
-        _ keys: [String], in bucket: String, for caller: Caller
+        _ keys: [String], versions: [Int: ObjectVersion] = [:], in bucket: String,
+        for caller: Caller
     ) async throws -> [ServiceError?] {
         try ObjectKey(bucket: bucket, key: "").checkBucket()
         var refusals = [ServiceError?](repeating: nil, count: keys.count)
@@ -70,7 +81,8 @@ extension Files {
             for index in rest.prefix(Self.deletionBatch.count)
             where byteCount < Self.deletionBatch.byteCount {
                 let path = ObjectKey(bucket: bucket, key: keys[index]).path
-                operations.append(DriveOperation(action: .deleteObject(DeleteObject(path: path))))
+                let delete = DeleteObject(path: path, version: versions[index]?.stored)
+                operations.append(DriveOperation(action: .deleteObject(delete)))
                 byteCount += path.utf8.count
             }
             let answer = try await change(operations, in: caller.drive, caller, isIndependent: true)

@@ -46,6 +46,21 @@ extension Sharing {
             isTruncated: access.isCut)
     }
 
+    /// The shares of the items themselves, for their marks in a listing. Links come without codes.
+    package func ownShares(of ids: [ItemID], for caller: Caller) async throws -> [ItemID: [Share]] {
+        let shares = try await concurrently(ids) { id -> [Share] in
+            let found: AccessAnswer
+            do { found = try await access(to: id, caller) } catch let error as DriveError
+                where error.code == .noItem
+            { return [] }
+            let grants = found.grants.filter { $0.item == id.number }
+            let links = found.links.filter { $0.link.item == id.number }
+            let names = try await files.names(in: grants, links, for: nil)
+            return files.shares(grants, links, in: id.drive, itemNames: [:], names)
+        }
+        return Dictionary(zip(ids, shares)) { first, _ in first }
+    }
+
     package func share(_ id: ShareID, for caller: Caller) async throws -> Share {
         let (access, number) = (try await access(to: id.item, caller), id.item.number)
         let grants = access.grants.filter {

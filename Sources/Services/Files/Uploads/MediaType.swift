@@ -54,5 +54,12 @@ enum MediaType {
         "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
         "xml": "application/xml", "yaml": "application/yaml", "yml": "application/yaml",
         "zip": "application/zip",
+        // What cameras and phones record.
+        "3g2": "video/3gpp2", "3gp": "video/3gpp", "amr": "audio/amr", "arw": "image/x-sony-arw",
+        "avi": "video/x-msvideo", "cr2": "image/x-canon-cr2", "cr3": "image/x-canon-cr3",
+        "dng": "image/x-adobe-dng", "heif": "image/heif", "hif": "image/heif", "jxl": "image/jxl",
+        "m2ts": "video/mp2t", "m4v": "video/mp4", "mpeg": "video/mpeg", "mpg": "video/mpeg",
+        "nef": "image/x-nikon-nef", "orf": "image/x-olympus-orf", "raf": "image/x-fuji-raf",
+        "rw2": "image/x-panasonic-rw2", "wmv": "video/x-ms-wmv",
     ]
 }

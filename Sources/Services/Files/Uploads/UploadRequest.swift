@@ -59,6 +59,7 @@ package struct UploadRequest: Sendable {
     package var mode: UInt32?
     package var description: String?
     package var tags: [String] = []
+    package var properties: [ItemProperty] = []
     /// The SHA-256 of the whole file, as the client declared it.
     package var checksum: Digest?
     /// Whether the version gets these hashes. They cost CPU time, so only some protocols ask.
@@ -75,6 +76,7 @@ package struct UploadRequest: Sendable {
     package var copiesOnConflict = false
     /// The conditions that a resumable upload stated when it began.
     var earlierConditions: [FileCondition] = []
+    var office: OfficeSave?
 
     package init(_ target: Target) { self.target = target }
 
@@ -123,7 +125,7 @@ package struct UploadRequest: Sendable {
             modified: modified?.stored, type: MediaType.specific(mediaType),
             defaultType: target.name.flatMap(MediaType.of),
             conditions: earlierConditions + precondition.conditions,
-            copiesOnConflict: copiesOnConflict ? true : nil, mode: mode)
+            copiesOnConflict: copiesOnConflict ? true : nil, mode: mode, office: office)
         return DriveOperation(action: .write(write))
     }
 }
@@ -137,13 +139,14 @@ package struct SavedFile: Sendable {
     /// not see the file.
     package let id: ItemID
     package let version: UInt64
+    let isConflict: Bool
 
     init(_ results: [DriveResult], in drive: DriveID, for caller: Caller) throws {
         guard let result = results.first(where: { $0.written != nil }), let file = result.written,
             let number = result.item, let name = result.name
         else { throw ServiceError.unexpectedAnswer }
         id = ItemID(drive: drive, number: number)
-        version = result.version ?? 0
+        (version, isConflict) = (result.version ?? 0, result.isConflict == true)
         guard caller.link?.isUploadOnly != true else {
             item = nil
             return

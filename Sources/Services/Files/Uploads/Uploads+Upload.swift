@@ -8,8 +8,10 @@ internal import World
 extension Uploads {
     /// Saves the source's bytes as a file. Rights, conditions and space are checked before the
     /// first byte is read, unless the file is small enough to travel in its command.
+    /// `trailer` is called after the last byte, and returns further headers.
     package func upload(
-        _ file: UploadRequest, from source: some ByteSource, for caller: Caller
+        _ file: UploadRequest, from source: some ByteSource, for caller: Caller,
+        trailer: () -> [ContentHeader] = { [] }
     ) async throws -> SavedFile {
         try file.check(for: caller)
         let stream = try StreamedUpload(
@@ -18,7 +20,11 @@ extension Uploads {
         if file.byteCount ?? .max > files.settings.smallByteCountMax {
             try await stream.checkMayBegin()
         }
-        return try await stream.save(from: source) { file }
+        return try await stream.save(from: source) {
+            var file = file
+            file.headers.append(ifTheyFit: trailer())
+            return file
+        }
     }
 
     /// Saves a file whose name `describe` supplies only after the last byte, as in a multipart
@@ -67,10 +73,12 @@ extension Uploads {
             operations.append(DriveOperation(action: .cancelUpload(release)))
         }
         operations.append(file.write(content))
-        if file.description != nil || !file.tags.isEmpty {
+        if file.description != nil || !file.tags.isEmpty || !file.properties.isEmpty {
             let set = SetDetails(
                 item: ItemReference(operation: UInt32(operations.count - 1)),
-                description: file.description, tags: file.tags)
+                description: file.description,
+                properties: file.properties.map { Property(name: $0.name, value: $0.value) },
+                tags: file.tags)
             operations.append(DriveOperation(action: .setDetails(set)))
         }
         operations[operations.count - 1].wantsOutcome = true

@@ -75,6 +75,28 @@ extension Files {
         return folder
     }
 
+    /// Creates the folders of a path that are missing.
+    package func createFolders(at path: [String], for caller: Caller) async throws {
+        var existing = path.count
+        while existing > 0 {
+            guard path.count - existing < 32 else { throw DriveError(code: .parentMissing) }
+            do {
+                _ = try await entry(at: Array(path[..<existing]), for: caller)
+                break
+            } catch  where ServiceError(error)?.kind == .notFound { existing -= 1 }
+        }
+        // That folder goes with the last share. Uploads must not silently land in one of that name.
+        if existing == 0, path.first?.hasPrefix(ShareFolder.usualName) == true {
+            throw DriveError(code: .parentMissing)
+        }
+        for last in existing..<path.count {
+            // Phones upload several files at a time.
+            do { _ = try await createFolder(at: Array(path[...last]), for: caller) } catch let error
+                as DriveError where error.code == .nameTaken
+            {}
+        }
+    }
+
     /// Moves an item to the trash of its drive.
     package func trash(
         at path: [String], if precondition: Precondition = Precondition(), for caller: Caller

@@ -31,7 +31,9 @@ extension Authenticator {
         _ credentials: Credentials
     ) async throws -> Bool {
         guard let refresh = session.row.refresh else { return false }
-        if credentials.wasAdmitted { return hash == refresh.previousHash }
+        if credentials.wasAdmitted {
+            return credentials.outlastsRefreshes || hash == refresh.previousHash
+        }
         if hash == refresh.previousHash, await groups.timeAgreed() < refresh.previousExpires {
             return true
         }

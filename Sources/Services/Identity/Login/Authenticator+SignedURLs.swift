@@ -12,6 +12,8 @@ internal import Schema
 ///    its rows, as in a backup, are enough to forge a URL.
 package struct URLSigner: Sendable {
     package static let lifetime = Duration.seconds(15 * 60)
+    /// For a player or an editor, which can't ask for a new URL.
+    package static let longLifetime = Duration.seconds(10 * 3_600)
 
     fileprivate let sealer: TokenEncryptor
     fileprivate let plaintext: [UInt8]
@@ -28,16 +30,17 @@ package struct URLSigner: Sendable {
 
 extension Authenticator {
     /// Returns a signer for a caller that `admit` has made from `credentials`.
-    package func signer(for caller: Caller, presenting credentials: Credentials) async throws
-        -> URLSigner
-    {
+    package func signer(
+        for caller: Caller, presenting credentials: Credentials,
+        lifetime: Duration = URLSigner.lifetime
+    ) async throws -> URLSigner {
         // Only the parts that were verified are included, which also bounds their length.
         let parts = [
             caller.token == nil ? nil : credentials.token,
             caller.link == nil ? nil : credentials.link?.code,
             caller.actor.link?.password == nil ? nil : credentials.link?.key,
         ]
-        var plaintext = [UInt8](fixed: now + UInt64(URLSigner.lifetime / .nanoseconds(1)))
+        var plaintext = [UInt8](fixed: now + UInt64(lifetime / .nanoseconds(1)))
         for part in parts.map({ Array(($0 ?? "").utf8) }) {
             plaintext.append(ordered: UInt64(part.count))
             plaintext += part
@@ -47,13 +50,14 @@ extension Authenticator {
 
     /// Returns the credentials that a signature stands for. They still have to pass `admit`.
     package func credentials(
-        signature: String, method: String, target: String, from address: String
+        signature: String, method: String, target: String, from address: String,
+        lifetime: Duration = URLSigner.lifetime
     ) async throws -> Credentials {
         let context = URLSigner.context(method, target)
         let plaintext = try await sealer().open(Base64URL.decode(signature) ?? [], context: context)
         var reader = KeyReader((plaintext ?? [])[...])
         let expiry = reader.fixed()
-        guard let expiry, isCurrent(until: expiry, lifetime: URLSigner.lifetime) else {
+        guard let expiry, isCurrent(until: expiry, lifetime: lifetime) else {
             // Like an invalid token, this counts against the rate limit of the address.
             try await rateLimiter.admit(.guest, from: address)
             throw expiry == nil ? Self.signatureInvalid : Self.urlExpired
@@ -64,7 +68,9 @@ extension Authenticator {
         }
         var credentials = Credentials(from: address)
         credentials.token = next()
-        credentials.wasAdmitted = true
+        (credentials.wasAdmitted, credentials.outlastsRefreshes) = (
+            true, lifetime > URLSigner.lifetime
+        )
         if let code = next() { credentials.link = (code, next()) }
         return credentials
     }

@@ -56,6 +56,17 @@ extension Notifier {
         {}
     }
 
+    /// Tells a user that a full drive has refused an editor's save, at most once an hour.
+    package func reportRefusedSave(of name: String, in drive: DriveID, to user: AccountID)
+        async throws
+    {
+        var notice = NoticeRow(kind: .quota, time: 0)
+        notice.detail = String(Substring(name.unicodeScalars.prefix(60)))
+        let hour = authenticator.now / 3_600_000_000_000
+        try await add(
+            notice, toDriveOf: user.rawValue, for: Property(name: "\(drive)", value: "\(hour)"))
+    }
+
     /// Tells all active administrators that backups need attention.
     package func reportOverdueBackups() async throws {
         for administrator in try await activeAdministrators() {

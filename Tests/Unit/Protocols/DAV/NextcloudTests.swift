@@ -46,7 +46,7 @@ private func fields(_ body: String, query: String = "", type: String? = nil) thr
     }
 
     @Test func `an absent setting is kept, and an empty one is removed`() throws {
-        let kept = try ShareSettings(fields("note=x"), isFolder: true)
+        let kept = try ShareSettings(fields("label=x"), isFolder: true)
         #expect(kept.access == nil && kept.password == nil && kept.expires == nil)
         let removed = try ShareSettings(fields("password=&expireDate="), isFolder: true)
         #expect(removed.password == .some(nil) && removed.expires == .some(nil))

@@ -24,7 +24,10 @@ import Testing
         ("PUT /b/k x-id", .putObject), ("PUT /b/k partNumber uploadId", .uploadPart),
         ("DELETE /b/k uploadId", .abortMultipartUpload), ("PUT /b/k partNumber", nil),
         ("PUT /b/k tagging", nil), ("PUT /b/k future", nil), ("DELETE /b lifecycle", nil),
-        ("DELETE /b policy", nil), ("DELETE /b/k versionId", nil), ("GET /b versions", nil),
+        ("DELETE /b policy", nil), ("DELETE /b/k versionId", .deleteObject),
+        ("PUT /b/k versionId", nil),
+        ("DELETE /b versionId", nil), ("GET /b versions", .listObjectVersions),
+        ("GET /b lifecycle", .getBucketConfiguration), ("PUT /b object-lock", nil),
         ("PUT /b/k acl uploadId", nil), ("DELETE /", nil),
     ])
     func `only a plain write is routed to the object or the bucket`(

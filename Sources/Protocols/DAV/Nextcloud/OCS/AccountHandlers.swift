@@ -3,7 +3,9 @@ internal import Identity
 internal import JSON
 
 /// The version of Nextcloud whose protocol this server speaks. The apps choose their requests by it.
-private let version = (major: 31, minor: 0, micro: 4, text: "31.0.4")
+/// From 33 on, iOS expects missing folders to be created without asking for that. Android warns of an
+/// old version unless it has `extendedSupport`.
+private let version = (major: 32, minor: 0, micro: 1, text: "32.0.1")
 
 extension JSONValue.Content {
     /// The answer of `status.php`. ownCloud's apps refuse a product that is named Nextcloud.
@@ -12,7 +14,7 @@ extension JSONValue.Content {
             "installed": .boolean(true), "maintenance": .boolean(false),
             "needsDbUpgrade": .boolean(false), "version": .string(version.text + ".1"),
             "versionstring": .string(version.text), "edition": .string(""),
-            "productname": .string("Cairn"), "extendedSupport": .boolean(false),
+            "productname": .string("Cairn"), "extendedSupport": .boolean(true),
         ])
     }
 }
@@ -44,7 +46,7 @@ extension DAVService {
             "version": .members([
                 "major": number(version.major), "minor": number(version.minor),
                 "micro": number(version.micro), "string": .string(version.text),
-                "edition": .string(""), "extendedSupport": .boolean(false),
+                "edition": .string(""), "extendedSupport": .boolean(true),
             ]),
             "capabilities": capabilities,
         ])

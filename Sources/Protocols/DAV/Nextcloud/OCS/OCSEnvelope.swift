@@ -72,8 +72,10 @@ extension XMLWriter {
 }
 
 extension JSONValue.Content {
-    static func members(_ members: KeyValuePairs<String, JSONValue.Content>) -> JSONValue.Content {
-        .object(members.map { JSONMember($0.key, JSONValue($0.value)) })
+    static func members(
+        adding others: [JSONMember] = [], _ members: KeyValuePairs<String, JSONValue.Content>
+    ) -> JSONValue.Content {
+        .object(members.map { JSONMember($0.key, JSONValue($0.value)) } + others)
     }
 
     static func list(_ items: [JSONValue.Content]) -> JSONValue.Content {

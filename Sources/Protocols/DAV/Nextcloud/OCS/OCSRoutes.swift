@@ -27,7 +27,9 @@ extension DAVService {
             }
         case ("GET", ["search", "providers"]): .ocs("ocs_search_providers", .read, searchProviders)
         case ("GET", ["search", "providers", "files", "search"]):
-            .ocs("ocs_search", .read, searchNames)
+            .ocs("ocs_search", .read, searchFiles)
+        case ("POST", ["apps", "dav", "api", "v1", "direct"]):
+            .ocs("ocs_direct", .read, signDirectURL)
         case ("GET", ["core", "getapppassword"]):
             .ocs("ocs_app_password", .read) { _ in
                 throw DAVError(403, "forbidden", "you already use an app password; keep it")

@@ -11,6 +11,14 @@ struct OCSShare {
         case user = 0
         case group = 1
         case link = 3
+
+        init(_ recipient: Share.Recipient) {
+            switch recipient {
+            case .user: self = .user
+            case .group, .domain: self = .group
+            case .link: self = .link
+            }
+        }
     }
 
     struct Party {
@@ -44,30 +52,38 @@ struct OCSShare {
 
     var json: JSONValue.Content {
         let path = JSONValue.Content.string("/" + path.joined(separator: "/"))
-        let permissions = SharePermissions(access, isFolder: item.isFolder)
+        var permissions = SharePermissions(access, isFolder: item.isFolder)
+        // Editors may share. Without the bit, Android shows their role as "Custom permissions".
+        if kind != .link, permissions.contains(.update) { permissions.insert(.share) }
         // The apps only check whether a link has a password.
         let password = hasPassword ? Self.hiddenPassword : nil
         let expiry = expires.map { $0.text.prefix(10) + " 00:00:00" }
-        return .members([
-            "id": .string("\(id)"), "share_type": number(kind.rawValue),
-            "permissions": number(permissions.rawValue),
-            "stime": number(created.secondsSince1970),
-            "expiration": .optional(expiry.map { String($0) }),
-            "uid_owner": .string(owner.id), "displayname_owner": .string(owner.displayName),
-            "uid_file_owner": .string(owner.id),
-            "displayname_file_owner": .string(owner.displayName),
-            "share_with": .optional(recipient?.id ?? password),
-            "share_with_displayname": .optional(recipient?.displayName),
-            "password": .optional(password),
-            "token": .optional(link?.code), "url": .optional(link?.url),
-            "path": path, "file_target": path,
-            "item_type": .string(item.isFolder ? "folder" : "file"),
-            "mimetype": .string(item.file?.mediaType ?? "httpd/unix-directory"),
-            "item_source": number(item.id.number), "file_source": number(item.id.number),
-            "can_edit": .boolean(isOwn), "can_delete": .boolean(isOwn),
-            "note": .string(""), "label": .string(""), "hide_download": number(0),
-            "mail_send": number(0),
-        ])
+        // Android takes any share that has a `url` for a link.
+        let address: [JSONMember] =
+            kind == .link ? [JSONMember("url", JSONValue(.optional(link?.url)))] : []
+        return .members(
+            adding: address,
+            [
+                "id": .string("\(id)"), "share_type": number(kind.rawValue),
+                "permissions": number(permissions.rawValue),
+                "stime": number(created.secondsSince1970),
+                "expiration": .optional(expiry.map { String($0) }),
+                "uid_owner": .string(owner.id), "displayname_owner": .string(owner.displayName),
+                "uid_file_owner": .string(owner.id),
+                "displayname_file_owner": .string(owner.displayName),
+                "share_with": .optional(recipient?.id ?? password),
+                "share_with_displayname": .optional(recipient?.displayName),
+                "password": .optional(password),
+                "token": .optional(link?.code),
+                "attributes": .string(#"[{"scope":"permissions","key":"download","value":true}]"#),
+                "path": path, "file_target": path,
+                "item_type": .string(item.isFolder ? "folder" : "file"),
+                "mimetype": .string(item.file?.mediaType ?? "httpd/unix-directory"),
+                "item_source": number(item.id.number), "file_source": number(item.id.number),
+                "can_edit": .boolean(isOwn), "can_delete": .boolean(isOwn),
+                "note": .string(""), "label": .string(""), "hide_download": number(0),
+                "mail_send": number(0),
+            ])
     }
 }
 
@@ -76,22 +92,21 @@ extension DAVService {
     func ocsShare(_ share: Share, of item: Item, at path: [String], _ call: DAVCall) async
         -> OCSShare
     {
-        let kind: OCSShare.Kind
         var recipient: OCSShare.Party?
         switch share.recipient {
         case .user(let account):
-            (kind, recipient) = (.user, await party(account))
+            recipient = await party(account)
         case .group, .domain:
-            kind = .group
             // The name of a domain's share ends in the domain.
             let domain = share.recipientName.split(separator: " ").last ?? ""
             recipient = OCSShare.Party(
                 id: share.recipient == .group ? share.recipientName : "domain:\(domain)",
                 displayName: share.recipientName)
-        case .link: kind = .link
+        case .link: break
         }
         return OCSShare(
-            id: OCSShare.id(of: share.id), kind: kind, item: item, path: path,
+            id: OCSShare.id(of: share.id), kind: OCSShare.Kind(share.recipient), item: item,
+            path: path,
             access: share.access, owner: await party(item.id.drive.owner), recipient: recipient,
             created: share.granted, expires: share.expires,
             hasPassword: share.link?.hasPassword ?? false,

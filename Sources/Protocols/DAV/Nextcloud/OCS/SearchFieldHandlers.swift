@@ -2,21 +2,21 @@ internal import Files
 internal import HTTP
 internal import JSON
 
-// The search field of the desktop app, which Nextcloud calls unified search. Files are its only provider.
+// The search field of the apps, which Nextcloud calls unified search. Files are its only provider.
 extension DAVService {
-    private static let searchFieldResultCountMax = 25
+    private static let searchFieldResultCountMax = 50
 
     func searchProviders(_: DAVCall) async throws -> JSONValue.Content {
         .list([.members(["id": .string("files"), "name": .string("Files"), "order": number(0)])])
     }
 
     /// Returns a single page, because the app's cursor is a number and ours is not.
-    func searchNames(_ call: DAVCall) async throws -> JSONValue.Content {
+    func searchFiles(_ call: DAVCall) async throws -> JSONValue.Content {
         var filter = SearchFilter()
         filter.text = try await readFields(call).required("term")
         let page = PageRequest(limit: Self.searchFieldResultCountMax)
-        let items = try await files.search.find(filter, page, for: call.caller).items
-        let found = try await files.entries(of: items.map(\.id), for: call.caller)
+        let hits = try await files.search.searchNamesAndContent(filter, page, for: call.caller)
+        let found = try await files.entries(of: hits.results.map(\.item.id), for: call.caller)
         let entries = found.map { path, entry -> JSONValue.Content in
             .members([
                 "title": .string(path.last ?? ""),

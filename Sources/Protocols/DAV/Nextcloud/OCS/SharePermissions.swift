@@ -58,6 +58,10 @@ extension ShareSettings {
         if fields.flag("sendPasswordByTalk") == true {
             throw DAVError(400, "bad_field", "video verification is not supported; turn it off")
         }
+        if fields["note"] ?? "" != "" {
+            throw DAVError(
+                400, "bad_field", "a share can't have a note; comment on the file instead")
+        }
         let attributes = fields["attributes"]?.filter { !$0.isWhitespace } ?? ""
         if fields.flag("hideDownload") == true || attributes.contains(":false") {
             throw DAVError(

@@ -11,10 +11,21 @@ extension DAVService {
     private static let resultPageCount = 100
 
     func search(_ call: DAVCall) async throws -> Response {
-        let request = try SearchRequest(basicSearch: try await readXML(call)) {
+        var request = try SearchRequest(basicSearch: try await readXML(call)) {
             try Self.path(ofScope: $0, call)
         }
-        return try await answer(request, call)
+        guard call.request.header("X-NC-Paginate") == "true" else {
+            return try await answer(request, call)
+        }
+        let numbers = ["Offset", "Count"].map {
+            call.request.header("X-NC-Paginate-\($0)").flatMap { Int($0) }
+        }
+        request.paginate(offset: numbers[0] ?? 0, count: numbers[1] ?? 100)
+        var response = try await answer(request, call)
+        response.headers += [
+            HeaderField("X-NC-Paginate", "true"), HeaderField("X-NC-Paginate-Token", "any"),
+        ]
+        return response
     }
 
     func report(_ call: DAVCall) async throws -> Response {
@@ -35,7 +46,7 @@ extension DAVService {
     }
 
     private func answer(_ request: SearchRequest, _ call: DAVCall) async throws -> Response {
-        var ids = try await matches(of: request, call)[...]
+        var ids = try await matches(of: request, call).dropFirst(request.offset ?? 0)
         var countLeft = request.limit
         let writer = try await entryWriter(request.selection, hasFolders: !ids.isEmpty, call)
         return try await multistatus(call) { [files] in
@@ -46,6 +57,7 @@ extension DAVService {
                 of: page, including: request.selection.details, for: call.caller)
             let shown = found.filter { request.isInScope($0.path) }.prefix(countLeft)
             countLeft -= shown.count
+            try await writer.prepare(shown.map(\.entry), files)
             return Array(shown)
         } write: { (found: (path: [String], entry: TreeEntry), body) in
             let href = call.href(of: found.path, isFolder: found.entry.item.isFolder)

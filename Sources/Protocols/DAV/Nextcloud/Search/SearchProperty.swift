@@ -41,6 +41,14 @@ enum SearchProperty {
         }
     }
 
+    /// iOS asks for the years 1 to 4001, which are before and after any item's time.
+    private static func distantTime(_ text: String) -> Value? {
+        guard text.utf8.count >= 20, text.dropFirst(4).hasPrefix("-"),
+            let year = Int(text.prefix(4))
+        else { return nil }
+        return year <= 1970 ? .number(-1) : year >= 2262 ? .number(1 << 40) : nil
+    }
+
     /// Returns nil if the text is no value of this property.
     func value(parsing text: String) -> Value? {
         switch self {
@@ -48,7 +56,7 @@ enum SearchProperty {
         case .byteCount: Int64(text).map { .number($0) }
         case .modified, .created, .saved:
             (WallTime(text: text) ?? WallTime(secondsText: text) ?? WallTime(httpText: text))
-                .map { .number($0.secondsSince1970) }
+                .map { .number($0.secondsSince1970) } ?? Self.distantTime(text)
         case .fileID: ItemID.number(inFileID: text).map { .number(Int64(clamping: $0)) }
         case .isStarred: .number(["1", "yes", "true"].contains(text) ? 1 : 0)
         }

@@ -3,7 +3,7 @@ internal import XML
 
 /// The body of SEARCH, or of a REPORT of the starred items.
 struct SearchRequest {
-    /// The most results of one search. Neither method has pages.
+    /// The most results of one request.
     static let resultCountMax = 5_000
 
     let selection: PropertySelection
@@ -12,6 +12,8 @@ struct SearchRequest {
     let condition: SearchCondition
     private(set) var order: [(property: SearchProperty, isDescending: Bool)] = []
     private(set) var limit = resultCountMax
+    /// The number of matches before the page, if the client has asked for one.
+    private(set) var offset: Int?
 
     /// `path` converts the URL of the scope.
     init(basicSearch root: XMLElement?, path: (String) throws -> [String]) throws {
@@ -54,6 +56,11 @@ struct SearchRequest {
         condition = .isStarred
     }
 
+    /// Only iOS asks for pages. It resumes without a token, so each page searches anew.
+    mutating func paginate(offset: Int, count: Int) {
+        (self.offset, limit) = (min(max(0, offset), 1 << 20), min(max(1, count), limit))
+    }
+
     private static func selection(_ prop: XMLElement?) throws -> PropertySelection {
         try prop.map { try PropertySelection(prop: $0) } ?? PropertySelection(propfind: nil)
     }
@@ -71,27 +78,32 @@ struct SearchMatches {
 
     init(for request: SearchRequest) { self.request = request }
 
+    private var countMax: Int { (request.offset ?? 0) + SearchRequest.resultCountMax }
+
     /// Whether further candidates can't change the result.
-    var isFinal: Bool { request.order.isEmpty && matches.count >= SearchRequest.resultCountMax }
+    var isFinal: Bool { request.order.isEmpty && matches.count >= countMax }
 
     mutating func consider(_ items: [Item]) {
         for item in items where request.condition.holds(for: item) && ids.insert(item.id).inserted {
+            // iOS drops hidden files from a page, and then takes the short page for the last one.
+            if request.offset != nil, item.path?.contains("/.") == true { continue }
             let keys = request.order.map { $0.property.value(of: item) ?? .number(.min) }
             matches.append((item.id, keys))
         }
-        if matches.count >= 2 * SearchRequest.resultCountMax { ids = Set(finish()) }
+        if matches.count >= 2 * countMax { ids = Set(finish()) }
     }
 
     /// Sorts the matches, and drops those beyond the limit of any search.
     mutating func finish() -> [ItemID] {
-        let order = request.order
+        let (request, order) = (request, request.order)
         matches.sort { left, right in
             for (index, key) in order.enumerated() where left.keys[index] != right.keys[index] {
                 return (left.keys[index] < right.keys[index]) != key.isDescending
             }
-            return false
+            // Pages need the same order each time.
+            return request.offset != nil && left.id.number > right.id.number
         }
-        matches = Array(matches.prefix(SearchRequest.resultCountMax))
+        matches = Array(matches.prefix(countMax))
         return matches.map(\.id)
     }
 }

@@ -23,8 +23,10 @@ const messages = {
             : tParts("{user} commented on {item}", { user, item }),
     conflict: (_, item) =>
         tParts("Two versions were saved at the same time. The conflicted copy is {item}", { item }),
-    quota: (_, item) =>
-        item
+    quota: ({ text }, item) =>
+        !text.endsWith("% full")
+            ? [`${text}.`]
+            : item
             ? tParts("A team drive is 90% full: {item}", { item })
             : t("Your storage is 90% full. Empty the trash to free up space."),
     // Show the username too, because anyone can choose any display name.

@@ -2,8 +2,8 @@
 import { confirmAction, openDialog, promptForText } from "../base/dialogs.js";
 import {
     copyItems,
+    createEmptyFile,
     createFolder,
-    createTextFile,
     deletePermanently,
     moveItems,
     restoreItems,
@@ -11,7 +11,7 @@ import {
 import { starItems, trashItems } from "./operations.js";
 import { defineCommands, listShortcuts, shortcutText } from "../base/commands.js";
 import { h } from "../base/dom.js";
-import { itemsText } from "../base/format.js";
+import { extensionOf, itemsText } from "../base/format.js";
 import { openRewind, pickFolder } from "../base/lazy-dialogs.js";
 import { plural, t } from "../base/messages.js";
 import { placeKinds } from "../navigation/places.js";
@@ -112,6 +112,30 @@ function showShortcuts() {
 }
 
 export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
+    // The office editor fills an empty file according to its extension.
+    const newFile = (title, icon, extension) => ({
+        title,
+        icon,
+        isEnabled: () => canWriteHere() && ["md", ...state.office.edit].includes(extension),
+        run: () =>
+            promptForText(
+                title,
+                t("Name"),
+                `${t("Untitled")}.${extension}`,
+                t("Create"),
+                async (name) => {
+                    if (!name) throw { code: "name_empty" };
+                    const isComplete = name.includes(".") &&
+                        ["md", extensionOf(name)].includes(extension);
+                    edit(
+                        await createEmptyFile(
+                            isComplete ? name : `${name}.${extension}`,
+                            state.place.id,
+                        ),
+                    );
+                },
+            ),
+    });
     defineCommands({
         open: {
             title: t("Open"),
@@ -287,21 +311,10 @@ export function defineFileCommands({ open, edit, rename, goUp, showInFolder }) {
                     (name) => createFolder(name, state.place.id),
                 ),
         },
-        newTextFile: {
-            title: t("New text file"),
-            icon: "text",
-            isEnabled: canWriteHere,
-            run: () =>
-                promptForText(
-                    t("New text file"),
-                    t("Name"),
-                    t("Untitled.md"),
-                    t("Create"),
-                    async (name) => {
-                        edit(await createTextFile(name, state.place.id));
-                    },
-                ),
-        },
+        newTextFile: newFile(t("New text file"), "text", "md"),
+        newDocument: newFile(t("New document"), "file", "docx"),
+        newSpreadsheet: newFile(t("New spreadsheet"), "sheet", "xlsx"),
+        newPresentation: newFile(t("New presentation"), "slides", "pptx"),
         uploadFiles: {
             title: t("Upload files"),
             icon: "upload",
@@ -368,11 +381,17 @@ export const itemCommands = [
     "trash",
     "deletePermanently",
 ];
-export const placeCommands = [
+export const newCommands = [
     "newFolder",
+    "newDocument",
+    "newSpreadsheet",
+    "newPresentation",
     "newTextFile",
     "uploadFiles",
     "uploadFolder",
+];
+export const placeCommands = [
+    ...newCommands,
     null,
     "paste",
     "selectAll",

@@ -303,10 +303,9 @@ export async function createFolder(name, parent) {
 }
 
 // A name without an extension gets that of Markdown.
-export async function createTextFile(name, parent) {
-    if (!name) throw { code: "name_empty" };
+export async function createEmptyFile(name, parent) {
     if (name.includes("/")) throw { code: "name_slash" };
-    const fullName = encodeURIComponent(name.includes(".") ? name : `${name}.md`);
+    const fullName = encodeURIComponent(name);
     const file = await requestWithRetry("PUT", `folders/${parent}/files/${fullName}`, {
         body: new Blob([]),
         access: state.access,

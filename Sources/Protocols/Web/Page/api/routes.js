@@ -1,7 +1,7 @@
 // Tracks which API routes the server offers. The page hides features whose routes are missing, for
 // example during an upgrade.
 import { request } from "./request.js";
-import { loadPreference, savePreference, update } from "../base/state.js";
+import { loadPreference, savePreference, state, update } from "../base/state.js";
 
 let knownRoutes = new Set(loadPreference("routes", []));
 
@@ -9,6 +9,14 @@ let knownRoutes = new Set(loadPreference("routes", []));
 // names. Returns true if no route is given.
 export function hasRoute(route) {
     return !route || knownRoutes.has(route);
+}
+
+// There are no formats while the editor is off or down.
+export async function refreshOffice() {
+    const office = await request("GET", "office", { access: state.access })
+        .catch(() => ({ edit: [], view: [] }));
+    update({ office });
+    return office;
 }
 
 // Returns whether the routes have changed since the last visit.

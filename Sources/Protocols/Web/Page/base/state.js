@@ -38,6 +38,8 @@ export const state = {
     // The number of API routes that the server offers. Modules watch it, because routes decide
     // which commands are enabled.
     routeCount: 0,
+    // The extensions that the office editor can edit, and those that it can only show.
+    office: { edit: [], view: [] },
 };
 
 const watchers = [];

@@ -9,6 +9,7 @@ import {
     canWriteHere,
     defineFileCommands,
     itemCommands,
+    newCommands,
     placeCommands,
 } from "../actions/file-commands.js";
 import { Grid } from "./grid.js";
@@ -457,16 +458,7 @@ function fillToolbar() {
                 type: "button",
                 "aria-haspopup": "menu",
                 onclick: (event) =>
-                    openMenu(
-                        menuEntries([
-                            "newFolder",
-                            "newTextFile",
-                            "uploadFiles",
-                            "uploadFolder",
-                            "paste",
-                        ]),
-                        event.currentTarget,
-                    ),
+                    openMenu(menuEntries([...newCommands, "paste"]), event.currentTarget),
             },
             icon("plus"),
             t("New"),

@@ -15,6 +15,8 @@ import { canWriteHere, download } from "../actions/file-commands.js";
 import { api, downloadURL, scanRefusal, thumbnailURL } from "../api/client.js";
 import { updateInListings } from "../list/folder-cache.js";
 import { detailsOf } from "../list/details.js";
+import { refreshOffice } from "../api/routes.js";
+import { officeFrame } from "./office.js";
 import { sheet, workbook } from "./sheet.js";
 
 const swipeMin = 60; // pixels
@@ -180,7 +182,7 @@ export class Viewer extends HTMLElement {
         // Browsers close a dialog when Escape is pressed twice, whatever `cancel` says.
         if (event.key === "Escape" && !this.canLeave()) event.preventDefault();
         if (event.target.closest("textarea, video, audio, input, .details")) return;
-        if (this.stage.querySelector("cairn-editor")) return;
+        if (this.stage.querySelector("cairn-editor, iframe")) return;
         if (event.key === "Delete" && this.#canRemove) this.#remove();
         const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
         if (step && this.#items.length > 1) this.#go(step);
@@ -228,6 +230,10 @@ export class Viewer extends HTMLElement {
         const source = downloadURL(item);
         const refusal = item.scan && await scanRefusal(item);
         if (this.item !== item) return;
+        const isOffice = !refusal && !["image", "video", "audio", "pdf"].includes(kind) &&
+            !isShownAsText(item);
+        if (isOffice && this.#startsEditing) return this.#editInOffice(item);
+        if (isOffice) this.#offerOffice(item, this.alert);
         if (refusal) this.#fill(h("div.viewer-none", {}, icon("warning"), h("p", {}, refusal)));
         else if (kind === "image" && item.mime_type !== "image/svg+xml") {
             // The server converts the formats that this browser can't show.
@@ -266,6 +272,61 @@ export class Viewer extends HTMLElement {
         else if (hasPages(item)) await this.#showPages(item);
         else if (isShownAsText(item)) await this.#showText(item, source);
         else this.#showNoPreview();
+    }
+
+    // `alert` tells this showing of the file from a later one.
+    async #offerOffice(item, alert) {
+        const [office, canWrite] = await Promise.all([
+            refreshOffice(),
+            state.permissionLoaded.then(canWriteHere),
+        ]);
+        const extension = extensionOf(item.name);
+        if (this.alert !== alert || ![...office.edit, ...office.view].includes(extension)) return;
+        // Outside a folder, only the server knows whether the user may edit.
+        const mayEdit = state.guest
+            ? state.guest.permission === "write"
+            : state.place.kind !== "folder" || canWrite;
+        const isEditable = mayEdit && office.edit.includes(extension);
+        this.actions.prepend(
+            h(
+                "button.command",
+                { type: "button", onclick: () => this.#editInOffice(item) },
+                icon(isEditable ? "pencil" : "eye"),
+                h("span", {}, isEditable ? t("Edit") : t("Open in editor")),
+            ),
+        );
+    }
+
+    async #editInOffice(item) {
+        this.#startsEditing = false;
+        // The editor saves when its last user has left.
+        const done = async () => {
+            this.#fill();
+            Object.assign(item, await api("GET", `files/${item.file_id}`).catch(() => null));
+            if (this.item === item) this.#show();
+        };
+        const editing = new AbortController();
+        try {
+            const { parts, start } = await officeFrame(item, done, editing.signal);
+            if (this.item !== item || !this.isConnected) return editing.abort();
+            this.#rendering.abort();
+            this.#rendering = editing;
+            // The page's policy names the editor that was set when the page was loaded.
+            addEventListener("securitypolicyviolation", () => {
+                this.alert.textContent = t("Reload the page to use the editor.");
+            }, { signal: editing.signal });
+            this.alert.textContent = "";
+            this.actions.replaceChildren(
+                this.alert,
+                h("button.primary", { type: "button", onclick: done }, t("Done")),
+            );
+            this.#fill(...parts);
+            start();
+        } catch (error) {
+            if (this.item !== item) return;
+            if (!this.stage.hasChildNodes()) this.#showNoPreview();
+            this.alert.textContent = errorMessage(error);
+        }
     }
 
     #slideshowButton() {
