@@ -41,6 +41,14 @@ antiAffinity: required
 # in it, so nothing else may overwrite it.
 existingSecret: ""
 
+# Collabora Online, for editing office files. It needs the ingress. See docs/office.md.
+office:
+  # The editor's own address, such as https://office.example.org. Empty for no editor.
+  url: ""
+  image: docker.io/collabora/code:latest
+  # The Secret with its certificate. The default is RELEASE-office-tls.
+  tlsSecret: ""
+
 serviceMonitor:
   enabled: false
   labels: {}
