@@ -192,7 +192,9 @@ def test_a_file_is_shared_with_a_colleague_who_comments_and_with_a_guest(visit):
     [file] = put_samples(user, "root", "text1/a-text.pdf")
     page = visit("/drive", user)
     page.choose("a-text.pdf", "Share")
+    page.find("dialog li")  # the dialog moves when the list of people arrives
     page.click("dialog input[role=combobox]")
+    page.find("dialog input[role=combobox]:focus")
     page.type(colleague.title[6:])
     page.find("dialog [role=listbox] [role=option]")
     page.expect_sound("suggestions")

@@ -523,7 +523,9 @@ def test_a_colleague_is_mentioned_and_the_draft_moves_to_the_team_with_its_histo
     expect_sound(page, "mention")
     page.locator(".mentions").get_by_role("button", name=colleague.title).click()
     page.get_by_role("button", name="Comment", exact=True).click()
-    for step in "Resolve", "Reopen", "Resolve":
+    page.get_by_role("button", name="Resolve").click()
+    page.get_by_text(f"Resolved by {author.title}").click()
+    for step in "Reopen", "Resolve":
         page.get_by_role("button", name=step).click()
     expect(page.get_by_text(f"Resolved by {author.title}")).to_be_visible()
 

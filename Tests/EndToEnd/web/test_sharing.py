@@ -38,6 +38,16 @@ def test_a_link_is_created_only_on_request_and_needs_no_account(open_page, anna,
     expect(guest.get_by_role("heading", name="The plan")).to_be_visible()
 
 
+def test_the_menu_is_complete_before_the_routes_have_loaded(open_page, anna, folder):
+    anna.create_folder("Plans", folder)
+    page = open_page("/api/v1/openapi.json")  # an address that is not the page
+    page.route("**/openapi.json", lambda route: route.abort())
+    page.goto(f"{url()}/drive/folder/{folder}")
+    row(page, "Plans").click(button="right")
+    for name in "Share", "Download":
+        expect(page.get_by_role("menuitem", name=name)).to_be_visible()
+
+
 @pytest.mark.smoke
 def test_a_link_to_a_file_with_a_password_opens_with_it(open_page, anna, folder):
     file = anna.put(folder, "secret.txt", b"the secret")

@@ -6,9 +6,9 @@ import { loadPreference, savePreference, state, update } from "../base/state.js"
 let knownRoutes = new Set(loadPreference("routes", []));
 
 // Returns whether the server offers a route, written like "GET folders/{}/zip", without parameter
-// names. Returns true if no route is given.
+// names. Returns true if no route is given, and on the first visit until the routes have loaded.
 export function hasRoute(route) {
-    return !route || knownRoutes.has(route);
+    return !route || knownRoutes.size === 0 || knownRoutes.has(route);
 }
 
 // There are no formats while the editor is off or down.
