@@ -41,7 +41,8 @@ struct SnapshotFolder: Sendable {
         }
         own.forEach(remove)
         // Once the journal has forgotten the group, nothing would remove a file that came back.
-        if !own.isEmpty { try files.syncFolder(path) }
+        // That includes files that were removed earlier, so the sync is needed without any here.
+        try files.syncFolder(path)
     }
 
     /// Keeps the intact part of a group's newest incoming snapshot, and removes its other files.
