@@ -1,14 +1,16 @@
 internal import Coding
+internal import Control
 package import Files
 package import Identity
 internal import Platform
+internal import Schema
 internal import Synchronization
 package import World
 
 /// Opens files in the office editor, and recognizes the editor when it asks for them.
 ///
 /// An access token is a signature of `URLSigner`, for one file and one editor. So it gives no right of
-/// its own, and ends with its user's login, with its link, or when the editor is replaced.
+/// its own, and ends with its user's login, with its link, or when the editor is replaced or turned off.
 package final class Office: Sendable {
     private typealias Lookup = (
         server: OfficeServer, begun: Instant, task: Task<Discovery?, Never>
@@ -72,7 +74,7 @@ package final class Office: Sendable {
             files.authenticator.date.nanosecondsSince1970 + URLSigner.longLifetime.nanoseconds
         let token = try await files.authenticator.signer(
             for: caller, presenting: credentials, lifetime: URLSigner.longLifetime
-        ).signature(method: "WOPI", target: "\(server.url) \(id)")
+        ).signature(method: "WOPI", target: target(id))
         return (
             address + "WOPISrc=" + percentEncoded("\(server.callback)/wopi/files/\(id)"), token,
             WallTime(nanosecondsSince1970: expires)
@@ -84,8 +86,16 @@ package final class Office: Sendable {
         -> Credentials
     {
         try await files.authenticator.credentials(
-            signature: token, method: "WOPI", target: "\(try await server()?.url ?? "") \(id)",
-            from: address, lifetime: URLSigner.longLifetime)
+            signature: token, method: "WOPI", target: target(id), from: address,
+            lifetime: URLSigner.longLifetime)
+    }
+
+    /// What a token signs. It has the time at which the editor was set, so that setting the same
+    /// editor again later revives no token.
+    private func target(_ id: ItemID) async throws -> String {
+        let row = try await files.authenticator.settings().settings
+            .first { $0.name == Setting.officeURL.name }?.row
+        return "\(row?.value.text ?? "") \(row?.set ?? 0) \(id)"
     }
 }
 

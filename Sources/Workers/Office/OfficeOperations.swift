@@ -14,7 +14,8 @@ extension Office {
 
 extension API.SetOfficeServer: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.NoContent {
-        let page = WebOrigin(try await request.authenticator.settings()[.clusterURL])
+        let settings = try await request.authenticator.settings()
+        let page = WebOrigin(settings[.clusterURL])
         guard let stated = callback ?? page?.description else {
             throw ServiceError(
                 .conflict, "no_public_address",
@@ -33,10 +34,10 @@ extension API.SetOfficeServer: AdminOperation {
         do { _ = try await OfficeServer(url: url, callback: back).discover() } catch {
             throw ServiceError(.conflict, "office_unavailable", error.description)
         }
-        // The editor comes last, because it turns editing on.
-        return try await request.set([
-            (.officeCallbackURL, callback == nil ? nil : "\(back)"), (.officeURL, "\(url)"),
-        ])
+        // The editor comes last, because it turns editing on. Setting it ends all open documents.
+        return try await request.set(
+            [(.officeCallbackURL, callback == nil ? nil : "\(back)")]
+                + (settings[.officeURL] == "\(url)" ? [] : [(.officeURL, "\(url)")]))
     }
 }
 

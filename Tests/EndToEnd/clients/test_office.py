@@ -174,6 +174,12 @@ def test_the_operator_learns_which_direction_fails(editor, anna, file):
         assert "doesn't answer" in cluster.attempt("office", "set", other.url, *callback).stderr
     finally:
         cluster.admin("office", "set", editor.url, *callback)
+    new = Document(anna, file)
+    cluster.admin("office", "set", editor.url, *callback)
+    assert (old.read().status, new.read().status) == (401, 200)
+    cluster.admin("office", "disable")
+    cluster.admin("office", "set", editor.url, *callback)
+    assert new.read().status == 401
 
 
 def test_an_older_editor_s_timestamp_counts(anna, file):

@@ -41,6 +41,16 @@ def test_a_version_is_read_copied_and_deleted_by_its_id(anna, s3):
     assert anna.api("GET", "me")["quota"]["used"] in (3, 6)
 
 
+@pytest.mark.parametrize("key", ["k", "a/k"])
+def test_a_version_in_the_trash_is_not_reported_as_deleted(s3, key):
+    old, _ = put(s3, key, b"old", b"new")
+    s3.delete_object(Bucket="b", Key=key)
+    assert refusal(s3.delete_object, Key=key, VersionId=old) == "AccessDenied"
+    put(s3, key, b"another object")
+    [error] = s3.delete_objects(Bucket="b", Delete={"Objects": [{"Key": key, "VersionId": old}]})["Errors"]
+    assert "in the trash" in error["Message"]
+
+
 @pytest.mark.parametrize("size", [1, 2, 5])
 def test_a_script_empties_a_bucket_page_by_page(s3, size):
     expected = []

@@ -265,8 +265,9 @@ extension DriveError: CustomStringConvertible {
         case .noComment: "comment \(value) doesn't exist, or isn't yours; list the item's comments"
         case .tooManyDevices: "the drive has reached the limit of \(limit) devices; remove some"
         case .locked:
-            "a WebDAV client has locked \(self.name.map { "'\($0)'" } ?? "the item or a folder"); "
-                + "try again later, or ask the owner to run `cairn file unlock`"
+            "an office editor or a WebDAV client has locked "
+                + (self.name.map { "'\($0)'" } ?? "the item or a folder")
+                + "; try again later, or have its owner run `cairn file unlock`"
         case .noLock: "the item has no such lock; it may have expired, so lock the item again"
         case .tooManyLocks: "the limit of \(limit) locks is reached; release some, or try later"
         case .noDevice: "device \(value) isn't registered; list the drive's devices"

@@ -202,6 +202,7 @@ extension Transaction {
 
     func delete(_ delete: DeleteObject) throws(Failure) -> DriveResult {
         let lookup = try lookUpObject(at: delete.path)
+        if let id = delete.version, id.item != lookup.object?.item { try refuseIfTrashed(id) }
         guard let entry = lookup.object else { return DriveResult() }
         if !isOwner {
             try require(delete.version == nil ? .editor : .owner, on: walk(from: entry.item))
@@ -228,6 +229,14 @@ extension Transaction {
             _ = try self.delete(DeleteItem(item: ItemReference(number: top.item)))
         }
         return DriveResult(item: entry.item)
+    }
+
+    /// Keys don't lead into the trash, but a version there mustn't be reported as deleted.
+    private func refuseIfTrashed(_ id: FileTag) throws(Failure) {
+        guard try item(id.item) != nil, case let walk = try walk(from: id.item),
+            walk.trashed != nil, try versionNumber(id, of: entry(of: walk)) != nil
+        else { return }
+        throw refusal(.noItem, item: id.item)
     }
 
     /// Returns false, and changes nothing, if the file has no other version (invariant 5).

@@ -64,8 +64,16 @@ extension Files {
         guard key.isPossible else { return }
         let delete = DeleteObject(
             path: key.path, conditions: precondition.conditions, version: version?.stored)
-        _ = try await change(.deleteObject(delete), in: caller.drive, caller)
+        do {
+            _ = try await change(.deleteObject(delete), in: caller.drive, caller)
+        } catch let error as DriveError where error.code == .noItem && version != nil {
+            throw Self.trashedVersion
+        }
     }
+
+    private static let trashedVersion = ServiceError(
+        .forbidden, "forbidden",
+        "the object is in the trash with this version; delete it there, or restore it first")
 
     /// Deletes objects independently of each other. Returns why each one was refused, if it was.
     /// `versions` has the indexes of the keys of which only a version is deleted.
@@ -91,7 +99,9 @@ extension Files {
             }
             for result in answer.results {
                 if let refused = result.refused, refused.code == .noBucket { throw refused }
-                refusals[rest.removeFirst()] = result.refused?.serviceError
+                let index = rest.removeFirst()
+                let isTrashed = result.refused?.code == .noItem && versions[index] != nil
+                refusals[index] = isTrashed ? Self.trashedVersion : result.refused?.serviceError
             }
         }
         return refusals
