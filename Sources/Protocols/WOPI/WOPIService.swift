@@ -138,7 +138,7 @@ package final class WOPIService: ProtocolService {
         if let file = try await files.save(save, of: id, from: source, for: caller) {
             return .json(["LastModifiedTime": .string(file.saved.wopiText)], [file.tag.header])
         }
-        // The edits are in a conflicted copy. With code 1010, Collabora asks its user how to go on.
+        // The edits are in a conflicted copy. With code 1010, Collabora asks its user what to do.
         let current = try await files.officeLock(on: id, for: caller)
         let saved = try await files.item(id, for: caller).file?.saved.nanosecondsSince1970 ?? 0
         let changed = JSONValue.Content.number(JSONNumber(1_010))

@@ -40,8 +40,8 @@ extension Files {
         return page
     }
 
-    /// The version may be gone, because clients delete a page before they ask for the next one. So
-    /// the earlier ones are found by their ids, which keep their order.
+    /// The version may be gone, because clients delete a page before they ask for the next one.
+    /// Ids sort by age, so comparing them still finds the earlier versions.
     private func versions(
         of key: ObjectKey, before last: ObjectVersion, _ countMax: Int, _ caller: Caller
     ) async throws -> [ObjectInfo] {

@@ -41,7 +41,7 @@ struct SnapshotFolder: Sendable {
         }
         own.forEach(remove)
         // Once the journal has forgotten the group, nothing would remove a file that came back.
-        // That includes files that were removed earlier, so the sync is needed without any here.
+        // Sync even if no file is left, because an earlier removal may not be durable yet.
         try files.syncFolder(path)
     }
 
