@@ -192,3 +192,16 @@ def test_a_refresh_takes_no_lock(anna, file):
     document = Document(anna, file)
     assert document.lock("lost", "REFRESH_LOCK").status == 409
     assert document.lock(None, "GET_LOCK").headers["X-WOPI-Lock"] == ""
+
+
+def test_a_sync_client_keeps_its_change_while_the_editor_saves(anna, file, tmp_path):
+    (folder := tmp_path / "Cairn").mkdir()
+    sync = "sync", "--once", folder
+    anna.cairn(*sync)
+    document = Document(anna, file)
+    assert document.lock("session").status == 200
+    (folder / "Plan.docx").write_bytes(b"synced")
+    anna.cairn(*sync, check=False)  # The file is locked.
+    assert document.save(b"edit", "session").status == document.lock("session", "UNLOCK").status == 200
+    anna.cairn(*sync)
+    assert sorted(content for _, content in contents(anna)) == [b"edit", b"synced"]
