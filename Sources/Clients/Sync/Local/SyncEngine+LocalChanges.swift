@@ -233,6 +233,8 @@ extension SyncEngine {
     func completePlacement(_ intent: LocalIntent, at path: FolderPath?) {
         guard let staged = intent.staged else { return }
         let operation = intent.operation
+        // The staged item may have the inode of a user's file that is gone.
+        saved.changedFiles.removeAll { $0 == staged }
         let local = LocalItem(
             item: operation.target, identity: staged, changeTime: .zero,
             rawName: operation.local?.rawName)
