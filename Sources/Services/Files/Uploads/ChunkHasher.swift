@@ -25,15 +25,21 @@ package struct ChunkHasher: Sendable {
         await workers[turn % workers.count].add(bytes, to: whole)
     }
 
-    /// Runs other work that would block an event loop.
-    func run<Value: Sendable>(_ turn: Int, _ work: @Sendable () throws -> Value) async throws
+    /// Runs other work that would block an event loop. When Swift 6.3 specializes this function for
+    /// a closure, it drops the switch back, and the caller continues on the worker's thread.
+    @inline(never) @_optimize(none) @_semantics("optimize.sil.specialize.generic.never")
+    func run<Value: Sendable>(_ turn: Int, _ work: @Sendable () throws -> Value)
+        async throws
         -> Value
     {
         try await workers[turn % workers.count].run(work)
     }
 
     /// Runs work that a client can make slow, on a lane where no hashing waits for it.
-    func runUntrusted<Value: Sendable>(_ work: @Sendable () throws -> Value) async throws -> Value {
+    @inline(never) @_optimize(none) @_semantics("optimize.sil.specialize.generic.never")
+    func runUntrusted<Value: Sendable>(_ work: @Sendable () throws -> Value)
+        async throws -> Value
+    {
         try await reserved.run(work)
     }
 
