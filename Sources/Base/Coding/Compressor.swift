@@ -125,6 +125,14 @@ internal import CZstd
         return content
     }
 
+    static func statedByteCount(in start: RawSpan) -> Int? {
+        // The values for an unknown size and for an error don't fit.
+        Int(
+            exactly: unsafe start.withUnsafeBytes {
+                unsafe ZSTD_getFrameContentSize($0.baseAddress, $0.count)
+            })
+    }
+
     /// Validates the frame and returns its declared content size, if any. The size is at most
     /// `byteCountMax`.
     private static func check(

@@ -1,5 +1,7 @@
 package import APIModel
+internal import Coding
 internal import JSON
+internal import Synchronization
 
 // Sends typed API operations.
 extension APIClient {
@@ -34,7 +36,28 @@ extension APIClient {
             body = .bytes(Array(json.text.utf8))
             headers.append("Content-Type: application/json")
         }
-        return try send(request.method.rawValue, request.target, body, headers, key: key, to: sink)
+        let (method, target) = (request.method.rawValue, request.target)
+        if type(of: operation).definition.rawBodies.contains(where: \.mayBeCompressed),
+            case .bytes(let bytes) = body, let compressed = compressed(bytes)
+        {
+            do {
+                return try send(
+                    method, target, .bytes(compressed), headers + [Self.zstdHeader], key: key)
+            } catch let refusal as Refused where refusal.status == 415 { mayCompress = false }
+        }
+        return try send(method, target, body, headers, key: key, to: sink)
+    }
+
+    static let zstdHeader = "Content-Encoding: zstd"
+
+    /// Returns nil if compression saves little.
+    func compressed(_ bytes: [UInt8]) -> [UInt8]? {
+        guard mayCompress, bytes.count >= 2_048,
+            let body = unsafe ContentEncoding.zstd.compress(bytes.span.bytes)
+        else { return nil }
+        // The progress display counts the original bytes.
+        connection.progress.sent.wrappingAdd(bytes.count - body.count, ordering: .relaxed)
+        return body
     }
 
     /// Follows the cursors of a list until it ends, or has `limit` elements.

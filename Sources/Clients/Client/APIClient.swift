@@ -27,6 +27,8 @@ package final class APIClient: @unchecked Sendable {
     private var knownOutage: Refused?
     /// How many more seconds this client waits for virus scans. Many held files share them.
     var scanWaitCount = 10
+    /// False once a server from an earlier release has refused a compressed body.
+    var mayCompress = true
     package var supervision = Supervision.command
     /// The cached result of `sharedItems`.
     var knownSharedItems: [API.IncomingShare]?
@@ -46,9 +48,17 @@ package final class APIClient: @unchecked Sendable {
     ) throws {
         self.login = login
         gateways = [login.gateway]
-        gateways += Self.alternatives(
-            to: login.gateway, in: folder.gateways(knownTo: login.gateway).list)
         connection = try HTTPConnection(authority: login.authority, progress: progress)
+        let known = Self.alternatives(
+            to: login.gateway, in: folder.gateways(knownTo: login.gateway).list)
+        gateways += known
+        if preferredGateway != nil, !known.isEmpty { gateways.swapAt(0, 1) }
+    }
+
+    /// A gateway that holds the user's drive. The stored list then names the login's gateway second.
+    private var preferredGateway: String? {
+        let known = folder.gateways(knownTo: login.gateway).list
+        return known.dropFirst().first == login.gateway ? known.first : nil
     }
 
     /// Makes the client call `report` once if a request has had no answer for a few seconds, and
@@ -74,15 +84,25 @@ package final class APIClient: @unchecked Sendable {
         guard link == nil else { return }
         isLearning = true
         defer { isLearning = false }
-        let urls: [String]
-        do { urls = try call(API.ListGateways()).urls } catch {
+        let answer: API.Gateways
+        do { answer = try call(API.ListGateways()) } catch {
             if reportWait != nil, let refusal = error as? Refused, refusal.code == "no_leader" {
                 knownOutage = refusal
             }
             return
         }
-        folder.remember(Self.alternatives(to: login.gateway, in: urls), knownTo: login.gateway)
-        useGateways(urls)
+        var others = Self.alternatives(to: login.gateway, in: answer.urls)
+        // This client may have no route to the nodes' own addresses, so the choice is tried first.
+        let earlier = preferredGateway.flatMap {
+            $0 == gateways[0] && others.contains($0) ? $0 : nil
+        }
+        if let chosen = answer.nearest.filter(others.contains).randomElement() ?? earlier,
+            isQuick(chosen)
+        {
+            others = [chosen, login.gateway] + others.filter { $0 != chosen }
+        }
+        folder.remember(others, knownTo: login.gateway)
+        useGateways(answer.urls)
     }
 
     func useGateways(_ urls: [String]) {

@@ -76,6 +76,8 @@ package final class HTTPConnection: @unchecked Sendable {
         curl.set(CURLOPT_TCP_KEEPINTVL, 2)
         curl.set(CURLOPT_BUFFERSIZE, 512 << 10)
         curl.set(CURLOPT_UPLOAD_BUFFERSIZE, 1 << 20)
+        // The empty text stands for all encodings that libcurl can decode.
+        curl.set(CURLOPT_ACCEPT_ENCODING, "")
         if let authority { curl.set(CURLOPT_CAINFO, authority) }
     }
 

@@ -68,9 +68,6 @@ package enum FileCommands {
     static let sendsAll = Key(
         flag: "force",
         help: "Upload unchanged files too. Restores data that the cluster's disks have lost.")
-    static let compresses = Key(
-        flag: "compress",
-        help: "Compress files over 64 KiB on their way. Faster for text on a slow connection.")
     static let overwrites = Key(
         flag: "overwrite",
         help: "Let `get` replace local files that differ, and `put` newer files in the cluster.")
@@ -123,7 +120,7 @@ package enum FileCommands {
                 HelpSection(
                     "Options",
                     [
-                        Terminal.dryRun, quiet, exclude, checksum, overwrites, sendsAll, compresses,
+                        Terminal.dryRun, quiet, exclude, checksum, overwrites, sendsAll,
                         connections, alwaysRecursive,
                     ]),
                 connectionOrLink,

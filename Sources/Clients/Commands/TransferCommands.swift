@@ -29,7 +29,6 @@ struct TransferCommands {
     func put() async throws {
         var options = options
         options.uploadsAll = settings[Keys.sendsAll]
-        options.compresses = settings[Keys.compresses]
         let destination = settings[Keys.remoteDestination]
         let sources = settings[Keys.localSources]
         try await refuseForgottenDestination(destination, after: sources)

@@ -48,7 +48,8 @@ package final class DAVService: ProtocolService {
                     501, "bad_condition", "this request can't have a condition; leave it out")
             }
             if route.access == .read || route.access == .write { try await applyIfHeader(to: call) }
-            return try await route.run(call).compressed(for: request)
+            let response = try await route.run(call)
+            return response.status == 207 ? response.compressed(for: request) : response
         }
     }
 

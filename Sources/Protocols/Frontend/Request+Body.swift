@@ -54,6 +54,10 @@ extension Request {
         list("Content-Encoding").flatMap { ContentEncoding(rawValue: $0.lowercased()) }
     }
 
+    package var acceptedEncoding: ContentEncoding? {
+        list("Accept-Encoding").flatMap(ContentEncoding.init(accepted:))
+    }
+
     /// Rejects an encoded or partial body, which would be mistaken for the content.
     package func requirePlainBody(orCompressed mayBeCompressed: Bool = false) throws {
         let codings = list("Content-Encoding")?.split { $0 == "," || $0 == " " } ?? []

@@ -1,4 +1,4 @@
-internal import Coding
+package import Coding
 package import Files
 package import HTTP
 package import Identity
@@ -9,7 +9,8 @@ extension Response {
     /// headers but those of ranges.
     package static func content(
         _ content: FileContent, tag: String, headers: [HeaderField], for request: Request,
-        from files: Files, _ caller: Caller, range stated: String? = nil
+        from files: Files, _ caller: Caller, range stated: String? = nil,
+        mayCompress: Bool = false
     ) async throws -> Response {
         var headers = headers + [HeaderField("Accept-Ranges", "bytes")]
         var (range, status) = (0..<content.byteCount, 200)
@@ -37,33 +38,42 @@ extension Response {
         if let bytes = download.inlineBytes {
             return Response(status: status, headers: headers, body: .bytes(bytes))
         }
+        if mayCompress, status == 200, request.acceptedEncoding == .zstd,
+            try await download.isWorthCompressing()
+        {
+            headers.removeAll { ["ETag", "Repr-Digest", "Accept-Ranges"].contains($0.name) }
+            return .stream(headers: headers + HeaderField.encoded(.zstd)) { writer in
+                try await download.readCompressed { try await writer.write($0) }
+            }
+        }
         return .stream(status: status, headers: headers, byteCount: range.count) { writer in
             try await download.read { try await writer.write($0, $1) }
         }
     }
 
-    /// Compresses a listing to about a tenth, if the client accepts that. A file's content is left
-    /// as it is, because ranges and ETags refer to its bytes.
+    /// Compresses a listing to about a tenth, if the client accepts that. The listing must hold no
+    /// credential.
     package func compressed(for request: Request) -> Response {
         guard case .bytes(let bytes) = body, bytes.count >= 4_096,
-            headers.contains(where: { Self.compressedTypes.contains($0.value) }),
-            !headers.contains(where: { $0.name == "Accept-Ranges" }),
-            request.header("Accept-Encoding")?.contains("gzip") == true
+            let encoding = request.acceptedEncoding,
+            let compressed = unsafe encoding.compress(bytes.span.bytes)
         else { return self }
-        var response = self
-        response.body = .bytes(Gzip.compressed(bytes))
-        response.headers += [
-            HeaderField("Content-Encoding", "gzip"), HeaderField("Vary", "Accept-Encoding"),
-        ]
-        return response
+        return Response(
+            status: status, headers: headers + HeaderField.encoded(encoding),
+            body: .bytes(compressed))
     }
-
-    private static let compressedTypes = ["application/json", "application/xml; charset=utf-8"]
 }
 
 extension HeaderField {
     /// Shared caches must not store the response, and a browser asks again before it reuses it.
     package static let privateCaching = HeaderField("Cache-Control", "private, no-cache")
+
+    package static func encoded(_ encoding: ContentEncoding) -> [HeaderField] {
+        [
+            HeaderField("Content-Encoding", encoding.rawValue),
+            HeaderField("Vary", "Accept-Encoding"),
+        ]
+    }
 
     private static let activeTypeWords = ["script", "text/css", "wasm"].map { Array($0.utf8) }
 

@@ -43,7 +43,7 @@ extension RESTService: ProtocolService {
             if caller.skippedRegions?.isEmpty == false {
                 response.headers.append(HeaderField("Cairn-Partial", "region_unavailable"))
             }
-            return response.compressed(for: request)
+            return route.isCompressible ? response.compressed(for: request) : response
         }
     }
 

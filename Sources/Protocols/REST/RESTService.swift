@@ -12,8 +12,9 @@ package import Thumbnails
 package final class RESTService: Sendable {
     /// What the service needs to know about its node and cluster.
     package final class Node: Sendable {
-        /// Returns the addresses of all gateways, so that clients can fail over.
-        let gateways: @Sendable () async -> [String]
+        /// Returns the addresses of all gateways, so that clients can fail over. A drive selects the
+        /// gateways that hold it. The list is then empty if this gateway holds the drive.
+        let gateways: @Sendable (_ drive: UInt64?) async -> [String]
         /// Returns the `--public-url` of each storage node that has one.
         let publicURLs: @Sendable () async -> [UInt64: String]
         let clusterStatus: @Sendable () async throws -> JSONValue
@@ -29,7 +30,7 @@ package final class RESTService: Sendable {
             @Sendable ([UInt8], _ node: String?, Caller, _ site: String) async throws -> [UInt8]
 
         package init(
-            gateways: @escaping @Sendable () async -> [String],
+            gateways: @escaping @Sendable (_ drive: UInt64?) async -> [String],
             publicURLs: @escaping @Sendable () async -> [UInt64: String],
             clusterStatus: @escaping @Sendable () async throws -> JSONValue,
             backgroundStatus: @escaping @Sendable () async -> JSONValue,

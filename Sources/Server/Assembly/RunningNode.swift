@@ -174,8 +174,18 @@ package final class RunningNode: Sendable {
     package var jobs: JobReports { native.jobs }
 
     /// The HTTP address of each gateway in the cluster.
-    package func gateways() async -> [String] {
-        let nodes = await replicas.tasks.reconciler?.map?.nodes ?? []
+    /// A drive selects the gateways that hold it. The list is then empty if this node holds the drive.
+    package func gateways(nearerTo drive: UInt64? = nil) async -> [String] {
+        guard let reconciler = await replicas.tasks.reconciler, let map = reconciler.map else {
+            return []
+        }
+        var nodes = map.nodes
+        if let drive {
+            let members = map.members[await replicas.client.currentShard(of: drive)] ?? []
+            nodes.removeAll {
+                members.contains(reconciler.own) || !members.contains(NodeID($0.node))
+            }
+        }
         return nodes.filter { $0.row.state == .active && $0.row.roles.gateway }
             .compactMap { $0.row.httpAddress.map { "\($0)" } }
     }

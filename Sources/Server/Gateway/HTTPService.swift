@@ -207,7 +207,7 @@ package final class HTTPService: Sendable {
         let rest = RESTService(
             files, services.administration, admitter, thumbnails, office,
             node: RESTService.Node(
-                gateways: { await node.running.gateways() },
+                gateways: { await node.running.gateways(nearerTo: $0) },
                 publicURLs: { await node.running.publicURLs() },
                 clusterStatus: { try await node.clusterStatus },
                 backgroundStatus: { await node.backgroundStatus },

@@ -146,7 +146,7 @@ OTHERS = """
     listStarred getStorageAdvice listChanges waitForChanges getSubtree cancelCommitUploads listTeams createTeam getTeam
     updateTeam deleteTeam listTeamAuditTrail appointManager updateTeamPolicy restoreTeam listTeamShares listTeamTrash
     listTrash listSharedTrash listUploads cancelUpload findRecipients listDeletedFiles watchFolders
-    listPhotos getMovedItem streamChanges getSearchLanguage setSearchLanguage
+    listFolders listPhotos getMovedItem streamChanges getSearchLanguage setSearchLanguage
     getOfficeFormats openOffice wopi_check_file_info wopi_get_lock wopi_change_lock
     dav_options dav_root dav_propfind dav_report dav_search dav_unlock dav_version_list dav_trash_list dav_upload_list
     dav_upload_begin dav_upload_delete ocs_user ocs_app_password ocs_search_providers ocs_search ocs_sharees ocs_direct

@@ -1,5 +1,6 @@
 """A proxy in front of a node or an S3 store, which records requests, and makes answers slow, missing or wrong."""
 
+import ctypes
 import http.client
 import threading
 import urllib.parse
@@ -16,6 +17,12 @@ class Response:
     # The announced length, if it isn't that of the body.
     length: int | None = None
     headers: tuple = ()
+
+
+def unzstd(frames, byte_count_max=20 << 20):
+    library, content = ctypes.CDLL("libzstd.so.1"), ctypes.create_string_buffer(byte_count_max)
+    count = library.ZSTD_decompress(content, ctypes.c_size_t(byte_count_max), frames, ctypes.c_size_t(len(frames)))
+    return content[:max(0, count)]
 
 
 def connect(url):
@@ -36,6 +43,7 @@ class Proxy(ThreadingHTTPServer):
         self.upstream, self.endpoint = upstream, f"http://127.0.0.1:{self.server_port}"
         self.fault, self.requests, self.received = None, [], []
         self.byte_count, self.lock = 0, threading.Lock()
+        self.dropped_headers = {"Accept-Encoding", "Expect"}
 
     def __enter__(self):
         threading.Thread(target=self.serve_forever, args=[0.02], daemon=True).start()
@@ -70,7 +78,7 @@ class Forwarder(BaseHTTPRequestHandler):
         if self.path == "/api/v1/gateways":  # The client would bypass the proxy after a failure.
             return Response(404)
         self.upstream = self.upstream or connect(self.server.upstream)
-        headers = {name: value for name, value in self.headers.items() if name not in ("Accept-Encoding", "Expect")}
+        headers = {name: value for name, value in self.headers.items() if name not in self.server.dropped_headers}
         self.upstream.request(self.command, self.path, self.body or None, headers)
         answer = self.upstream.getresponse()
         length = answer.getheader("Content-Length", 0) if self.command == "HEAD" else None
@@ -80,7 +88,8 @@ class Forwarder(BaseHTTPRequestHandler):
         proxy = self.server
         self.body, fault = self.rfile.read(int(self.headers.get("Content-Length", 0))), proxy.fault
         proxy.requests.append((self.command, self.path))
-        proxy.received.append(f"{urllib.parse.unquote(self.path)}\n{self.headers}".encode() + self.body)
+        content = unzstd(self.body) if self.headers["Content-Encoding"] == "zstd" else self.body
+        proxy.received.append(f"{urllib.parse.unquote(self.path)}\n{self.headers}".encode() + content)
         response = fault(self.command, self.path, self.forward) if fault else self.forward()
         self.close_connection = not response or self.command != "HEAD" and response.length is not None
         if not response:

@@ -111,6 +111,7 @@ def test_files_move_to_another_cairn_and_back(start_cluster):
     site = Site(start_cluster(**bucket.variables), bucket).add().cool()
     assert len(site.objects()) == 2
     assert site.warm("text") == {"files": 1, "warmed_bytes": len(site.contents["text"])}
+    assert site.user.api("POST", "files/root/warm")["warmed_bytes"] == len(site.contents["random"])
     site.remove()
 
 

@@ -64,6 +64,7 @@ import Testing
             GET files/{file_id}/chunks/{offset}
             GET files/zip?ids={file_id}
             GET folders/{folder_id}/contents
+            POST folders/list {"folder_ids":["{folder_id}"]}
             GET photos?folder_id={folder_id}
             """
         ),
@@ -321,6 +322,7 @@ import Testing
                     // A token has its owner's rights, except that it never manages credentials or policies.
                     let isRead =
                         request.hasPrefix("GET") || request.contains("check-hash")
+                        || request.contains("folders/list")
                         || request.contains("files/fetch") || request.hasSuffix("/warm")
                         || request.contains("sync/folders") || request.hasSuffix("/office")
                     let managesCredentials =

@@ -193,8 +193,8 @@ import Testing
     }
 
     private func checkSeveralChunksAtOnce(_ client: APIClient) throws {
-        let parts = [5, 70_000, 65_536, 1, 600_000].enumerated().map {
-            [UInt8](repeating: UInt8(100 + $0), count: $1)
+        let parts = [5, 70_000, 65_536, 1, 600_000].map { count in
+            (0..<count).map { _ in UInt8.random(in: 1...255) }
         }
         let begin = start("several", parts.map { (hash($0), $0.count) })
         let upload = try client.call(begin).id

@@ -14,11 +14,11 @@ extension APIClient {
     }
 
     /// Returns whether the node claims to have stored the chunk. Only the gateway can confirm that.
-    package func upload(
-        _ bytes: [UInt8], headers: [String] = [], to url: SignedURL, _ nodes: DirectNodes
-    ) -> Bool {
+    package func upload(_ bytes: [UInt8], to url: SignedURL, _ nodes: DirectNodes) -> Bool {
         var request = HTTPConnection.Request("PUT", url.text)
-        (request.body, request.headers) = (.bytes(bytes), headers)
+        let body = compressed(bytes)
+        request.body = .bytes(body ?? bytes)
+        if body != nil { request.headers = [Self.zstdHeader] }
         return sendDirectly(request, to: url, nodes, byteCountMax: 0) { $0.status == 204 } != nil
     }
 

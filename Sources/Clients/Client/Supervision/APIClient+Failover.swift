@@ -45,7 +45,10 @@ extension APIClient {
                 return try Self.checked(response)
             case .success(let response): unavailable = response
             case .failure(let error):
-                isConnected = error.kind != .notConnected
+                // In another network, a node's private address may belong to a stranger.
+                isConnected =
+                    error.kind != .notConnected
+                    && (error.kind != .untrusted || gateway == login.gateway)
                 if !isConnected { UnreachableNodes.insert(gateway) }
                 let isCutShort = error.kind == .broken || error.kind == .timedOut
                 let mayRetry = isPatient ? isCutShort && sink == nil : error.kind != .interrupted
@@ -138,9 +141,17 @@ extension APIClient {
         return true
     }
 
-    private func checkHealth(of gateway: String) -> HTTPConnection.Failure? {
+    /// Whether a gateway answers at once, and has proved with its certificate that it is one.
+    func isQuick(_ gateway: String) -> Bool {
+        gateway.hasPrefix("https://") && !UnreachableNodes.contains(gateway)
+            && checkHealth(of: gateway, within: .milliseconds(200)) == nil
+    }
+
+    private func checkHealth(of gateway: String, within time: Duration = probeTime)
+        -> HTTPConnection.Failure?
+    {
         var request = HTTPConnection.Request("GET", "\(gateway)/health/live")
-        request.supervision.silenceMax = Self.probeTime
+        request.supervision.silenceMax = time
         do { _ = try probeConnection?.send(request) } catch { return error }
         return nil
     }

@@ -1,6 +1,5 @@
 package import APIModel
 package import Chunking
-internal import Coding
 internal import Crypto
 internal import Synchronization
 
@@ -53,15 +52,12 @@ package final class ChunkUploader: Sendable {
     package let id: String
     private let chunks: [ChunkInfo]
     private let connections: any TransferConnections
-    private let compresses: Bool
     private let state = Mutex(State())
 
     package init(
-        _ id: String, of chunks: [ChunkInfo], over connections: any TransferConnections,
-        compresses: Bool = false
+        _ id: String, of chunks: [ChunkInfo], over connections: any TransferConnections
     ) {
-        (self.id, self.chunks) = (id, chunks)
-        (self.connections, self.compresses) = (connections, compresses)
+        (self.id, self.chunks, self.connections) = (id, chunks, connections)
     }
 
     /// The numbers of the pages. An empty file has none.
@@ -112,8 +108,8 @@ package final class ChunkUploader: Sendable {
         }
         let areTaken = await connections.runDirectly(jobs) { [self] client, job in
             let (url, place) = job
-            let (body, headers) = encoded(try read(offsets[place]..<offsets[place + 1]), client)
-            return client.upload(body, headers: headers, to: url, connections.nodes)
+            let bytes = try read(offsets[place]..<offsets[place + 1])
+            return client.upload(bytes, to: url, connections.nodes)
         }
         for places in run.indices.split(whereSeparator: { areTaken[$0] == true }) {
             let range = offsets[places.startIndex]..<offsets[places.endIndex]
@@ -121,9 +117,8 @@ package final class ChunkUploader: Sendable {
                 ($0.upload, $0.page) = (id, page)
                 ($0.first, $0.count) = (first + places.startIndex, places.count)
             }
-            _ = try await connections.run(sending: range.count) { [self] client, headers in
-                let (body, encoding) = encoded(try read(range), client)
-                return try client.call(request, body: .bytes(body), headers: headers + encoding)
+            _ = try await connections.run(sending: range.count) { client, headers in
+                try client.call(request, body: .bytes(read(range)), headers: headers)
             }
         }
     }
@@ -148,14 +143,5 @@ package final class ChunkUploader: Sendable {
         guard isDirect, !connections.nodes.isPaused else { return [:] }
         if known() == nil { _ = try? await missingChunks(onPage: page) }
         return known() ?? [:]
-    }
-
-    private func encoded(_ bytes: [UInt8], _ client: APIClient) -> ([UInt8], headers: [String]) {
-        guard compresses, let body = unsafe ContentEncoding.zstd.compress(bytes.span.bytes) else {
-            return (bytes, [])
-        }
-        // The progress display counts the file's bytes.
-        client.connection.progress.sent.wrappingAdd(bytes.count - body.count, ordering: .relaxed)
-        return (body, ["Content-Encoding: zstd"])
     }
 }

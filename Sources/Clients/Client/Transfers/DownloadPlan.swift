@@ -68,8 +68,9 @@ extension Transfers {
         _ sources: [String], to destination: String, asOf past: PointInTime? = nil
     ) async throws -> DownloadPlan {
         let (top, jobs) = try await run { try self.planSources(sources, to: destination, past, $0) }
-        let parts = await walk(jobs) { job -> (DownloadPlan, [FolderJob]) in
-            do { return try await self.run { try self.planFolder(job, past, $0) } } catch {
+        let parts = await walk(folders: jobs, listing: { past == nil ? $0.entry.item : nil }) {
+            job, listed -> (DownloadPlan, [FolderJob]) in
+            do { return try await self.run { try self.planFolder(job, listed, past, $0) } } catch {
                 self.report(.failed(job.entry.source.text, error))
                 return (DownloadPlan(), [])
             }
@@ -155,14 +156,15 @@ extension Transfers {
     }
 
     private func planFolder(
-        _ job: FolderJob, _ past: PointInTime?, _ client: APIClient
+        _ job: FolderJob, _ listed: [RemoteItem]?, _ past: PointInTime?, _ client: APIClient
     ) throws -> (DownloadPlan, [FolderJob]) {
         let folder = job.entry
         guard folder.ancestors.count < Self.depthMax,
             !folder.ancestors.contains(where: { $0.id == folder.item.id })
         else { throw TransferError("the server lists this folder inside itself, or too deep") }
         let ancestors = folder.ancestors + [(id: folder.item.id, name: folder.name.text)]
-        let entries = try entries(in: folder.item, at: folder.source, ancestors, past, client)
+        let entries = try entries(
+            in: folder.item, at: folder.source, ancestors, listed: listed, past, client)
         var (plan, jobs) = planEntries(
             entries, in: job.local, isMissing: job.isMissing, past, client)
         let local = DownloadPlan.Folder(
@@ -178,11 +180,11 @@ extension Transfers {
     /// Lists a remote folder, which is the last of `ancestors`.
     private func entries(
         in folder: RemoteItem, at path: RemotePath, _ ancestors: [(id: String, name: String)],
-        _ past: PointInTime?, _ client: APIClient
+        listed: [RemoteItem]? = nil, _ past: PointInTime?, _ client: APIClient
     ) throws -> [RemoteEntry] {
         let folders = ancestors.dropFirst().map(\.name)
         let listing =
-            try past.map { FolderListing(items: try $0.items(in: folder, client)) }
+            try (past?.items(in: folder, client) ?? listed).map { FolderListing(items: $0) }
             ?? client.listing(of: folder, at: path)
         for problem in listing.problems { report(.failed(path.text, problem)) }
         if APIClient.isVault(holding: listing.items) {
@@ -252,9 +254,9 @@ extension Transfers {
             if !isEqual {
                 // Without a checksum, the file must be downloaded to see whether it differs.
                 guard let checksum = file.remote.checksum else { return true }
-                isEqual =
-                    try await checksumAndStatus(of: file.destination, isLink: file.isLink).checksum
-                    == checksum
+                isEqual = try await run { _ in
+                    try SourceFile(file.destination, isLink: file.isLink).checksum() == checksum
+                }
             }
             if isEqual {
                 report(.unchanged(file.destination.text))

@@ -25,37 +25,36 @@ struct RemoteFile: Sendable {
 
     init(_ item: RemoteItem) throws {
         if let damage = item.vault?.damage { throw damage }
-        let json = item.json
+        let file = item.metadata
         try self.init(
-            json, id: json["file_id"]?.string, version: json["version"]?.integer,
-            modified: json["modified_at"]?.string, saved: json["version_created_at"]?.string)
+            id: file.id, version: file.version, byteCount: file.size, modified: file.modified,
+            saved: file.versionCreated, etag: file.etag, checksum: file.checksum,
+            mode: file.mode?.bits)
         if item.vault != nil { encrypted = item }
     }
 
     /// Reads an entry of a file's list of versions.
     init(version json: JSONValue, of id: String) throws {
+        let hex = json["checksum"]?.string
+        let checksum = hex.flatMap { Digest(hex: $0) }
+        guard hex == nil || checksum != nil else { throw APIClient.Refused.malformed }
         try self.init(
-            json, id: id, version: json["version_id"]?.string.flatMap { Int($0) },
-            modified: json["client_modified_at"]?.string, saved: nil)
+            id: id, version: json["version_id"]?.string.flatMap { Int($0) },
+            byteCount: json["size"]?.integer,
+            modified: json["client_modified_at"]?.string.flatMap { WallTime(text: $0) }, saved: nil,
+            etag: json["etag"]?.string, checksum: checksum,
+            mode: json["mode"]?.string.flatMap { UInt32($0, radix: 8) })
     }
 
-    private init(_ json: JSONValue, id: String?, version: Int?, modified: String?, saved: String?)
-        throws
-    {
-        let hex = json["checksum"]?.string
-        checksum = hex.flatMap { Digest(hex: $0) }
-        guard let id, let version, let modified = modified.flatMap({ WallTime(text: $0) }),
-            let byteCount = json["size"]?.integer, (0..<1 << 50).contains(byteCount),
-            let etag = json["etag"]?.string, etag.utf8.allSatisfy({ (33...126).contains($0) }),
-            hex == nil || checksum != nil
+    private init(
+        id: String, version: Int?, byteCount: Int?, modified: WallTime?, saved: WallTime?,
+        etag: String?, checksum: Digest?, mode: UInt32?
+    ) throws {
+        guard let version, let modified, let byteCount, (0..<1 << 50).contains(byteCount), let etag,
+            etag.utf8.allSatisfy({ (33...126).contains($0) })
         else { throw APIClient.Refused.malformed }
-        mode = json["mode"]?.string.flatMap { UInt32($0, radix: 8) }
-        self.id = id
-        self.version = version
-        self.byteCount = byteCount
-        self.modified = modified
-        self.saved = saved.flatMap { WallTime(text: $0) }
-        self.etag = etag
+        (self.id, self.version, self.byteCount, self.etag) = (id, version, byteCount, etag)
+        (self.modified, self.saved, self.checksum, self.mode) = (modified, saved, checksum, mode)
     }
 
     /// Whether an upload can skip the local file without reading it.
@@ -107,7 +106,9 @@ extension APIClient {
             return try download(decrypting: item, sink)
         }
         try download(from: start, upTo: limit, of: file.byteCount, sink) { range in
-            API.DownloadFile { ($0.id, $0.version, $0.range) = (file.id, file.version, range) }
+            API.DownloadFile {
+                ($0.id, $0.version, $0.range, $0.mayCompress) = (file.id, file.version, range, true)
+            }
         }
     }
 

@@ -73,10 +73,14 @@ actor RemoteFolder {
         return parent.missingFolders + [self]
     }
 
-    /// Returns the items with these names. A few names in a large folder are looked up
-    /// individually. Throws if the folder is a vault that was never unlocked here.
+    nonisolated var existing: RemoteItem? {
+        if case .existing(let item, _) = origin { item } else { nil }
+    }
+
+    /// Returns the items with these names. Unless the folder is `listed` already, a few names in a
+    /// large folder are looked up individually. Throws if the folder is a vault that was never unlocked here.
     nonisolated func items(
-        named names: [String], _ client: APIClient
+        named names: [String], listed: [RemoteItem]?, _ client: APIClient
     ) throws -> [String: RemoteItem] {
         guard case .existing(let folder, let target) = origin, !names.isEmpty,
             client.link?.isUploadOnly != true
@@ -89,13 +93,14 @@ actor RemoteFolder {
             items[names[0]] = try client.item(named: names[0], in: vault)
         case .encrypted(let vault):
             for item in try client.listing(of: vault).items { items[item.name] = item }
-        case .plain where names.count * Self.lookupCost < folder.metadata.childCount ?? 0:
+        case .plain
+        where listed == nil && names.count * Self.lookupCost < folder.metadata.childCount ?? 0:
             if !isCopyOfVault { try client.refuseVault(folder, at: path) }
             for name in names {
                 items[name] = try client.itemIfExists(at: path.appending(name).text)
             }
         case .plain(let id):
-            let listed = try client.items(inFolder: id)
+            let listed = try listed ?? client.items(inFolder: id)
             guard isCopyOfVault || !APIClient.isVault(holding: listed) else {
                 throw VaultAccessError.locked(path)
             }
@@ -120,6 +125,12 @@ actor RemoteFolder {
     ) async throws -> Target {
         let above = try await parent.target(transfers)
         let (path, source) = (path.text, source)
+        if case .plain(let parent) = above,
+            let id = await transfers.folderCreator.create(name, in: parent, like: source, transfers)
+        {
+            unusedID = id
+            return .plain(id: id)
+        }
         do {
             let made: Target = try await transfers.run { client in
                 switch above {

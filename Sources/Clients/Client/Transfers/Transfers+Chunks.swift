@@ -16,7 +16,7 @@ extension Transfers {
         }
         let begun = try await run { try $0.call(start) }
         let uploader = ChunkUploader(
-            begun.id, of: chunks, over: self, compresses: options.compresses)
+            begun.id, of: chunks, over: self)
         let offsets = chunks.offsets
 
         /// Runs requests in parallel within the memory budget, and stops at the first failure.

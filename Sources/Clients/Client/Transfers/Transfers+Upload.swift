@@ -1,4 +1,5 @@
 internal import APIModel
+internal import Coding
 internal import Crypto
 internal import Glibc
 internal import JSON
@@ -15,13 +16,17 @@ internal import World
 extension Transfers {
     private typealias File = UploadPlan.File
 
-    private static let smallByteCountMax = 16 << 10
+    /// The server saves neighbouring files up to this size in one command.
+    private static let inlineByteCountMax = 16 << 10
+    private static let smallByteCountMax = 256 << 10
     /// A new file up to this size is sent in one request, because there is little to resume.
     private static let newWholeByteCountMax = 8 << 20
-    /// Only chunks are compressed. Up to this size, that isn't worth two more requests.
-    private static let uncompressedByteCountMax = 64 << 10
+    /// A single file is compressed only in chunks. Up to this size, that isn't worth two more
+    /// requests.
+    private static let uncompressedByteCountMax = 256 << 10
     private static let verifiedByteCountMax = 1 << 30
-    private static let batchCountMax = 128
+    private static let batchCountMax = 256
+    private static let batchByteCountMax = 2 << 20
     /// The maximum number of attempts to read a changing file, or to send a batch.
     private static let attemptCountMax = 3
 
@@ -35,7 +40,7 @@ extension Transfers {
         // Upload pipes first, because the programs that write to them are waiting.
         await inParallel(plan.files.filter { $0.status == nil }) { await self.upload($0) }
         var groups: [[File]] = []
-        var batch: [File] = []
+        var (batch, batchByteCount) = ([File](), 0)
         for file in plan.files {
             guard let byteCount = file.status?.byteCount else { continue }
             plannedByteCount.wrappingAdd(byteCount, ordering: .relaxed)
@@ -44,9 +49,10 @@ extension Transfers {
                 continue
             }
             batch.append(file)
-            if batch.count == Self.batchCountMax {
+            batchByteCount += byteCount
+            if batch.count == Self.batchCountMax || batchByteCount >= Self.batchByteCountMax {
                 groups.append(batch)
-                batch = []
+                (batch, batchByteCount) = ([], 0)
             }
         }
         if !batch.isEmpty { groups.append(batch) }
@@ -96,12 +102,10 @@ extension Transfers {
                         return report(.unchanged(file.source.text))
                     }
                 }
-                let limit =
-                    file.existing == nil ? Self.newWholeByteCountMax : Self.wholeByteCountMax
                 let slot = try await slot(for: file)
                 prepared = slot
                 let save =
-                    source.byteCount > (options.compresses ? Self.uncompressedByteCountMax : limit)
+                    try await needsChunks(source, isNew: file.existing == nil)
                     ? try await saveInChunks(file, from: source, in: slot)
                     : try await saveWhole(file, from: source, in: slot)
                 return await finish(file, save, in: slot)
@@ -113,6 +117,18 @@ extension Transfers {
                     return report(.failed(file.source.text, error))
                 }
             }
+        }
+    }
+
+    private func needsChunks(_ source: SourceFile, isNew: Bool) async throws -> Bool {
+        let byteCount = source.byteCount
+        guard byteCount > Self.uncompressedByteCountMax else { return false }
+        guard byteCount <= (isNew ? Self.newWholeByteCountMax : Self.wholeByteCountMax) else {
+            return true
+        }
+        return try await run { _ in
+            let sample = try source.read(byteCount / 2..<byteCount / 2 + 32 << 10)
+            return unsafe ContentEncoding.isWorthCompressing(sample.span.bytes)
         }
     }
 
@@ -137,8 +153,8 @@ extension Transfers {
     private struct UploadResult: Sendable {
         let status: FileStatus
         let checksum: Digest
-        /// The answer has no item if the file went through an upload-only link.
-        let answer: Result<API.Item?, any Error>
+        /// The checksum that the server confirms.
+        let answer: Result<Digest?, any Error>
     }
 
     private func saveWhole(_ file: File, from source: SourceFile, in slot: APIClient.Slot)
@@ -155,7 +171,7 @@ extension Transfers {
             do {
                 let answer = try client.call(request, body: .bytes(bytes), headers: headers).item
                 return UploadResult(
-                    status: source.status, checksum: checksum, answer: .success(answer))
+                    status: source.status, checksum: checksum, answer: .success(answer?.checksum))
             } catch let refusal as APIClient.Refused where refusal.status == 412 {
                 return UploadResult(
                     status: source.status, checksum: checksum, answer: .failure(refusal))
@@ -170,7 +186,8 @@ extension Transfers {
         let fields = Self.fields(of: file, source.status, checksum, in: slot)
         do {
             let item = try await upload(chunks, of: source, as: fields)
-            return UploadResult(status: source.status, checksum: checksum, answer: .success(item))
+            return UploadResult(
+                status: source.status, checksum: checksum, answer: .success(item?.checksum))
         } catch let refusal as APIClient.Refused where refusal.status == 412 {
             return UploadResult(
                 status: source.status, checksum: checksum, answer: .failure(refusal))
@@ -237,13 +254,16 @@ extension Transfers {
     private func upload(batch files: [File]) async {
         let contents =
             (try? await run { _ in files.map { Self.readSmall($0) } }) ?? files.map { _ in nil }
-        let readable = contents.compactMap(\.self)
+        var readable = contents.compactMap(\.self)
+        _ = readable.partition { $0.bytes.count > Self.inlineByteCountMax }
         var seen: Set<ObjectIdentifier> = []
         let folders = readable.map(\.file.folder).filter {
             seen.insert(ObjectIdentifier($0)).inserted
         }
         // Missing folders are created in parallel here. The loop below reports any errors.
-        await inParallel(folders) { folder in _ = try? await folder.target(self) }
+        await withDiscardingTaskGroup { group in
+            for folder in folders { group.addTask { _ = try? await folder.target(self) } }
+        }
         var sent: [(SmallFile, APIClient.Slot)] = []
         var body: [UInt8] = []
         for small in readable {
@@ -258,14 +278,15 @@ extension Transfers {
         for ((small, slot), answer) in zip(sent, await send(batch: body, count: sent.count)) {
             await finish(
                 small.file,
-                UploadResult(status: small.status, checksum: small.checksum, answer: answer),
+                UploadResult(
+                    status: small.status, checksum: small.checksum, answer: answer.map(\.checksum)),
                 in: slot)
         }
         for (file, content) in zip(files, contents) where content == nil { await upload(file) }
     }
 
     /// Uploads a batch of `count` files, and returns exactly one result for each.
-    private func send(batch body: [UInt8], count: Int) async -> [Result<API.Item?, any Error>] {
+    func send(batch body: [UInt8], count: Int) async -> [Result<API.BatchResult, any Error>] {
         guard count > 0 else { return [] }
         do {
             let results = try await run { client in
@@ -274,8 +295,8 @@ extension Transfers {
                 var results: [API.BatchResult] = []
                 for attempt in 1...Self.attemptCountMax {
                     if attempt > 1 { usleep(500_000) }
-                    results = try client.call(API.UploadBatch(), body: .bytes(body), key: key)
-                        .results
+                    let request = API.UploadBatch { $0.preference = "return=minimal" }
+                    results = try client.call(request, body: .bytes(body), key: key).results
                     if !results.contains(where: { [429, 503].contains($0.error?.status) }) {
                         break
                     }
@@ -284,7 +305,7 @@ extension Transfers {
             }
             guard results.count == count else { throw APIClient.Refused.malformed }
             return results.map { result in
-                guard let error = result.error else { return .success(result.item) }
+                guard let error = result.error else { return .success(result) }
                 return .failure(APIClient.Refused(error.json, status: error.status))
             }
         } catch { return Array(repeating: .failure(error), count: count) }
@@ -294,7 +315,7 @@ extension Transfers {
 
     private func finish(_ file: File, _ save: UploadResult, in slot: APIClient.Slot) async {
         do {
-            let confirmed = try save.answer.get()?.checksum
+            let confirmed = try save.answer.get()
             // Responses for an upload-only link contain no checksum. In another user's drive, the
             // server stores none for a file that is too large to read back.
             let isTooLarge = confirmed == nil && save.status.byteCount > Self.verifiedByteCountMax

@@ -1,3 +1,4 @@
+internal import APIModel
 package import Synchronization
 
 /// Uploads and downloads of files and folders, several at a time.
@@ -16,8 +17,6 @@ package final class Transfers: Sendable {
         package var comparesContent = false
         /// Uploads files even if the cluster has the same content.
         package var uploadsAll = false
-        /// Compresses the chunks of uploads on their way to the server.
-        package var compresses = false
         /// Lets a download replace a local file that differs, and an upload a newer remote file.
         package var overwrites = false
         /// Lets a download create other people's symbolic links that lead out of its folder.
@@ -42,6 +41,7 @@ package final class Transfers: Sendable {
     package let plannedByteCount = Atomic<Int>(0)
     let options: Options
     let budget = TransferBudget()
+    let folderCreator = FolderCreator()
     package var nodes: DirectNodes { pool.nodes }
     let report: @Sendable (Event) -> Void
     /// An error that ends the transfer, because all further requests would fail the same way, each
@@ -101,6 +101,49 @@ package final class Transfers: Sendable {
         _ jobs: [Job], _ work: @escaping @Sendable (Job) async -> Output
     ) async -> [Output] {
         await walk(jobs) { job in (await work(job), []) }
+    }
+
+    /// Visits a tree of folders level by level. The small remote folders of a level are listed in
+    /// few requests. `visit` gets nil for a folder that it has to list itself.
+    func walk<Job: Sendable, Output: Sendable>(
+        folders: [Job], listing remote: (Job) -> RemoteItem?,
+        _ visit: @escaping @Sendable (Job, [RemoteItem]?) async -> (Output, [Job])
+    ) async -> [Output] {
+        var (level, outputs) = (folders, [Output]())
+        while !level.isEmpty {
+            var groups: [(ids: [String], jobs: [(job: Job, id: String?)])] = []
+            var itemCount = 0
+            for job in level {
+                let folder = remote(job)
+                let count = folder?.vault == nil ? folder?.metadata.childCount : nil
+                // Half of the limit leaves space for items that were added meanwhile.
+                let (limit, size) = (API.ListFolders.itemCountMax / 2, count ?? .max)
+                guard let id = folder?.id, size <= limit else {
+                    groups.append(([], [(job, nil)]))
+                    continue
+                }
+                itemCount += size
+                if itemCount > limit || groups.last?.ids.isEmpty != false
+                    || groups.last?.ids.count == API.ListFolders.folderCountMax
+                {
+                    groups.append(([], []))
+                    itemCount = size
+                }
+                groups[groups.count - 1].ids.append(id)
+                groups[groups.count - 1].jobs.append((job, id))
+            }
+            let visited = await inParallel(groups) { ids, jobs in
+                let request = API.ListFolders { $0.ids = ids }
+                let answer = ids.count > 1 ? try? await self.run { try $0.call(request) } : nil
+                return await self.inParallel(jobs) { job, id in
+                    await visit(
+                        job, answer?.folders.first { $0.id == id }?.items.map { RemoteItem($0) })
+                }
+            }.joined()
+            outputs += visited.map(\.0)
+            level = visited.flatMap(\.1)
+        }
+        return outputs
     }
 
     /// Returns the entries with unique names, and reports the duplicates. No duplicate is picked,

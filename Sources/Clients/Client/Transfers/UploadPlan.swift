@@ -57,15 +57,30 @@ extension Transfers {
     package func planUpload(_ sources: [String], to destination: String) async throws -> UploadPlan
     {
         let (top, pairs) = try await run { try self.planSources(sources, to: destination, $0) }
-        let parts = await walk(pairs) { pair -> (UploadPlan, [FolderMapping]) in
-            do { return try await self.run { try self.planFolder(pair, $0) } } catch {
+        let parts = await walk(folders: pairs, listing: \.remote.existing) {
+            pair, listed -> (UploadPlan, [FolderMapping]) in
+            do { return try await self.run { try self.planFolder(pair, listed, $0) } } catch {
                 self.report(.failed(pair.local.text, error))
                 return (UploadPlan(), [])
             }
         }
         var plan = top
         for part in parts { plan.add(part) }
-        let compared = await inParallel(plan.files) { await self.compare($0) }
+        // Handing a small file to a thread costs more than reading it.
+        var groups: [[UploadPlan.File]] = []
+        var weight = Int.max / 2
+        for file in plan.files {
+            if weight >= 2 << 20 {
+                groups.append([])
+                weight = 0
+            }
+            groups[groups.count - 1].append(file)
+            weight += max(file.existing?.byteCount ?? 0, 16 << 10)
+        }
+        let compared = await inParallel(groups) { files in
+            (try? await self.run { client in files.map { self.compare($0, client) } })
+                ?? files.map { ($0, .differs) }
+        }.joined()
         plan.files = compared.filter { $0.comparison == .differs }.map(\.file).filter(mayUpload)
         plan.touchedFiles = compared.filter { $0.comparison == .attributesDiffer }.map(\.file)
         return plan
@@ -154,10 +169,11 @@ extension Transfers {
         "the name is not valid UTF-8; rename it, for example with convmv")
 
     private func planFolder(
-        _ pair: FolderMapping, _ client: APIClient
+        _ pair: FolderMapping, _ listed: [RemoteItem]?, _ client: APIClient
     ) throws -> (UploadPlan, [FolderMapping]) {
         let content = try entries(in: pair.local)
-        var (plan, pairs) = try planEntries(content.entries, in: pair.remote, client)
+        var (plan, pairs) = try planEntries(
+            content.entries, in: pair.remote, listed: listed, client)
         if content.isEmpty { plan.emptyFolders.append((pair.local.text, pair.remote)) }
         return (plan, pairs)
     }
@@ -202,12 +218,13 @@ extension Transfers {
     }
 
     private func planEntries(
-        _ entries: [Entry], in folder: RemoteFolder, _ client: APIClient
+        _ entries: [Entry], in folder: RemoteFolder, listed: [RemoteItem]? = nil,
+        _ client: APIClient
     ) throws -> (UploadPlan, [FolderMapping]) {
         let entries = withoutCollisions(
             entries, name: { $0.name }, source: { $0.source.text },
             destination: { folder.path.appending($0.text).text })
-        let items = try folder.items(named: entries.map(\.name.text), client)
+        let items = try folder.items(named: entries.map(\.name.text), listed: listed, client)
         var plan = UploadPlan()
         var pairs: [FolderMapping] = []
         for entry in entries {
@@ -254,16 +271,16 @@ extension Transfers {
     /// Compares a local file with its remote version, and reports it if unchanged. A read error is
     /// left for the upload to report.
     private func compare(
-        _ file: UploadPlan.File
-    ) async -> (file: UploadPlan.File, comparison: FileComparison) {
+        _ file: UploadPlan.File, _ client: APIClient
+    ) -> (file: UploadPlan.File, comparison: FileComparison) {
         guard !options.uploadsAll, let status = file.status, let existing = file.existing,
             existing.byteCount == status.byteCount
         else { return (file, .differs) }
         var current = status
         if options.comparesContent || !existing.isEvidentCopy(of: status) {
-            guard let checksum = await checksum(of: existing),
-                let read = try? await checksumAndStatus(of: file.source, isLink: file.isLink),
-                read.checksum == checksum
+            guard let checksum = checksum(of: existing, client),
+                let read = try? SourceFile(file.source, isLink: file.isLink),
+                (try? read.checksum()) == checksum
             else { return (file, .differs) }
             current = read.status
         }
@@ -277,21 +294,10 @@ extension Transfers {
     }
 
     /// The server knows no checksum of a file in a vault, so the file is read.
-    private func checksum(of file: RemoteFile) async -> Digest? {
+    private func checksum(of file: RemoteFile, _ client: APIClient) -> Digest? {
         guard file.encrypted != nil else { return file.checksum }
-        return try? await run { client in
-            var hasher = SHA256()
-            try client.download(file, from: 0) { hasher.update(array: $0) }
-            return hasher.finish()
-        }
-    }
-
-    func checksumAndStatus(
-        of path: LocalPath, isLink: Bool
-    ) async throws -> (checksum: Digest, status: FileStatus) {
-        try await run { _ in
-            let file = try SourceFile(path, isLink: isLink)
-            return (checksum: try file.checksum(), status: file.status)
-        }
+        var hasher = SHA256()
+        do { try client.download(file, from: 0) { hasher.update(array: $0) } } catch { return nil }
+        return hasher.finish()
     }
 }

@@ -10,6 +10,7 @@ final class Route: Sendable {
     /// The authentication that the route requires. Nil if it needs no credentials.
     let requirement: AuthRequirement?
     let mayBePartial: Bool
+    let isCompressible: Bool
     let run: @Sendable (RESTService, APICall) async throws -> Response
 
     /// `handler` is a method of the service, which returns the operation's output.
@@ -63,8 +64,8 @@ final class Route: Sendable {
         }
     }
 
-    private init(
-        _ operation: any APIOperation.Type,
+    private init<Operation: APIOperation>(
+        _ operation: Operation.Type,
         run: @escaping @Sendable (RESTService, APICall) async throws -> Response
     ) {
         self.operation = operation
@@ -72,6 +73,7 @@ final class Route: Sendable {
         definition = operation.definition
         requirement = Self.requirement(of: operation.definition)
         mayBePartial = operation is any PartialList.Type
+        isCompressible = Operation.Output.self is any Compressible.Type
         self.run = run
     }
 

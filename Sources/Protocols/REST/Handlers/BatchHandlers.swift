@@ -14,6 +14,9 @@ extension RESTService {
     /// The size limit for the JSON line that precedes each file of a batch. The longest valid
     /// fields fit, even with escapes.
     private static let lineByteCountMax = 16 << 10
+    /// A line has few fields. Without this limit, a tiny compressed body could take a second to parse.
+    private static let lineLimits = JSONLimits(
+        byteCountMax: lineByteCountMax, depthMax: 4, valueCountMax: 32, limitsMarks: true)
     /// The memory that one file's parsed fields and its result take.
     private static let byteCountPerFile = 3 << 10
 
@@ -28,7 +31,7 @@ extension RESTService {
         let stated = try input.checksum.digest()
         let body = try await files.uploads.read(
             bodyOf: request.byteCountDeclared, atMost: Self.batchByteCountMax,
-            from: BodySource(request: request), for: call.caller)
+            from: BodySource(request: request), encoding: request.contentEncoding, for: call.caller)
         defer { withExtendedLifetime(body) {} }
         let bytes = body.bytes
         if let stated, unsafe SHA256.digest(of: bytes.span.bytes) != stated {
@@ -49,10 +52,12 @@ extension RESTService {
             var note = API.BatchFileNotice { $0.name = entry.name }
             do {
                 _ = try entry.file.get()
-                if let item = try saved.popFirst()?.get().item {
+                let item = try saved.popFirst()?.get().item
+                if let item, input.preference?.contains("return=minimal") != true {
                     answer.results.append(.saved(await describe(item, call)))
                     continue
                 }
+                (note.id, note.checksum) = (item?.id.description, item?.file?.checksum)
             } catch {
                 let error = HTTPError.translating(error) as? HTTPError
                 note.error = API.BatchError {
@@ -80,7 +85,7 @@ extension RESTService {
                     message: "a batch has at most \(batchFileCountMax) files; split it")
             }
             guard let end = body[start...].prefix(lineByteCountMax).firstIndex(of: 10),
-                let byteCount = (try? APICall.json(Array(body[start..<end])))?["size"]?.integer,
+                let byteCount = parse(body[start..<end])?["size"]?.integer,
                 byteCount >= 0, byteCount <= body.count - end - 1
             else {
                 throw HTTPError(
@@ -95,14 +100,22 @@ extension RESTService {
         return parts
     }
 
+    private static func parse(_ line: ArraySlice<UInt8>) -> JSONValue? {
+        try? JSONValue(parsing: Array(line), limits: lineLimits)
+    }
+
     private func entry(_ line: ArraySlice<UInt8>, _ data: ArraySlice<UInt8>, _ call: APICall)
         -> BatchEntry
     {
-        let json = (try? APICall.json(Array(line))) ?? object([])
+        let json = Self.parse(line) ?? object([])
         let file = Result<BatchUploadFile, any Error> {
             let entry = try API.BatchEntry { try $0.read(body: json, .reject) }
+            guard entry.kind != .folder || data.isEmpty else {
+                throw FieldError("must be 0 for a folder", name: "size", in: .body)
+            }
             return BatchUploadFile(
-                try UploadRequest(entry.file, API.PreconditionParameters(), call), data)
+                try UploadRequest(entry.file, API.PreconditionParameters(), call),
+                entry.kind == .folder ? nil : data)
         }
         return BatchEntry(name: json["name"]?.string, file: file)
     }

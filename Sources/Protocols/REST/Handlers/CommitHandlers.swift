@@ -18,7 +18,8 @@ extension RESTService {
         let body = try await files.uploads.read(
             bodyOf: call.request.byteCountDeclared,
             atMost: Self.commitHeaderByteCountMax + Files.commitByteCountMax,
-            from: BodySource(request: call.request), for: call.caller)
+            from: BodySource(request: call.request), encoding: call.request.contentEncoding,
+            for: call.caller)
         defer { withExtendedLifetime(body) {} }
         let line = body.bytes.prefix(Self.commitHeaderByteCountMax + 1).prefix { $0 != 10 }
         call.bodyMemory = try await authenticator.admission.memory.acquire(

@@ -37,7 +37,8 @@ extension RESTService {
             headers.append(HeaderField("Repr-Digest", "sha-256=:\(Base64.encode(checksum.array)):"))
         }
         return try await .content(
-            content, tag: tag, headers: headers, for: call.request, from: files, call.caller)
+            content, tag: tag, headers: headers, for: call.request, from: files, call.caller,
+            mayCompress: input.mayCompress == true)
     }
 
     private func warmFile(_ input: API.WarmFile, _ call: APICall) async throws -> API.WarmedFile {
@@ -59,8 +60,7 @@ extension RESTService {
             return .stream(headers: headers, byteCount: range.count) { _ in }
         }
         let download = try await files.download(content, range, for: call.caller)
-        if let encoding = call.request.list("Accept-Encoding").flatMap(
-            ContentEncoding.init(accepted:)),
+        if let encoding = call.request.acceptedEncoding,
             let body = try await download.compressed(as: encoding)
         {
             let headers = headers + [HeaderField("Content-Encoding", encoding.rawValue)]

@@ -9,7 +9,7 @@ internal import World
 extension RESTService {
     static let itemRoutes = [
         Route(findItem), Route(getItem), Route(responding: updateItem), Route(createFolder),
-        Route(responding: listFolder), Route(breakLocks),
+        Route(responding: listFolder), Route(listFolders), Route(breakLocks),
         Route(deleteItem), Route(restoreItem), Route(listTrash), Route(listSharedTrash),
         Route(emptyTrash), Route(getMovedItem),
     ]
@@ -83,6 +83,21 @@ extension RESTService {
                 pageNumber: input.page ?? 1, for: call.caller), call)
         page.page = input.page
         return .json(page)
+    }
+
+    private func listFolders(_ input: API.ListFolders, _ call: APICall) async throws
+        -> API.ListedFolders
+    {
+        var (answer, limit) = (API.ListedFolders(), API.ListFolders.itemCountMax)
+        for id in input.ids where limit > 0 {
+            let page = try await files.list(
+                call.item(id), PageRequest(limit: limit), for: call.caller)
+            limit -= page.elements.count
+            guard page.cursor == nil else { continue }
+            let items = await describe(page, call).items
+            answer.folders.append(API.ListedFolder { ($0.id, $0.items) = (id, items) })
+        }
+        return answer
     }
 
     /// Returns nil unless the request is for a first page that was recently requested.

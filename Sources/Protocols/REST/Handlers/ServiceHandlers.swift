@@ -1,4 +1,5 @@
 internal import APIModel
+internal import Identity
 internal import HTTP
 internal import JSON
 
@@ -19,7 +20,8 @@ extension RESTService {
 
     private func listGateways(_: API.ListGateways, _ call: APICall) async throws -> API.Gateways {
         let urls = await gatewayURLs(call)
-        return API.Gateways { $0.urls = urls }
+        let nearest = await gatewayURLs(call, nearerTo: call.caller.drive)
+        return API.Gateways { ($0.urls, $0.nearest) = (urls, nearest) }
     }
 
     private func getNodeHistory(_ input: API.GetNodeHistory, _: APICall) async throws
@@ -29,8 +31,10 @@ extension RESTService {
     }
 
     /// A client behind a proxy can't reach the nodes, and the proxy fails over for it.
-    func gatewayURLs(_ call: APICall) async -> [String] {
-        if call.origin.isProxied { return [call.origin.url] }
-        return await node.gateways().map { "\(call.origin.isSecure ? "https" : "http")://\($0)" }
+    func gatewayURLs(_ call: APICall, nearerTo drive: DriveID? = nil) async -> [String] {
+        if call.origin.isProxied { return drive == nil ? [call.origin.url] : [] }
+        return await node.gateways(drive?.rawValue).map {
+            "\(call.origin.isSecure ? "https" : "http")://\($0)"
+        }
     }
 }

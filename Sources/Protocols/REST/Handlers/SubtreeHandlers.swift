@@ -1,4 +1,5 @@
 internal import APIModel
+internal import Coding
 internal import Files
 internal import Frontend
 internal import HTTP
@@ -18,7 +19,7 @@ extension RESTService {
     private func getSubtree(_ input: API.GetSubtree, _ call: APICall) async throws -> API.Subtree {
         let page = try await files.subtree(
             of: call.item(input.folder), page: input.page?.nonEmpty, limit: input.limit,
-            for: call.caller)
+            isShallow: input.isShallow == true, for: call.caller)
         call.bodyMemory = page.memory
         return API.Subtree {
             $0.root = API.SyncedItem(page.root)
@@ -150,18 +151,30 @@ extension RESTService {
         // they wait for more could block each other.
         call.bodyMemory = nil
         let fetched = try await files.fetch(ranges, for: call.caller)
-        let parts = fetched.results.map(Self.part)
+        let parts = fetched.results.map(Self.part).map { status, bytes in
+            (head: API.FetchHeader(status: status, byteCount: bytes.count).bytes, content: bytes)
+        }
         let headers = [
             HeaderField("Content-Type", "application/octet-stream"),
             HeaderField("X-Content-Type-Options", "nosniff"),
             HeaderField("Cache-Control", "no-store"),
         ]
-        let byteCount = parts.reduce(0) { $0 + API.FetchHeader.encodedByteCount + $1.bytes.count }
+        if call.request.acceptedEncoding == .zstd,
+            let body = try await files.compressed(parts, for: call.caller)
+        {
+            return .stream(
+                headers: headers + HeaderField.encoded(.zstd), byteCount: body.bytes.count
+            ) { writer in
+                try await writer.write(body.bytes)
+                withExtendedLifetime(body) {}
+            }
+        }
+        let byteCount = parts.reduce(0) { $0 + $1.head.count + $1.content.count }
         return .stream(headers: headers, byteCount: byteCount) { writer in
             defer { withExtendedLifetime(fetched) {} }
             var pending: [UInt8] = []
-            for (status, bytes) in parts {
-                pending += API.FetchHeader(status: status, byteCount: bytes.count).bytes
+            for (head, bytes) in parts {
+                pending += head
                 let isLarge = bytes.count >= Self.fetchWriteByteCount
                 if !isLarge { pending += bytes }
                 guard isLarge || pending.count >= Self.fetchWriteByteCount else { continue }

@@ -30,7 +30,7 @@ package struct OperationDefinition: Sendable {
         }
 
         package static let bytes = RawBody("*/*", .binary)
-        package static let chunks = RawBody("*/*", .binary, mayBeCompressed: true)
+        package static let compressibleBytes = RawBody("*/*", .binary, mayBeCompressed: true)
     }
 
     /// A response besides the usual one that isn't an error, such as 206 or 304.

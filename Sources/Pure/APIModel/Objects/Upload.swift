@@ -104,10 +104,13 @@ extension API {
     package struct BatchEntry: FieldTable {
         package var file = FileFields()
         package var size = 0
+        package var kind: ItemKind?
 
         package init() {}
         package static let fields: [Field<Self>] =
-            Field.embedding(\.file, FileFields.fields) + [.required("size", \.size)]
+            Field.embedding(\.file, FileFields.fields) + [
+                .required("size", \.size), .optional("type", \.kind),
+            ]
     }
 
     /// The parts of a multipart upload form. Only the OpenAPI document uses this type, because the
@@ -256,15 +259,18 @@ extension API {
         ]
     }
 
-    /// The result for one file of a batch upload, if that file failed or was saved through an
-    /// upload-only link.
+    /// The result for one file of a batch upload, if that file failed, was saved through an
+    /// upload-only link, or the client prefers short results.
     package struct BatchFileNotice: APIObject {
         package var name: String?
         package var error: BatchError?
+        package var id: String?
+        package var checksum: Digest?
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .nullable("name", \.name, "The name as it was sent."), .optional("error", \.error),
+            .optional("file_id", \.id), .optional("checksum", \.checksum),
         ]
     }
 
@@ -273,9 +279,10 @@ extension API {
         case note(BatchFileNotice)
 
         package var item: Item? { if case .saved(let item) = self { item } else { nil } }
-        package var error: BatchError? {
-            if case .note(let note) = self { note.error } else { nil }
-        }
+        package var error: BatchError? { note?.error }
+        package var id: String? { item?.id ?? note?.id }
+        package var checksum: Digest? { item?.checksum ?? note?.checksum }
+        private var note: BatchFileNotice? { if case .note(let note) = self { note } else { nil } }
 
         package static var schema: ValueSchema { .anyOf([Item.schema, BatchFileNotice.schema]) }
 

@@ -91,7 +91,8 @@ extension API {
                 + "and then the contents of the changes with a `size`, up to 4 MiB. It needs an "
                 + "`Idempotency-Key`. Without changes, it returns the outcomes of the commit with "
                 + "that key, and keeps that commit from applying later.",
-            access: .write, rawBodies: [.bytes, .init("application/json", CommitHeader.schema)])
+            access: .write,
+            rawBodies: [.compressibleBytes, .init("application/json", CommitHeader.schema)])
 
         package init() {}
     }

@@ -21,6 +21,7 @@ extension API {
         package var ifMatch: String?
         package var ifNoneMatch: String?
         package var ifRange: String?
+        package var mayCompress: Bool?
 
         package init() {}
         package static let fields: [Field<Self>] = [
@@ -31,6 +32,10 @@ extension API {
             .optional("If-Match", \.ifMatch, in: .header),
             .optional("If-None-Match", \.ifNoneMatch, in: .header),
             .optional("If-Range", \.ifRange, in: .header),
+            .optional(
+                "Cairn-Compress", \.mayCompress, in: .header,
+                "Allows zstd for a whole file, if `Accept-Encoding` names it. The response then has "
+                    + "no length and no ETag."),
         ]
     }
 
@@ -56,8 +61,9 @@ extension API {
         package typealias Output = WarmedFile
         package static let definition = OperationDefinition(
             .post, "files/{file_id}/warm",
-            "Bring a file back from the cold store. A request works for a few seconds. 507 if the "
-                + "disks are over 80% full.", access: .read,
+            "Bring a file back from the cold store, or a folder's first 32 MiB of small files. A "
+                + "request works for a few seconds. 507 if the disks are over 80% full.",
+            access: .read,
             retryWithoutKey: OperationDefinition.changesNothing)
 
         package var id = ""

@@ -134,6 +134,41 @@ extension API {
             + Field.embedding(\.sorting, Sorting.fields)
     }
 
+    package struct ListedFolder: APIObject {
+        package var id = ""
+        package var items: [Item] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("id", \.id), .required("items", \.items),
+        ]
+    }
+
+    package struct ListedFolders: APIObject {
+        package var folders: [ListedFolder] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.required("folders", \.folders)]
+    }
+
+    package struct ListFolders: APIOperation {
+        package typealias Output = ListedFolders
+        package static let definition = OperationDefinition(
+            .post, "folders/list",
+            "List several small folders, with up to 1,000 items in all. A folder that doesn't fit "
+                + "is left out; list it by itself.",
+            access: .readOrLink, retryWithoutKey: OperationDefinition.changesNothing)
+        package static let folderCountMax = 100
+        package static let itemCountMax = 1_000
+
+        package var ids: [String] = []
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("folder_ids", \.ids).limited(to: 1...folderCountMax)
+        ]
+    }
+
     package struct BreakLocks: APIOperation {
         package static let definition = OperationDefinition(
             .delete, "files/{file_id}/locks",

@@ -18,8 +18,14 @@ extension API {
 
     package struct Gateways: APIObject {
         package var urls: [String] = []
+        package var nearest: [String] = []
 
         package init() {}
-        package static let fields: [Field<Self>] = [.required("gateways", \.urls)]
+        package static let fields: [Field<Self>] = [
+            .required("gateways", \.urls),
+            .defaulted(
+                "nearest", \.nearest,
+                "The gateways that hold your drive, unless this one does. They answer faster."),
+        ]
     }
 }

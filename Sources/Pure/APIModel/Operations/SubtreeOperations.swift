@@ -64,12 +64,14 @@ extension API {
         package var folder = ""
         package var page: String?
         package var limit = 2_000
+        package var isShallow: Bool?
 
         package init() {}
         package static let fields: [Field<Self>] = [
             .required("folder", \.folder, in: .query, "The id of a folder or a file, or `root`."),
             .optional("page", \.page, in: .query, "The `next_page` of the previous answer."),
             .defaulted("limit", \.limit, in: .query, "Defaults to 2000.").limited(to: 1...4_000),
+            .optional("shallow", \.isShallow, in: .query, "Lists only the folder's children."),
         ]
     }
 

@@ -98,7 +98,7 @@ extension API {
         package static let definition = OperationDefinition(
             .put, "files/upload/{upload_id}/chunks/{hash}",
             "Send a missing chunk. `Content-Encoding` may be zstd or gzip.",
-            access: .writeOrLink, rawBodies: [.chunks],
+            access: .writeOrLink, rawBodies: [.compressibleBytes],
             retryWithoutKey: "A chunk may be sent more than once.")
 
         package var upload = ""
@@ -114,7 +114,7 @@ extension API {
         package static let definition = OperationDefinition(
             .put, "files/upload/{upload_id}/pages/{page}/chunks",
             "Send consecutive chunks of a page in one body, which is faster for small chunks.",
-            access: .writeOrLink, rawBodies: [.chunks],
+            access: .writeOrLink, rawBodies: [.compressibleBytes],
             retryWithoutKey: "A chunk may be sent more than once.")
         package static let countMax = 16
 
@@ -169,13 +169,20 @@ extension API {
             .post, "files/batch",
             "Upload up to 10,000 small files in 8 MiB. For each: a line of JSON, then its bytes. "
                 + "The line has the fields of `files/upload/init`, without the chunks. Each result "
-                + "is a file, or a `name` and an `error` with `status`, `code` and `message`.",
-            access: .writeOrLink, rawBodies: [.bytes])
+                + "is a file, or a `name` and an `error` with `status`, `code` and `message`. A "
+                + "line with the `type` `folder` and the `size` 0 creates a folder.",
+            access: .writeOrLink, rawBodies: [.compressibleBytes])
 
         package var checksum = BodyChecksum()
+        package var preference: String?
 
         package init() {}
-        package static let fields: [Field<Self>] = Field.embedding(\.checksum, BodyChecksum.fields)
+        package static let fields: [Field<Self>] =
+            Field.embedding(\.checksum, BodyChecksum.fields) + [
+                .optional(
+                    "Prefer", \.preference, in: .header,
+                    "With `return=minimal`, a result has only `name`, `file_id` and `checksum`.")
+            ]
     }
 
     package struct CheckHash: APIOperation {

@@ -35,12 +35,12 @@ extension Transaction {
         }
         cursor.head = head
         let countMax = min(max(1, Int(query.countMax)), Limits.subtreeCountMax)
-        let own = try syncedRoot(at: root)
+        let (own, isShallow) = (try syncedRoot(at: root), query.isShallow == true)
         var items: [SyncedItemInfo] = []
         repeat {
             if !open.isEmpty {
-                try listChildren(&open, into: &items, countMax: countMax)
-            } else if examined < head.sequence {
+                try listChildren(&open, into: &items, countMax: countMax, isShallow: isShallow)
+            } else if examined < head.sequence, !isShallow {
                 examined += 1
                 guard let moved = try movedFolder(at: examined, in: root) else { continue }
                 items.append(try syncedItem(at: moved))
@@ -62,7 +62,8 @@ extension Transaction {
     /// Lists children of the innermost open folder, until one of them is opened, the folder is
     /// done, or the page is full.
     func listChildren(
-        _ open: inout [OpenFolder], into items: inout [SyncedItemInfo], countMax: Int
+        _ open: inout [OpenFolder], into items: inout [SyncedItemInfo], countMax: Int,
+        isShallow: Bool = false
     ) throws(Failure) {
         guard var folder = open.popLast() else { return }
         let (number, start) = (folder.place.walk.number, folder.after)
@@ -74,13 +75,13 @@ extension Transaction {
             guard let name = NameKey(stored: rest).name else {
                 throw damaged("a name", prefix + rest)
             }
-            let hasChildren = entry.folder?.childCount ?? 0 > 0
+            let isOpened = !isShallow && entry.folder?.childCount ?? 0 > 0
             // The owner's role is the same everywhere, which saves reading the rows of files.
             let place =
-                try isOwner && !hasChildren ? folder.place : child(entry.item, of: folder.place)
+                try isOwner && !isOpened ? folder.place : child(entry.item, of: folder.place)
             if let place {
                 items.append(try syncedItem(entry, name, in: number, place.role))
-                if hasChildren { inner = place }
+                if isOpened { inner = place }
             }
             isDone = inner == nil && items.count < countMax && mayContinue(after: items)
             return isDone

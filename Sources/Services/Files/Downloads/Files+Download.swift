@@ -173,6 +173,29 @@ package final class Download {
         return BufferedBody(bytes: body, lease: lease)
     }
 
+    /// Whether the first chunk suggests that `readCompressed` saves much.
+    package func isWorthCompressing() async throws -> Bool {
+        guard let bytes = try await reads.first?.bytes() else { return false }
+        return bytes.buffer.withBytes {
+            ContentEncoding.isWorthCompressing($0.extracting(bytes.range))
+        }
+    }
+
+    /// Passes the bytes to `receive` as zstd frames. A frame is small, so it isn't charged.
+    package func readCompressed(_ receive: ([UInt8]) async throws -> Void) async throws {
+        let frameByteCount = 256 << 10
+        try await read { buffer, range in
+            for start in stride(from: range.lowerBound, to: range.upperBound, by: frameByteCount) {
+                let part = start..<min(start + frameByteCount, range.upperBound)
+                let frame = try await files.hashing.run(Int(content.id.number % 1_024)) {
+                    var compressor = try Compressor(level: 1)
+                    return buffer.withBytes { compressor.compress($0.extracting(part)) }
+                }
+                try await receive(frame)
+            }
+        }
+    }
+
     fileprivate func read(hasReserve: Bool, _ receive: Receiver) async throws {
         if let bytes = inlineBytes {
             let page = AlignedBuffer.alignment

@@ -1,3 +1,4 @@
+internal import Coding
 package import Crypto
 package import Identity
 internal import Schema
@@ -85,6 +86,19 @@ extension Files {
             noteDownload(of: range.file, byteCount: bytes.count, by: caller)
         }
         return fetched
+    }
+
+    /// Compresses the parts of a fetch's response, each by itself. Returns nil if that saves little,
+    /// or the client has no memory to spare.
+    package func compressed(_ parts: [(head: [UInt8], content: [UInt8])], for caller: Caller)
+        async throws -> BufferedBody?
+    {
+        let byteCount = parts.reduce(0) { $0 + $1.content.count }
+        guard let lease = admission.memory.tryAcquire(byteCount, for: caller.client) else {
+            return nil
+        }
+        return try await hashing.run(byteCount) { ContentEncoding.zstdFrames(of: parts) }
+            .map { BufferedBody(bytes: $0, lease: lease) }
     }
 
     private static func checkedByteCount(of ranges: [FileRange]) throws -> Int {

@@ -39,11 +39,13 @@ extension Files {
     /// Lists everything below a folder. The pages aren't a snapshot, and may repeat items. Together
     /// with the changes since their cursor, they give the whole subtree.
     package func subtree(
-        of folder: ItemID, page: String? = nil, limit: Int = 2_000, for caller: Caller
+        of folder: ItemID, page: String? = nil, limit: Int = 2_000, isShallow: Bool = false,
+        for caller: Caller
     ) async throws -> SubtreePage {
         let scope = CursorScope("subtree", [folder], for: caller)
         let count = min(max(1, limit), Limits.subtreeCountMax)
         var question = SubtreeQuery(folder: folder.number, countMax: UInt32(count))
+        if isShallow { question.isShallow = true }
         if let page { question.position = try await unsealed(page, in: scope) }
         let memory = try await admission.memory.acquire(
             min(count * Self.listedItemByteCount, admission.memory.limits.perClient),

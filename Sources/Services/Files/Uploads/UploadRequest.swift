@@ -141,6 +141,8 @@ package struct SavedFile: Sendable {
     package let version: UInt64
     let isConflict: Bool
 
+    init(folder: Item) { (item, id, version, isConflict) = (folder, folder.id, 0, false) }
+
     init(_ results: [DriveResult], in drive: DriveID, for caller: Caller) throws {
         guard let result = results.first(where: { $0.written != nil }), let file = result.written,
             let number = result.item, let name = result.name

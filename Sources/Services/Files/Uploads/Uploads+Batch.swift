@@ -2,12 +2,13 @@ internal import Crypto
 package import Identity
 internal import Schema
 
-/// A whole file, for saving many at once.
+/// A whole file or an empty folder, for saving many at once.
 package struct BatchUploadFile: Sendable {
     let file: UploadRequest
-    let data: ArraySlice<UInt8>
+    /// Nil for a folder, which has only a name, a time and a mode.
+    let data: ArraySlice<UInt8>?
 
-    package init(_ file: UploadRequest, _ data: ArraySlice<UInt8>) {
+    package init(_ file: UploadRequest, _ data: ArraySlice<UInt8>?) {
         self.file = file
         self.data = data
     }
@@ -15,8 +16,9 @@ package struct BatchUploadFile: Sendable {
 
 // Batch uploads.
 //
-// 1. Each file succeeds or fails alone, and files are saved in their order.
-// 2. Neighbouring small files of one drive share a command. Every other file is an upload of its own.
+// 1. Each file succeeds or fails alone. Two saves of one file keep their order.
+// 2. Neighbouring small files and folders of one drive share a command. Every other file is an
+//    upload of its own, and neighbouring uploads run concurrently.
 // 3. The commands follow from the batch alone, never from the answers. Each has an id that follows
 //    from the batch's id. So a repeated batch sends the same commands, and none is applied twice.
 // 4. A batch ends at a command whose id belongs to another request.
@@ -27,17 +29,23 @@ extension Uploads {
         batch files: [BatchUploadFile], for caller: Caller
     ) async throws -> [Result<SavedFile, any Error>] {
         let mayCopy = files.contains(where: \.file.copiesOnConflict)
-        var part = mayCopy ? try await namingDevice(of: caller) : caller
+        let named = mayCopy ? try await namingDevice(of: caller) : caller
+        func part(_ number: Int) -> Caller {
+            var part = named
+            part.request = named.request?.part(number)
+            return part
+        }
         var results: [Result<SavedFile, any Error>] = []
         var commandCount = 0
         while results.count < files.count {
-            part.request = caller.request?.part(commandCount)
-            commandCount += 1
-            let next = files[results.count]
-            let writes = smallWrites(from: files[results.count...], for: caller)
+            let (rest, first) = (files[results.count...], commandCount)
+            let writes = smallWrites(from: rest, for: caller)
             let added =
                 writes.isEmpty
-                ? [await saveAlone(next, part)] : await save(writes, in: next.file.drive, part)
+                ? try await saveAlone(
+                    largeFiles(from: rest).enumerated().map { ($1, part(first + $0)) })
+                : await save(writes, in: files[results.count].file.drive, part(first))
+            commandCount += writes.isEmpty ? added.count : 1
             results += added
             guard added.contains(where: \.isKeyReused) else { continue }
             // Invariant 4: the batch stops at a command whose idempotency key was used for another
@@ -49,6 +57,19 @@ extension Uploads {
         return results
     }
 
+    /// The leading files that are uploads of their own, as far as their order can't matter. Names
+    /// that differ only in normalization are equal as strings.
+    private func largeFiles(from files: ArraySlice<BatchUploadFile>) -> [BatchUploadFile] {
+        var names: Set<[String]> = []
+        let independent = files.prefix(32).prefix { entry in
+            guard entry.data?.count ?? 0 > self.files.settings.smallByteCountMax,
+                case .name(let name, let folder) = entry.file.target
+            else { return false }
+            return names.insert([folder.description, name]).inserted
+        }
+        return Array(independent.isEmpty ? files.prefix(1) : independent)
+    }
+
     /// Returns the operations of the leading files that can share a command (invariant 2).
     private func smallWrites(
         from files: ArraySlice<BatchUploadFile>, for caller: Caller
@@ -56,14 +77,12 @@ extension Uploads {
         var writes: [Result<DriveOperation, any Error>] = []
         var byteCount = 0
         for entry in files.prefix(self.files.settings.uploads.batchFileCountMax) {
-            guard entry.data.count <= self.files.settings.smallByteCountMax,
+            guard entry.data?.count ?? 0 <= self.files.settings.smallByteCountMax,
                 entry.file.drive == files.first?.file.drive
             else { break }
             let write = Result<DriveOperation, any Error> {
                 try entry.file.check(for: caller)
-                let data = Array(entry.data)
-                let checksum = unsafe SHA256.digest(of: data.span.bytes)
-                let write = entry.file.write(try smallContent(data, checksum, of: entry.file))
+                let write = try operation(saving: entry)
                 guard let bytes = try? write.encoded() else { throw DriveError(code: .malformed) }
                 byteCount += bytes.count
                 return write
@@ -74,17 +93,46 @@ extension Uploads {
         return writes
     }
 
+    private func operation(saving entry: BatchUploadFile) throws -> DriveOperation {
+        let file = entry.file
+        if let data = entry.data.map(Array.init) {
+            let checksum = unsafe SHA256.digest(of: data.span.bytes)
+            return file.write(try smallContent(data, checksum, of: file))
+        }
+        guard case .name(let name, let parent) = file.target else {
+            throw DriveError(code: .malformed)
+        }
+        let create = CreateItem(
+            parent: parent.reference, name: name, kind: .folder, onClash: .refuse,
+            modified: file.modified?.stored, mode: file.mode)
+        return DriveOperation(wantsOutcome: true, action: .create(create))
+    }
+
+    /// Saves the files concurrently. If an id was used before, it saves only the first (invariant 4).
+    private func saveAlone(_ parts: [(file: BatchUploadFile, caller: Caller)]) async throws
+        -> [Result<SavedFile, any Error>]
+    {
+        var parts = parts
+        // The first file's check ends most retries early.
+        for checked in [parts.prefix(1), parts.dropFirst()] where parts.count > 1 {
+            let areUsed = try await concurrently(Array(checked)) {
+                (try? await files.isUsed($1.request, in: $0.file.drive, $1)) != false
+            }
+            if areUsed.contains(true) { parts = [parts[0]] }
+        }
+        return try await concurrently(parts) { await saveAlone($0, $1) }
+    }
+
     private func saveAlone(_ entry: BatchUploadFile, _ caller: Caller) async -> Result<
         SavedFile, any Error
     > {
-        var file = entry.file
-        file.byteCount = entry.data.count
+        var (file, data) = (entry.file, Array(entry.data ?? []))
+        file.byteCount = data.count
         do {
             try file.check(for: caller)
             let stream = try StreamedUpload(
                 files, file.beginning, in: file.drive, caller, chargingMemoryTo: nil)
-            let source = InMemoryByteSource(Array(entry.data))
-            return .success(try await stream.save(from: source) { file })
+            return .success(try await stream.save(from: InMemoryByteSource(data)) { file })
         } catch { return .failure(error) }
     }
 
@@ -110,6 +158,7 @@ extension Uploads {
                 let result = try answered.get()[place]
                 place += 1
                 if let refused = result.refused { throw refused }
+                if let folder = Item(result, in: drive) { return SavedFile(folder: folder) }
                 return try SavedFile([result], in: drive, for: caller)
             }
         }

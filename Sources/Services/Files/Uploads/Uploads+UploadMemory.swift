@@ -1,4 +1,5 @@
 internal import Chunks
+package import Coding
 package import Identity
 internal import KeyValue
 internal import Storage
@@ -42,11 +43,19 @@ extension Uploads {
     /// Reads a whole body that has to be parsed in memory. `byteCount` is its size, if known.
     package func read(
         bodyOf byteCount: Int?, atMost byteCountMax: Int, from source: some ByteSource,
-        for caller: Caller
+        encoding: ContentEncoding? = nil, for caller: Caller
     ) async throws -> BufferedBody {
         let tooLarge = ServiceError(
             .tooLarge, "body_too_large", "the body has more than \(byteCountMax) bytes; split it")
         guard byteCount ?? 0 <= byteCountMax else { throw tooLarge }
+        if let encoding {
+            let (content, lease) = try await expand(
+                source, encoding, atMost: byteCountMax, copyCount: 1, for: caller)
+            guard let content else { throw Self.badEncoding(encoding, "at most \(byteCountMax)") }
+            // The caller may wait for more memory while it holds this.
+            lease.reduce(to: content.byteCount)
+            return BufferedBody(bytes: content.withBytes { [UInt8](copying: $0) }, lease: lease)
+        }
         let body = try await fillBuffer(
             upTo: (byteCount ?? byteCountMax) + 1, from: source, for: caller.client)
         guard body.byteCount <= byteCountMax else { throw tooLarge }

@@ -51,9 +51,12 @@ package final class FairShare: Sendable {
 
         deinit { release() }
 
-        package func release() {
-            let held = amount.exchange(0, ordering: .relaxed)
-            if held > 0 { share.update { $0.release(held, of: client) } }
+        package func release() { reduce(to: 0) }
+
+        /// Releases all but `kept`.
+        package func reduce(to kept: Int) {
+            let surplus = amount.min(kept, ordering: .relaxed).oldValue - kept
+            if surplus > 0 { share.update { $0.release(surplus, of: client) } }
         }
     }
 

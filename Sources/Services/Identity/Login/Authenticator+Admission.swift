@@ -66,7 +66,7 @@ extension Authenticator {
             }
         let points = await groups.passBarriers(including: drive?.rawValue)
         var found: (caller: Caller, expires: UInt64?)
-        if let cached, cached.version == points.control?.version {
+        if let cached, points.control?.hasRights(of: cached.version) == true {
             found = (cached.caller, cached.expires)
             // The shard's barrier counts only with rights that are older than it. Otherwise a new
             // member of a group could see a file that was removed before they were added.

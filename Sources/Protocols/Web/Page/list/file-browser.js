@@ -1,6 +1,6 @@
 // The file browser shows a folder or another list of files, with its toolbar and breadcrumbs.
 import { h, icon, iconButton, setAttributes } from "../base/dom.js";
-import { errorMessage } from "../api/request.js";
+import { errorMessage, request } from "../api/request.js";
 import { isEnabled, menuEntries, run, titleOf } from "../base/commands.js";
 import { isOwn, isRoot, isTeamRoot, listingOf, pathTo } from "./folder-cache.js";
 import { hasTimeline, savedView, saveFolderPreferences } from "./folder-cache.js";
@@ -143,6 +143,17 @@ export function leaveFiles() {
     update({ listing: null, selection: null });
 }
 
+// Brings a folder's small files back from the cold store, once the user stays in it. Files under
+// 256 KiB never go there.
+function warmSoon(place, listing) {
+    if (place.kind !== "folder" || state.guest) return;
+    setTimeout(() => {
+        const hasCandidate = listing.items.some((item) => item?.size >= 256 << 10);
+        if (state.listing !== listing || !hasCandidate) return;
+        request("POST", `files/${place.id}/warm`).catch(() => {});
+    }, 1000);
+}
+
 export function showFiles(place, response = null) {
     const url = urlOf(place);
     const listing = listingOf(place);
@@ -174,6 +185,7 @@ export function showFiles(place, response = null) {
     update({ permissionLoaded: showBreadcrumbs(place) });
     showSearchSummary();
     showDetails();
+    warmSoon(place, listing);
     // Focusing the grid forces a layout, so that waits until the grid has content.
     if (listing.isLoaded) focusList();
     else requestAnimationFrame(focusList);

@@ -1,0 +1,46 @@
+"""The requests and bytes that a tree of text costs, which decide its speed on a slow connection."""
+
+import random
+
+import pytest
+
+from harness.proxy import Response
+
+
+def write_tree(folder):
+    """Writes 120 folders in three levels, with small, medium and large texts. Returns their bytes."""
+    dice = random.Random(1)
+    words = [dice.randbytes(4).hex() for _ in range(50)]
+    sizes = {f"{n % 4}/{n % 16}/{n}/{name}": size for n in range(100) for name, size in (("a", 3_000), ("b", 20_000))}
+    for path, size in (sizes | {"large": 3_000_000}).items():
+        (folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (folder / path).write_text(" ".join(dice.choices(words, k=size // 9)))
+    return sum(sizes.values()) + 3_000_000
+
+
+@pytest.mark.smoke
+def test_a_tree_takes_few_requests_and_a_fraction_of_its_bytes(desktop, proxy):
+    byte_count = write_tree(desktop.folder)
+    proxy.dropped_headers = {"Expect"}
+    for script, requests_max, share in [
+        ("cairn put -q Cairn $REMOTE/", 30, 0.3), ("cairn put -q Cairn $REMOTE/", 12, 0.02),
+        ("rm -r Cairn/*; cairn get -q $REMOTE/Cairn .", 30, 0.35),
+        ("cairn sync Cairn --once --remote $REMOTE/synced", 40, 0.35),
+        ("mkdir copy; cairn sync copy --once --remote $REMOTE/synced; diff -r -x .cairn Cairn copy", 30, 0.35),
+    ]:
+        proxy.requests, proxy.byte_count = [], 0
+        desktop.run(script)
+        assert len(proxy.requests) <= requests_max and proxy.byte_count < share * byte_count, script
+    assert desktop.files() == (write_tree(desktop.home / "new") and desktop.files(desktop.home / "new"))
+
+
+def test_a_server_from_before_compression_gets_plain_bodies(desktop, proxy):
+    write_tree(desktop.folder)
+
+    def refuse(method, target, forward):
+        if forward.__self__.headers["Content-Encoding"]:
+            return Response(415)
+        return Response(404) if target.endswith("folders/list") else forward()
+
+    proxy.fault = refuse
+    desktop.run("cairn put Cairn $REMOTE/; mkdir copy; cairn get $REMOTE/Cairn copy; diff -r Cairn copy/Cairn")
