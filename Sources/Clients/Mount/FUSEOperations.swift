@@ -39,7 +39,9 @@ enum FUSEOperations {
     private static func addLookups(to operations: inout fuse_lowlevel_ops) {
         unsafe operations.lookup = { native, folder, name in
             unsafe FUSERequest.handle(native) { request, store in
-                request.reply(entry: try store.lookUp(unsafe bytes(name), in: folder), store)
+                let name = unsafe bytes(name)
+                try store.awaitItems(of: folder, or: name, isAbandoned: request.isAbandoned)
+                request.reply(entry: try store.lookUp(name, in: folder), store)
             }
         }
         unsafe operations.forget = { native, number, count in
@@ -68,6 +70,7 @@ enum FUSEOperations {
                 try unsafe request.reply(capacity: capacity) { buffer in
                     let start = unsafe buffer.baseAddress!.assumingMemoryBound(to: CChar.self)
                     var used = 0
+                    try store.awaitItems(of: folder, or: nil, isAbandoned: request.isAbandoned)
                     try store.list(folder, after: position) { name, attributes, position in
                         var entry = FUSERequest.entry(attributes)
                         let size = unsafe fuse_add_direntry_plus(

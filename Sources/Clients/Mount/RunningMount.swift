@@ -48,8 +48,11 @@ struct RunningMount {
     /// Serves the mount until a signal or an unmount.
     func run() async throws {
         let engine = try session.makeEngine(folder: MountFolder(store))
-        // On the first run, programs must not see an empty or partial drive.
-        if store.isEmpty { _ = try await session.onLane { await engine.runOnce() } }
+        if key == nil {
+            try store.fillOnDemand()
+        } else if store.isEmpty {
+            _ = try await session.onLane { await engine.runOnce() }
+        }
         let tree = try await makeTree(engine)
         let mountPoint = MountPoint(path: session.path)
         try mountPoint.checkEmpty()
@@ -72,14 +75,7 @@ struct RunningMount {
     }
 
     private func makeTree(_ engine: SyncEngine) async throws -> any MountedTree {
-        guard let key else {
-            if store.holdsVault {
-                Self.warn(
-                    "this is a vault, and its files are shown encrypted; to read them, run "
-                        + "`cairn vault unlock` and mount again")
-            }
-            return store
-        }
+        guard let key else { return store }
         if let vault = try? MountedVault(store, key: key) { return vault }
         // The server may have been repaired since the last run.
         _ = try await session.onLane { await engine.runOnce() }
@@ -101,6 +97,11 @@ struct RunningMount {
 
     private func startMaintenance(of tree: any MountedTree) throws {
         try EventLoop(name: "cache", mayBlock: true).run {
+            if key == nil, store.holdsVault {
+                Self.warn(
+                    "this is a vault, and its files are shown encrypted; to read them, run "
+                        + "`cairn vault unlock` and mount again")
+            }
             var lastCode: Int32 = 0
             while lastCode != ENOTCONN {
                 do {

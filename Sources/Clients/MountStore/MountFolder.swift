@@ -151,6 +151,25 @@ package final class MountFolder: OnDemandFolder {
         }
     }
 
+    package var awaitedFolders: [FileIdentity]? {
+        store.monitor.locked { store.filling?.awaited.values.map(\.identity) }
+    }
+
+    package func markFilled(_ identity: FileIdentity?) {
+        try? run {
+            guard let identity else { return store.markFilled(nil) }
+            if let inode = inode(with: identity) { store.markFilled(inode) }
+        }
+    }
+
+    package func setFillingProblem(_ problem: String?) {
+        store.monitor.locked {
+            guard store.filling != nil, store.filling?.problem != problem else { return }
+            store.filling?.problem = problem
+            store.monitor.wakeAll()
+        }
+    }
+
     package func markSynced(_ identity: FileIdentity, changeTime: WallTime, as item: ServerItem) {
         try? run {
             let source = FileVersion(item)

@@ -60,6 +60,7 @@ extension MountStore {
                 data.pins.append(range)
                 defer { data.unpin(range) }
                 if !data.isDirty {
+                    if offset == 0 { fetchNeighbours(of: inode, data) }
                     handle.readAhead.record(range, windowMax: readAheadByteCountMax)
                     try fetch(range, of: inode, ahead: handle.readAhead.range, isAbandoned)
                 }

@@ -14,6 +14,7 @@ extension MountStore {
             let folder = try inode(folder)
             guard name.count <= Self.nameByteCountMax else { throw Errno(ENAMETOOLONG) }
             guard !isPrivate(name, in: folder) else { return nil }
+            try awaitItems(of: folder, or: name)
             return try entries(of: folder)[name].map(reference)
         }
     }
@@ -42,6 +43,7 @@ extension MountStore {
     ) throws {
         try locked {
             let folder = try inode(number)
+            try awaitItems(of: folder)
             let entries = try entries(of: folder)
             if position < 1, !add(Array(".".utf8), folder.attributes, 1) { return }
             if position < 2, !add(Array("..".utf8), (folder.parent ?? folder).attributes, 2) {
@@ -87,6 +89,7 @@ extension MountStore {
 
     package func remove(_ name: [UInt8], in folder: UInt64, isFolder: Bool) throws {
         try locked {
+            try awaitItems(of: inode(folder).entries?[name])
             let folder = try visibleInode(folder)
             guard !isPrivate(name, in: folder) else { throw Errno(ENOENT) }
             try checkWritable(child(name, of: folder), folder)
@@ -99,6 +102,7 @@ extension MountStore {
         mode: RenameMode
     ) throws {
         try locked {
+            try awaitItems(of: inode(newFolder).entries?[newName])
             // Programs save by renaming a new file over the old one, often without `fsync`. As on
             // ext4, a power cut must not leave an empty file in that place.
             if let data = try inode(folder).entries?[name]?.data, unflushed.contains(data.number),
@@ -188,7 +192,9 @@ extension MountStore {
         }
         try checkAllowed(name, in: folder)
         try checkWritable(folder)
-        return try create(name, in: folder, mode: mode, by: .user)
+        let inode = try create(name, in: folder, mode: mode, by: .user)
+        if inode.entries != nil { filling?.filled.insert(inode.number) }
+        return inode
     }
 
     private func isPrivate(_ name: [UInt8], in folder: Inode) -> Bool {

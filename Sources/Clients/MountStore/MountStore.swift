@@ -42,6 +42,7 @@ package final class MountStore: @unchecked Sendable {
 
     package let invalidations = InvalidationQueue()
     let settings: Settings
+    let folder: String
     let server: any SyncServer
     let clock: any Clock
     let monitor = Monitor()
@@ -68,6 +69,7 @@ package final class MountStore: @unchecked Sendable {
     var predecessors: [String: Predecessor] = [:]
     var usage = CacheUsage()
     var fetches = Fetches()
+    var filling: Filling?
     var events = FolderEvents()
     var eventHandler: (@Sendable () -> Void)?
     private var hasNewEvents = false
@@ -82,7 +84,7 @@ package final class MountStore: @unchecked Sendable {
     package init(folder: String, server: any SyncServer, clock: any Clock, settings: Settings)
         throws
     {
-        (self.server, self.clock, self.settings) = (server, clock, settings)
+        (self.folder, self.server, self.clock, self.settings) = (folder, server, clock, settings)
         cache = try CacheFolder(path: folder + "/cache")
         if try cache.spareByteCount() < -cache.floorByteCount / 2 { cache.releaseReserve() }
         table = try InodeTable(path: folder + "/inodes.db")
@@ -108,7 +110,9 @@ package final class MountStore: @unchecked Sendable {
     }
 
     /// Whether the top folder has the files of a vault.
-    package var holdsVault: Bool { monitor.locked { VaultLayout.isVault(root) } }
+    package var holdsVault: Bool {
+        monitor.locked { (try? awaitItems(of: root)) != nil && VaultLayout.isVault(root) }
+    }
 
     /// Makes everything durable. Later calls fail.
     package func close() throws {

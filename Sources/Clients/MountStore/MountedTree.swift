@@ -10,6 +10,8 @@ package protocol MountedTree: AnyObject, Sendable {
     func takeInvalidations(waitingAtMost duration: Duration) -> [Invalidation]
     func maintain() throws
 
+    /// Waits until `lookUp` or `list` can answer at once.
+    func awaitItems(of folder: UInt64, or name: [UInt8]?, isAbandoned: () -> Bool) throws
     func lookUp(_ name: [UInt8], in folder: UInt64) throws -> Attributes?
     func forget(_ number: UInt64, count: UInt64)
     func attributes(of number: UInt64) throws -> Attributes

@@ -4,6 +4,7 @@ Only child processes with a time limit touch a mount, so a mount that hangs fail
 """
 
 import contextlib
+import json
 import signal
 import subprocess
 import time
@@ -12,6 +13,7 @@ import pytest
 
 from harness.cluster import cluster
 from harness.machine import mount_disk, needs
+from harness.proxy import Response
 from harness.waiting import SECONDS_MAX, eventually
 
 pytestmark = needs("FUSE")
@@ -47,6 +49,49 @@ def test_files_are_fetched_when_read_and_uploaded_after_close(computer):
     computer.run("cairn get $REMOTE/big copy; cmp big copy")
     assert computer.stop() == 0
     assert not computer.is_mounted()
+
+
+@pytest.mark.smoke
+def test_a_first_mount_shows_whole_folders_before_the_drive_is_listed(desktop, proxy):
+    desktop.run("mkdir -p t/a/b t/c t/k/d; seq 3 | tee t/k/d/kept t/top t/a/b/{1..40} t/c/x; cairn put t/. $REMOTE")
+
+    def delay_listing(method, target, forward):
+        """Lists the whole tree in pages without end."""
+        if "sync/tree" not in target or "shallow" in target:
+            return forward()
+        time.sleep(0.05)
+        return Response(200, json.dumps({"items": [], "next_page": str(time.time()), "cursor": "x"}).encode())
+
+    proxy.fault = delay_listing
+    desktop.mount()
+    assert desktop.run("ls m; ls m/a/b | wc -l; echo new > m/a/new").split() == ["a", "c", "k", "top", "40"]
+    assert "not empty" in desktop.run("! rmdir m/c")
+    desktop.run("cairn mount keep m/k always")
+    # Small files that are read in turn come together.
+    proxy.requests.clear()
+    assert desktop.run("cat m/a/b/* | wc -l") == "120"
+    assert sum("files/fetch" in target for _, target in proxy.requests) <= 5
+
+    # After an interruption, a folder is whole or fails.
+    desktop.stop(signal.SIGKILL)
+    desktop.run("echo later > later; cairn put later $REMOTE/c")
+    proxy.fault = lambda *_: Response(502)
+    desktop.mount()
+    assert "Input/output error" in desktop.run("! ls m/c")
+    assert desktop.run("cat m/a/new; stat -c %s m/k/d/kept").split() == ["new", "6"]
+    proxy.fault = None
+    eventually(lambda: desktop.run("ls m/c", check=False).split() == ["later", "x"])
+    desktop.settle()
+    assert desktop.run("cairn cat $REMOTE/a/new") == "new" and not list(desktop.state.glob("**/filling"))
+
+
+def test_an_empty_mount_works_offline_after_its_first_sync(desktop, proxy):
+    desktop.mount()
+    desktop.settle()
+    assert desktop.stop() == 0
+    proxy.fault = lambda *_: Response(502)
+    desktop.mount()
+    assert desktop.run("touch m/x; ls m") == "x"
 
 
 def test_remote_changes_replace_what_the_kernel_has_cached(computer):

@@ -17,6 +17,8 @@ struct Fetches {
     /// Whether a read has timed out, and the server hasn't answered since.
     var isOffline = false
     var lastMessage = ""
+    /// The small file that a user has last read from the server, or from what was fetched with it.
+    var lastSmallRead: (inode: UInt64, time: Instant, streak: Int)?
 }
 
 /// A range of a file that is fetched in one piece.

@@ -82,6 +82,11 @@ extension MountStore {
         var progress = KeepProgress()
         for top in tops {
             top.forEachInSubtree { inode in
+                if lacksItems(inode), inode.keepMode == .always {
+                    filling?.awaited[inode.number] = inode
+                    progress.missingCount += 1
+                    progress.missingByteCount += 1
+                }
                 guard let data = inode.data else { return }
                 if data.isDirty {
                     if !inode.isHidden { progress.unsyncedCount += 1 }

@@ -259,3 +259,8 @@ package final class MountedVault: MountedTree, @unchecked Sendable {
         return top.location.map { reach(from: $0, adding: &found) } ?? []
     }
 }
+
+extension MountedVault {
+    /// A vault is listed completely before it is mounted.
+    package func awaitItems(of folder: UInt64, or name: [UInt8]?, isAbandoned: () -> Bool) {}
+}

@@ -75,6 +75,13 @@ package protocol OnDemandFolder: SyncFolder {
     /// users. An item is writable until this call or `createPlaceholder` says otherwise.
     func setWritable(_ isWritable: Bool, for identity: FileIdentity)
 
+    /// The folders that users wait to see. Nil unless the folder is being filled for the first time.
+    var awaitedFolders: [FileIdentity]? { get }
+    /// Lets users see a folder, or with nil all folders from now on.
+    func markFilled(_ identity: FileIdentity?)
+    /// Tells why folders can't be filled now, or with nil that they can.
+    func setFillingProblem(_ problem: String?)
+
     /// Starts to fetch the files whose content comes from one of these remote items, wherever the
     /// files are now. Nil stands for all items.
     func beginRescues(from ids: [SyncID]?, unless isSafe: (SyncID, _ version: UInt64) -> Bool)

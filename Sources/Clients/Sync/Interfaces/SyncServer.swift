@@ -12,6 +12,8 @@ package protocol SyncServer: AnyObject, Sendable {
     /// A page of everything below `folder`, without the folder itself. Pages aren't a snapshot, but
     /// together with the changes since their cursor they give the whole subtree.
     func tree(below folder: SyncID, page: String?) async throws -> TreePage
+    /// The items in one folder, and for `root` also that folder itself. Nil if only `tree` can tell them.
+    func children(of folder: SyncID) async throws -> [ServerItem]?
     /// The items below `root` that have changed since `cursor`. If none has, the call waits for up
     /// to `wait`. The children of a folder that enters or leaves the tree aren't reported.
     func changes(since cursor: String, wait: Duration) async throws -> ChangePage
@@ -57,6 +59,8 @@ package protocol SyncServer: AnyObject, Sendable {
 
 extension SyncServer {
     package var warning: String? { nil }
+
+    package func children(of folder: SyncID) async throws -> [ServerItem]? { nil }
 
     package func unconfirmedChunks(of upload: String) async throws -> [Int] { [] }
 

@@ -14,18 +14,20 @@ struct FeedState {
     var hasInvalidItems = false
     /// Whether the current read has brought a right to write.
     var hasNewRights = false
+    var listing: FirstListing?
 
     mutating func forget() {
         needsRead = true
         generation += 1
+        listing = nil
     }
 }
 
 /// Counts the pages of one read that name no new item, which a server could send for ever.
-private struct PageBudget {
+struct PageBudget {
     static let idleCountMax = 1000
 
-    private var seen: Set<SyncID> = []
+    private(set) var seen: Set<SyncID> = []
     private var idleCount = 0
 
     /// Returns false once the budget is spent.
@@ -69,16 +71,24 @@ extension SyncEngine {
         feed.generation += 1
         do {
             do {
-                try await readChanges(since: saved.cursor, first: first)
+                var cursor = saved.cursor
+                if readsFirstListing {
+                    cursor = try await continueFirstListing()
+                    guard cursor != nil else { return feed.needsRead = true }
+                }
+                try await readChanges(since: cursor, first: first)
             } catch let error as ServerError where error.kind == .resync {
+                feed.listing = nil
                 // The old cursor stays saved, because only it can reveal a rewind before the
                 // listing has succeeded.
                 try await readChanges(since: nil, first: nil)
             }
         } catch {
             feed.needsRead = true
+            if (error as? ServerError)?.kind != .unavailable { feed.listing = nil }
             throw error
         }
+        feed.listing = nil
         if schedule.outage.take() != nil, isWatching { retryFailedItems() }
     }
 
@@ -269,7 +279,7 @@ extension SyncEngine {
         }
     }
 
-    private func accept(_ item: ServerItem, _ lastSaved: inout WallTime) {
+    func accept(_ item: ServerItem, _ lastSaved: inout WallTime) {
         guard let item = sanitized(item) else {
             feed.hasInvalidItems = true
             return
@@ -292,7 +302,7 @@ extension SyncEngine {
         noteLargeFile(item)
     }
 
-    private func setRootWritable(_ isWritable: Bool) {
+    func setRootWritable(_ isWritable: Bool) {
         if isWritable, !saved.isRootWritable { prepareForNewRights() }
         saved.isRootWritable = isWritable
         if let top = scanner.top, !isReadOnly { onDemandFolder?.setWritable(isWritable, for: top) }
@@ -377,6 +387,6 @@ extension ChangePage {
 }
 
 extension ServerError {
-    fileprivate static let endlessPages = ServerError(
+    static let endlessPages = ServerError(
         .invalid, "the server sends pages without end")
 }

@@ -210,6 +210,7 @@ extension SyncEngine {
         guard isWatching else { return }
         let events = folder.takeEvents()
         let time = now
+        if onDemandFolder?.awaitedFolders?.isEmpty == false { wake(at: time) }
         if events.hasOverflowed {
             scanner.needsFullScan = true
             wake(at: time + settings.uploadDelay)

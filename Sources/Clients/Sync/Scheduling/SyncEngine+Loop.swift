@@ -36,6 +36,7 @@ extension SyncEngine {
         while !schedule.isStopping {
             await takeTurn()
             let isSettled = await step()
+            reportFillingProblem()
             endTurn()
             if isSettled, !isWatching { break }
             await sleepUntilWoken()
@@ -74,6 +75,7 @@ extension SyncEngine {
         schedule.timer = nil
         schedule.isStopping = false
         mode = nil
+        reportFillingProblem()
         return result
     }
 
@@ -157,6 +159,7 @@ extension SyncEngine {
     private func settle() async throws {
         schedule.state = .idle
         guard !isReadOnly else { return }
+        onDemandFolder?.markFilled(nil)
         removePartialFiles()
         rescueOutdatedPlaceholders()
         repositories.arriving = []

@@ -69,7 +69,9 @@ extension SyncEngine {
         keepFilesMovedOverOutdatedOnes()
         splitMoveOfIgnoreFile()
         if !isReadOnly { undoForbiddenDeletions() }
+        serveAwaitedFolders()
         var plan = makePlan()
+        if feed.listing != nil { plan.operations.removeAll { $0.action != .createLocal } }
         if !isReadOnly, screen(&plan.operations) {
             expectWork(at: now)
             return true
@@ -107,6 +109,7 @@ extension SyncEngine {
             }
         }
         try await applyLocally(local)
+        serveAwaitedFolders()
         try await commit(remote)
         return true
     }

@@ -20,15 +20,27 @@ extension CombinedServer {
         }
     }
 
+    package func children(of folder: SyncID) async throws -> [ServerItem]? {
+        guard folder != Self.sharesFolder else { return nil }
+        let feed = Feed(drive: folder.drive, id: "", name: "")
+        guard folder == root else {
+            let items = try? await server(of: feed.drive).children(of: folder.withoutDrive)
+            return try items?.filter { $0.id != folder.withoutDrive }.map { try item($0, of: feed) }
+        }
+        guard let items = try await own.children(of: root) else { return nil }
+        return items + [sharesFolder(named: try await list(after: Self.start, wait: .zero).name)]
+    }
+
+    private static let start = CombinedPosition(
+        feeds: [Feed(drive: 0, id: "", name: "")], folderName: "Shared with me")
+
     /// Lists one drive after the other.
     private func wholeTree(page token: String?) async throws -> TreePage {
         var position = try CombinedPosition(token ?? "")
         var page = TreePage(items: [], nextPage: nil, cursor: "")
         if token == nil {
-            let none = CombinedPosition(
-                feeds: [Feed(drive: 0, id: "", name: "")], folderName: "Shared with me")
-            let list = try await list(after: none, wait: .zero)
-            position.feeds = try none.feeds + feeds(of: list)
+            let list = try await list(after: Self.start, wait: .zero)
+            position.feeds = try Self.start.feeds + feeds(of: list)
             (position.folderName, position.fingerprint) = (list.name, list.fingerprint)
             page.items = [sharesFolder(named: list.name)]
         }

@@ -109,6 +109,10 @@ final class LoginFollowingServer: SyncServer {
         try await use { try await $0.tree(below: folder, page: page) }
     }
 
+    func children(of folder: SyncID) async throws -> [ServerItem]? {
+        try await use { try await $0.children(of: folder) }
+    }
+
     func changes(since cursor: String, wait: Duration) async throws -> ChangePage {
         try await use { try await $0.changes(since: cursor, wait: wait) }
     }

@@ -6,13 +6,15 @@ internal import Sync
 extension RESTSyncServer {
     /// Returns the id of a folder, which `remote` names by a path or by its id. With `creating`, a
     /// missing folder is created with its parents, even if other devices do the same.
-    package static func resolveFolder(_ remote: String, creating: Bool, _ login: Login) throws
+    package static func resolveFolder(
+        _ remote: String, creating: Bool, _ login: Login, over open: APIClient? = nil
+    ) throws
         -> String
     {
         // A short text such as `2026-12` is a name, although it has the form of an id.
         let isID = RemoteFolderID(remote) != nil && remote.prefix { $0 != "-" }.count >= 12
         let path = isID ? "id:" + remote : remote
-        let folder = try withClient(login) { client in
+        let folder = try withClient(login, open) { client in
             guard creating else { return try client.item(at: path) }
             // Each lost race means that one more of the path's folders exists.
             for _ in RemotePath(path).names {
@@ -48,13 +50,15 @@ extension RESTSyncServer {
     }
 
     /// Adds a device to the account's list, and returns its id. A long name is cut.
-    package static func registerDevice(named name: String, of folder: String? = nil, _ login: Login)
+    package static func registerDevice(
+        named name: String, of folder: String? = nil, _ login: Login, over open: APIClient? = nil
+    )
         throws -> String
     {
         if let folder {
             // The server refuses some characters that a local folder's name can have.
             do {
-                return try registerDevice(named: "\(name): \(folder)", login)
+                return try registerDevice(named: "\(name): \(folder)", login, over: open)
             } catch let error as ServerError where error.kind == .invalid {}
         }
         var name = name
@@ -62,17 +66,20 @@ extension RESTSyncServer {
         let register = API.RegisterDevice {
             ($0.name, $0.type, $0.system) = (name, "desktop", "Linux")
         }
-        let id = try withClient(login) { try $0.call(register).id }
+        let id = try withClient(login, open) { try $0.call(register).id }
         try ServerError.require(
             id.utf8.count <= 16 && UInt64(id, radix: 16) != nil, "a device has a wrong id")
         return id
     }
 
-    static func withClient<Value>(_ login: Login, _ body: (APIClient) throws -> Value)
+    /// A client that is `open` already saves the round trips of a new connection.
+    static func withClient<Value>(
+        _ login: Login, _ open: APIClient? = nil, _ body: (APIClient) throws -> Value
+    )
         throws -> Value
     {
         do {
-            let client = try APIClient(login)
+            let client = try open ?? APIClient(login)
             client.supervision = Supervision(silenceMax: .seconds(15))
             return try body(client)
         } catch { throw ServerError(error) }

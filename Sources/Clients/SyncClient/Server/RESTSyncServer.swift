@@ -32,6 +32,7 @@ package final class RESTSyncServer: SyncServer {
     private static let waitSecondsMax = 480
     /// These limits keep a hostile server from filling the memory with endless lists.
     private static let chunkCountMax = 1 << 23
+    private static let childPageCountMax = 100
     private static let versionPageCountMax = 20
     private static let deletedPageCountMax = 2_000
 
@@ -67,6 +68,26 @@ package final class RESTSyncServer: SyncServer {
             nextPage: try answer.nextPage.map(Self.cursor),
             cursor: try Self.cursor(answer.cursor),
             root: id == root ? try answer.root.map(folder.rootItem) : nil)
+    }
+
+    package func children(of id: SyncID) async throws -> [ServerItem]? {
+        var operation = API.GetSubtree { ($0.folder, $0.isShallow) = (folder.text(id), true) }
+        var items: [ServerItem] = []
+        for _ in 0..<Self.childPageCountMax {
+            let answer: API.Subtree
+            do { answer = try await connections.call(operation, .listing) } catch let error
+                as ServerError where error.kind != .unavailable
+            {
+                return nil
+            }
+            items += try answer.items.map(folder.item).filter { $0.item.place.parent == id }
+            guard let next = answer.nextPage else {
+                return items
+                    + (id == root ? try answer.root.map { [try folder.rootItem($0)] } ?? [] : [])
+            }
+            operation.page = next
+        }
+        return nil
     }
 
     package func changes(since cursor: String, wait: Duration) async throws -> ChangePage {

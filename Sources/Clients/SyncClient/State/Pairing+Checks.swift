@@ -28,10 +28,12 @@ extension Pairing {
                     + "`cairn mount FOLDER --remote \(vault.path.text)`")
         }
         (gateway, loginDigest) = (login.gateway, login.digest)
-        account = try FileCommands.client(settings).call(API.GetMe()).name
+        let client = try FileCommands.client(settings)
+        account = try client.call(API.GetMe()).name
         deviceName = settings[SyncOptions.device] ?? hostName
         do {
-            remoteID = try RESTSyncServer.resolveFolder(remote, creating: !isDryRun, login)
+            remoteID = try RESTSyncServer.resolveFolder(
+                remote, creating: !isDryRun, login, over: client)
         } catch let error as ServerError where error.kind == .notFound {
             if isRemembered {
                 throw SyncClientError(
@@ -44,11 +46,11 @@ extension Pairing {
         if isRemembered { locateRemote(login) }
         // Otherwise the shares' files would be uploaded to the user's own drive.
         hasShares = ControlFolder(in: folder).hasShares(beside: remoteID)
-        if kind == .sync { try refusePlaintext(in: folder, FileCommands.client(settings)) }
+        if kind == .sync { try refusePlaintext(in: folder, client) }
         guard !isDryRun else { return }
         try folder.create(mode: 0o777)
         deviceID = try RESTSyncServer.registerDevice(
-            named: deviceName, of: folder.names.last, login)
+            named: deviceName, of: folder.names.last, login, over: client)
         if kind == .sync { ControlFolder(in: folder).remember(self) }
     }
 

@@ -19,6 +19,13 @@ struct Agenda: Sendable {
         if queued.insert(id).inserted { queue.append(id) }
     }
 
+    /// Makes the next plan begin with these items.
+    mutating func expedite(_ ids: [SyncID]) {
+        let first = ids.filter(active.contains)
+        guard !first.isEmpty, case let moved = Set(first) else { return }
+        queue = (first + queue.filter { !moved.contains($0) })[...]
+    }
+
     mutating func remove(_ id: SyncID) {
         dormant.remove(id)
         active.remove(id)

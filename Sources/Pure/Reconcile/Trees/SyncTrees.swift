@@ -172,6 +172,12 @@ package struct SyncTrees: Sendable {
         }
     }
 
+    /// Makes the next plan begin with these items, and returns those that it has to visit.
+    package mutating func expedite(_ ids: [SyncID]) -> [SyncID] {
+        agenda.expedite(ids)
+        return ids.filter(agenda.active.contains)
+    }
+
     mutating func modify(_ id: SyncID, _ change: (inout SyncRecord) -> Void) {
         guard id != root else { return }
         let old = self[id]
