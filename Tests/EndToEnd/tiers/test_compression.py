@@ -2,6 +2,7 @@
 
 import gzip
 import hashlib
+import json
 import os
 import subprocess
 from pathlib import Path
@@ -9,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from harness.machine import CAIRN
+from harness.proxy import unzstd
 from harness.waiting import eventually
 
 
@@ -66,9 +68,50 @@ def test_chunk_routes_take_and_give_compressed_bodies(start_cluster, tmp_path):
     folder = user.create_folder("sent")
     for name, content in files.items():
         (tmp_path / name).write_bytes(content)
-    command = [CAIRN, "put", "--compress", *(tmp_path / name for name in files), "/sent"]
+    command = [CAIRN, "put", *(tmp_path / name for name in files), "/sent"]
     subprocess.run(command, check=True, env=os.environ | user.login | {"XDG_CONFIG_HOME": str(tmp_path)})
     assert user.hashes(folder) == {name: hashlib.sha256(content).hexdigest() for name, content in files.items()}
+
+
+@pytest.mark.smoke
+def test_batches_and_listings_are_compressed_but_nothing_with_a_credential(start_cluster):
+    user, accepted = start_cluster().user("ben"), {"Accept-Encoding": "zstd"}
+    secret = text(4_000)
+    lines = [{"name": "folder", "type": "folder", "size": 0}, {"name": "folder", "type": "folder", "size": 0}]
+    contents = [("a", secret), ("b", secret), ("twice", text(20_000)), ("c", text(20_000)), ("twice", b"2" * 20_000)]
+    body = b"".join(json.dumps(line).encode() + b"\n" for line in lines) + b"".join(
+        json.dumps({"name": name, "size": len(content)}).encode() + b"\n" + content for name, content in contents)
+
+    def send(body):
+        return user.api("POST", "files/batch", body, headers={"Content-Encoding": "gzip", "Prefer": "return=minimal"})
+
+    for wrong in gzip.compress(body + bytes(9 << 20)), gzip.compress(body)[:-1], body:
+        with pytest.raises(AssertionError, match="400.*bad_encoding"):
+            send(wrong)
+    with pytest.raises(AssertionError, match="400.*bad_batch"):
+        send(gzip.compress(json.dumps({"size": 0, "x": [0] * 4_000}).encode() + b"\n"))
+    made, refused, *files = send(gzip.compress(body))["results"]
+    assert refused["error"]["code"] == "name_taken" and user.items(made["file_id"]) == []
+    assert [(*file,) for file in files] == [("name", "file_id", "checksum")] * 5
+    assert user.hashes("root") == {"folder/": None} | {name: hashlib.sha256(data).hexdigest() for name, data in contents}
+
+    def raw(method, path, body=None):
+        connection = next(iter(user.connections.values()))
+        connection.request(method, f"/api/v1/{path}", body, accepted | {"Authorization": f"Bearer {user.token}"})
+        response = connection.getresponse()
+        return response.getheader("Content-Encoding"), response.read()
+
+    # One file can't serve to guess another: equal files take twice the bytes of one.
+    ranges = [{"id": file["file_id"], "version": 1, "size": 4_000} for file in files[:2]]
+    (_, one), (encoding, both) = (raw("POST", "files/fetch", json.dumps({"ranges": ranges[:n]})) for n in (1, 2))
+    assert encoding == "zstd" and len(both) == 2 * len(one) < 5_000 and unzstd(both)[6:4_006] == secret
+
+    user.put_many(made["file_id"], {f"file {n}": b"x" for n in range(30)})
+    for item in user.items(made["file_id"]):
+        user.api("POST", "shares/public", {"resource_id": item["file_id"]})
+    assert raw("GET", f"folders/{made['file_id']}/contents")[0] == "zstd"
+    encoding, links = raw("GET", "shared-by-me")
+    assert encoding is None and len(links) > 4_096
 
 
 def test_hostile_bodies_cannot_use_old_zstd_formats(start_cluster):
@@ -105,11 +148,21 @@ def test_a_body_of_countless_empty_blocks_is_refused(start_cluster, encoding):
         user.api("PUT", f"files/upload/{upload}/chunks/{chunk}", body, headers={"Content-Encoding": encoding})
 
 
-def test_the_scrub_compresses_replicas(start_cluster):
+@pytest.mark.parametrize("restarts", [False, True])
+def test_replicas_are_compressed_soon_or_else_by_the_scrub(start_cluster, restarts):
     cluster = start_cluster()
     user, content = cluster.user("ben"), text(12_000_000)
+    if restarts:
+        for _ in range(20):  # A busy node leaves the compression for later.
+            user.api("GET", "me")
+    else:
+        cluster.admin("storage", "scrub", 1)  # The next one is a minute away.
     file = user.put("root", "log", content, "application/octet-stream")
-    cluster.admin("storage", "scrub", 1)
+    if restarts:
+        cluster.kill_and_restart(1)
+        cluster.admin("storage", "scrub", 1)
+    else:
+        eventually(lambda: stored_bytes(cluster, 1) < 0.6 * len(content), 30)
     for _ in range(2):
         assert stored_bytes(cluster, 1) < 0.6 * len(content)
         part = user.api("GET", f"files/{file}/download", headers={"Range": "bytes=4100000-4299999"})

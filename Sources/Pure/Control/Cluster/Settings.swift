@@ -98,7 +98,7 @@ extension Setting<UInt64> {
         "How often each account may search by meaning on each node. Other searches use only words.")
     package static let repairRate = Setting(
         "repair.bytes-per-second", byteCount: 1 << 20...1 << 40, default: 64 << 20,
-        "The maximum repair rate of each node.")
+        "The maximum repair rate for each disk of a node.")
     package static let repairRateBusy = Setting(
         "repair.bytes-per-second-busy", byteCount: 1 << 20...1 << 40, default: 4 << 20,
         "The maximum repair rate under user load. Chunks with one replica left are exempt.")

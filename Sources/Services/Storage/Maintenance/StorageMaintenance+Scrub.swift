@@ -2,6 +2,7 @@ internal import Chunks
 internal import Crypto
 internal import Placement
 internal import Schema
+internal import Synchronization
 internal import World
 
 // Scrubbing: reading every chunk again to detect silent corruption. A scrub is spread over
@@ -68,6 +69,17 @@ extension StorageMaintenance {
         let end = clock.now() + duration
         while !isStopped, scrubPace == .usual, clock.now() < end {
             await pause(min(end - clock.now(), .seconds(1)))
+            await compressNewReplicas()
+        }
+    }
+
+    /// Scrubs the new replicas that will shrink, for as long as the node is quiet.
+    private func compressNewReplicas() async {
+        while !isStopped, scrubPace == .usual, !node.demand.isBusy,
+            let id = node.uncompressed.withLock({ $0.popLast() })
+        {
+            // The replica may be gone. Damage is recorded by the read, and repaired like any other.
+            try? await node.scrub(id, .replica)
         }
     }
 

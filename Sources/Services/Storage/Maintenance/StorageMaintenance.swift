@@ -20,7 +20,7 @@ package actor StorageMaintenance {
         /// applies after a comparison has found a difference.
         package var comparisonInterval = Duration.seconds(15)
         package var comparisonIntervalShort = Duration.seconds(5)
-        /// The maximum repair rate, in bytes per second.
+        /// The maximum repair rate for each of the node's disks, in bytes per second.
         package var repairRate = 64 << 20
         /// The maximum repair rate under user load (`ForegroundLoad`).
         package var repairRateBusy = 4 << 20
@@ -299,7 +299,9 @@ package actor StorageMaintenance {
             let isThrottled = await client.isBusy && first.copyCount > 1
             let countMax = isThrottled ? limits.fetchedCountMaxBusy : limits.fetchedCountMax
             var part = [first]
-            var room = limits.fetchedByteCountMax - first.byteCount
+            var room =
+                limits.fetchedByteCountMax * (isThrottled ? 1 : min(node.disks.count, 4))
+                - first.byteCount
             while part.count < countMax, let next = rest.first, next.byteCount <= room {
                 part.append(rest.removeFirst())
                 room -= next.byteCount
@@ -328,14 +330,16 @@ package actor StorageMaintenance {
     /// the limit allows more.
     func pace(_ byteCount: Int, isThrottled: Bool) async {
         let rate =
-            isThrottled ? min(settings.repairRate, settings.repairRateBusy) : settings.repairRate
+            isThrottled
+            ? Double(min(settings.repairRate, settings.repairRateBusy))
+            : Double(settings.repairRate) * Double(node.disks.count)
         let charged = isThrottled ? max(byteCount, Self.byteCountChargedMin) : byteCount
         let now = await client.now
         // Credit the time spent on the work itself and on late timers against the rate limiter's
         // pause.
         let credit = Duration.milliseconds(isThrottled ? 600 : 100)
         let owed = max(budgetsUsedUntil[isThrottled, default: now] - now, .zero - credit)
-        let wait = owed + .seconds(Double(charged) / Double(rate))
+        let wait = owed + .seconds(Double(charged) / rate)
         budgetsUsedUntil[isThrottled] = now + wait
         await pause(wait)
     }

@@ -1,10 +1,26 @@
 internal import Chunks
+internal import Coding
 internal import Crypto
 internal import Placement
+internal import Synchronization
 
-// Compressing records. Fragments are compressed when they are written. Replicas wait for the
-// scrub, because compression is slower than an upload.
+// Compressing records. Fragments are compressed when they are written. Replicas wait until the
+// node is quiet, because compression is slower than an upload. The scrub finds those that a restart
+// or a long queue has dropped.
 extension StorageNode {
+    private static let uncompressedCountMax = 1 << 18
+
+    /// Queues a new replica for compression, if a small sample shrinks.
+    func noteIfCompressible(_ chunk: ChunkBuffer) {
+        let (middle, sampleByteCount) = (chunk.byteCount / 2, 4 << 10)
+        guard middle >= sampleByteCount,
+            chunk.withBytes({
+                ContentEncoding.isWorthCompressing($0.extracting(middle..<middle + sampleByteCount))
+            })
+        else { return }
+        uncompressed.withLock { if $0.count < Self.uncompressedCountMax { $0.append(chunk.id) } }
+    }
+
     /// Reads and verifies a piece. Then compresses its record, if that saves enough space.
     func scrub(_ id: Digest, _ kind: PieceKind) async throws(StorageError) {
         let piece = try await read(id, revives: false, for: .maintenance, kind: kind)

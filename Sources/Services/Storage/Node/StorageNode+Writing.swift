@@ -43,6 +43,7 @@ extension StorageNode {
     ) async throws(StorageError) {
         try check(epoch)
         try await write(chunk, kind, isThrottled ? .throttled : .batched)
+        if kind == .replica { noteIfCompressible(chunk) }
         // Check the placement epoch again: during the write, a new owner of the partition may have
         // listed its chunks and missed this one.
         try check(epoch)

@@ -64,6 +64,8 @@ package actor StorageNode {
     let settings: Settings
     package nonisolated let pool: BufferPool
     package nonisolated let demand: ForegroundLoad
+    /// The new replicas that wait for compression.
+    nonisolated let uncompressed = Mutex<[Digest]>([])
     /// The disks that could be opened. There is at least one.
     nonisolated let disks: [OpenDisk]
     let unavailableDisks: [DiskReport]

@@ -195,7 +195,8 @@ import World
     @Test func `deleting files lets a full cluster make up for a dead node`() {
         let cluster = start(1...4)
         let seen = StorageMachines.Seen()
-        cluster.store((0..<40).map { [UInt8](repeating: $0, count: 300_000) }, through: 1, seen)
+        var draws = SeededRandom(seed: 1)
+        cluster.store((0..<40).map { _ in draws.bytes(300_000) }, through: 1, seen)
         cluster.simulator.run(for: .seconds(5))
         let files = Files(Set(seen.stored.keys), cluster.simulator)
         cluster.references = files

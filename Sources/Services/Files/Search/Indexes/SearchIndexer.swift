@@ -11,6 +11,7 @@ package import World
 ///    behind, and when the layout changes. So the indexer of an idle cluster does nothing.
 /// 2. Notifications are collected for a moment, so that a stream of uploads is indexed in batches.
 /// 3. Drives take turns, one page of changes at a time. A drive that fails waits, and delays no other.
+/// 4. While the gateway serves users, a backlog gets a fifth of a worker's time.
 ///
 /// This file schedules the work, `SearchIndexer+Updates` does it, and `SearchIndexer+Requests`
 /// answers. The actor runs on a blocking lane, because the indexes are files.
@@ -229,7 +230,15 @@ package actor SearchIndexer {
         while layout != nil, let drive = ready.popFirst() {
             drives[drive]?.hasChanged = false
             do {
-                end(drive, try await update(drive))
+                let began = now
+                let outcome = try await update(drive)
+                // A search may be waiting for this very backlog.
+                if case .hasMore = outcome, files.admission.requests.usage.held > 0,
+                    requestCount == 0
+                {
+                    await lane.sleep(min((now - began) * 4, .seconds(5)))
+                }
+                end(drive, outcome)
             } catch {
                 fail(drive, error)
             }
