@@ -35,8 +35,21 @@ package struct Control: Sendable {
     package func apply(
         _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some StateMachineRows
     ) throws(StoreError) -> [UInt8] {
+        var keepsRights = false
+        return try apply(command, time: time, to: &state, keepsRights: &keepsRights)
+    }
+
+    /// Sets `keepsRights` if the command is a login that leaves all existing tokens as they are.
+    package func apply(
+        _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some StateMachineRows,
+        keepsRights: inout Bool
+    ) throws(StoreError) -> [UInt8] {
         guard let command = decoded(ControlCommand.self, command) else { return Self.malformed }
-        let (answer, changes) = try executed(command, time: time, on: state)
+        let (answer, changes, endsToken) = try executed(command, time: time, on: state)
+        switch command.body {
+        case .createAccountToken, .recordLogin, .useSecondFactor: keepsRights = !endsToken
+        default: break
+        }
         // An answer that exceeds its limits is a bug. It fails the command instead of crashing the
         // cluster.
         guard let bytes = try? answer.encoded() else { return Self.malformed }
@@ -49,7 +62,7 @@ package struct Control: Sendable {
     package func apply(
         _ command: ControlCommand, time: UInt64, to state: inout some StateMachineRows
     ) throws(StoreError) -> ControlAnswer {
-        let (answer, changes) = try executed(command, time: time, on: state)
+        let (answer, changes, _) = try executed(command, time: time, on: state)
         // This is the only place where a command's changes are written to the state.
         try changes?.add(to: &state)
         return answer
@@ -58,20 +71,20 @@ package struct Control: Sendable {
     /// Runs a command, and returns its answer and its changes.
     private func executed(
         _ command: ControlCommand, time: UInt64, on state: any StoreReader
-    ) throws(StoreError) -> (ControlAnswer, ChangedRows?) {
+    ) throws(StoreError) -> (ControlAnswer, ChangedRows?, endsToken: Bool) {
         do throws(Failure) {
             let transaction = try transaction(command, time: time, on: state)
             if let request = command.request, let known = try transaction.answer(to: request) {
-                return (known, nil)
+                return (known, nil, false)
             }
             var answer = try transaction.execute(command)
             if let request = command.request {
                 answer.memo = request.memo
                 try transaction.keep(answer, to: request)
             }
-            return (answer, try transaction.finish())
+            return (answer, try transaction.finish(), transaction.endsToken)
         } catch {
-            return (ControlAnswer(refused: try error.answer()), nil)
+            return (ControlAnswer(refused: try error.answer()), nil, false)
         }
     }
 

@@ -31,12 +31,13 @@ package struct StateMachineFactory: StateMachine {
     /// shard a budget of its own.
     private let budget: AncestorCacheBudget?
     private let watch: DriveChangeNotifier?
+    private let logins: LoginRun?
 
     package init(
         control: Control = Control(), drive: Drive = Drive(), keptByteCountMax: Int? = nil,
-        watch: DriveChangeNotifier? = nil
+        watch: DriveChangeNotifier? = nil, logins: LoginRun? = nil
     ) {
-        self.watch = watch
+        (self.watch, self.logins) = (watch, logins)
         self.control = control
         self.drive = drive
         budget = keptByteCountMax.map { AncestorCacheBudget(byteCountMax: $0) }
@@ -48,7 +49,13 @@ package struct StateMachineFactory: StateMachine {
     ) throws(StoreError) -> [UInt8] {
         switch state.group {
         case Self.control:
-            return try control.with(state.dateContext).apply(operation, time: time, to: &state)
+            var keepsRights = false
+            let answer = try control.with(state.dateContext).apply(
+                operation, time: time, to: &state, keepsRights: &keepsRights)
+            // The memory is dropped when a snapshot skips commands.
+            logins?.note(index, keepsRights: keepsRights && state.memory != nil)
+            state.memory = logins
+            return answer
         case Self.map: return try orderedMap.apply(operation, index: index, time: time, to: &state)
         default:
             let ancestors = state.memory as? AncestorCache ?? makeCache()

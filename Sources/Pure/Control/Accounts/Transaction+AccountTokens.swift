@@ -122,6 +122,7 @@ extension Transaction {
         guard let token = try row(AccountTokenRow.self, at: key) else {
             throw damaged("an account's token", key)
         }
+        endsToken = true
         replace(indexes(of: token, number, of: account), with: [])
         remove(key)
     }

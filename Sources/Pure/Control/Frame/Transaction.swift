@@ -21,6 +21,8 @@ final class Transaction: TypedRows {
     var cluster: ClusterRow
     let origin: String?
     var isSelfService = false
+    /// Whether the command has removed an account's token.
+    var endsToken = false
     /// The region whose placement and backups the command concerns; see `inRegion`.
     var region: UInt32?
     private var clusterBefore: ClusterRow?

@@ -68,7 +68,7 @@ package final class Replicas: Sendable {
         setup.settings.queryLaneCount = min(max(4, platform.coreCount), 16)
         let (cluster, world) = (record.cluster, platform.world)
         setup.peerName = { cluster.peerName(of: $0) }
-        let (waiting, watch) = (PendingCalls(), DriveChangeNotifier())
+        let (waiting, watch, logins) = (PendingCalls(), DriveChangeNotifier(), LoginRun())
         // Half of the cache holds rows that the drives' state machines read often, and half holds
         // RocksDB blocks. A cached row takes a tenth of the memory of the blocks that contain it.
         let rowByteCount = limits.cacheByteCount / 2
@@ -88,7 +88,7 @@ package final class Replicas: Sendable {
                         StateMachineFactory(
                             control: Control(limits: limits.control),
                             drive: Drive(limits: limits.drive), keptByteCountMax: rowByteCount,
-                            watch: watch)),
+                            watch: watch, logins: logins)),
                     world: world,
                     whenStarted: { host in
                         // Start with a new cluster's map from slots (partitions of the drives) to
@@ -99,7 +99,7 @@ package final class Replicas: Sendable {
                             let tasks = ClusterBackgroundTasks.begin(
                                 on: host, slots: slots, watch: watch)
                             let client = LocalClient(
-                                on: host, slots: slots, seed: world.random.next())
+                                on: host, slots: slots, seed: world.random.next(), logins: logins)
                             running.withLock { $0 = client }
                             take()?.resume(returning: (client, tasks))
                         }

@@ -27,11 +27,13 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     /// The time for which `timer` is armed.
     private var due: Duration?
 
-    package init(on host: isolated ReplicaHost, slots: SlotMap, seed: UInt64) {
+    package init(
+        on host: isolated ReplicaHost, slots: SlotMap, seed: UInt64, logins: LoginRun? = nil
+    ) {
         self.host = host
         lane = host.lane
         initialSlots = slots
-        barriers = ReadBarriers(on: host)
+        barriers = ReadBarriers(on: host, logins)
         requests = GroupClient(slots: slots, seed: seed)
     }
 
@@ -157,6 +159,13 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     }
 
     func shard(of drive: UInt64) -> UInt64 { requests.slots.shard(of: drive) }
+
+    /// The drive's shard, as far as this node knows. Call it on any lane.
+    package func currentShard(of drive: UInt64) async -> UInt64 {
+        await withCheckedContinuation { continuation in
+            host.enter { [self] _ in continuation.resume(returning: shard(of: drive)) }
+        }
+    }
 
     private var now: Duration { lane.clock.now() - Instant(nanoseconds: 0) }
 

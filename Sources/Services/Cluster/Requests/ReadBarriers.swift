@@ -41,6 +41,7 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
     private static let timeAgeMax = Duration.milliseconds(100)
 
     private let host: ReplicaHost
+    private let logins: LoginRun?
     private let lane: any Lane
     private let shared = Mutex(Shared())
     /// The batches by number. A ticket is twice that number, plus one for the batch's shard.
@@ -49,8 +50,8 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
     private var timer: (any LaneTimer)?
     private var isTimerArmed = false
 
-    init(on host: isolated ReplicaHost) {
-        self.host = host
+    init(on host: isolated ReplicaHost, _ logins: LoginRun?) {
+        (self.host, self.logins) = (host, logins)
         lane = host.lane
     }
 
@@ -157,7 +158,12 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
         let (version, time) = host.assumeIsolated { ($0.stateVersion(of: group), $0.timeAgreed) }
         let now = lane.clock.now()
         shared.withLock { $0.lastTime = (time, now) }
-        return version.map { ReadPoint(group: group, version: $0, time: time, passedAt: now) }
+        guard let version else { return nil }
+        var point = ReadPoint(group: group, version: version, time: time, passedAt: now)
+        if group == StateMachineFactory.control {
+            point.rightsSince = logins?.start(endingAt: version.index)
+        }
+        return point
     }
 
     private func finish(_ batch: Batch) {

@@ -12,6 +12,13 @@ package struct ReadPoint: Sendable {
     /// The cluster's date at that moment, in nanoseconds since 1970.
     let time: UInt64
     let passedAt: Instant
+    /// For the control group: the index since which only logins have been applied.
+    var rightsSince: UInt64?
+
+    /// Whether all tokens of an earlier state still have the rights that they had then.
+    package func hasRights(of earlier: StateVersion) -> Bool {
+        earlier.isBetween(rightsSince ?? version.index, and: version)
+    }
 }
 
 /// The result of waiting for two groups at once. A point is nil if this node couldn't provide it.

@@ -24,7 +24,7 @@ extension Authenticator {
         var results: [Bool] = []
         for waiting in callers {
             var known = waiting.confirmed.withLock { $0 }
-            if known?.version != point.version {
+            if known.map({ point.hasRights(of: $0.version) }) != true {
                 known = await confirm(waiting.caller, after: point)
                 waiting.confirmed.withLock { $0 = known }
             }
@@ -38,7 +38,7 @@ extension Authenticator {
     {
         let hash = BearerToken(text: caller.credential).hash
         var found: (caller: Caller, expires: UInt64?)?
-        if let cached = tokens[hash], cached.version == point.version {
+        if let cached = tokens[hash], point.hasRights(of: cached.version) {
             found = (cached.caller, cached.expires)
         } else {
             var credentials = Credentials(from: caller.address)

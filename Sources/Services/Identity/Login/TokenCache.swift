@@ -5,8 +5,8 @@ internal import Synchronization
 
 /// The accounts of recently used tokens, which saves a query of the control group for each request.
 ///
-/// 1. An entry is valid only for the version of the control group's state at which it was read. Each
-///    request learns the current version from a read barrier, so revocation is never late.
+/// 1. An entry is valid until the control group applies anything but a login. Each request learns
+///    of that from a read barrier, so revocation is never late.
 /// 2. Only valid tokens are stored, by their hash, so guessing can't displace them.
 final class TokenCache: Sendable {
     final class Entry: Sendable {

@@ -56,6 +56,31 @@ import World
             "If the change is intended, pin this table\(advice):\n\(table.description)\n")
     }
 
+    @Test func `a login empties the cache of tokens only if it ends a session`() throws {
+        let cluster = try MeteredCluster()
+        func logIn() throws -> String {
+            try cluster.run(at: 1) { gateway in
+                let guest = try await gateway.authenticator.admitGuest(from: "192.0.2.1")
+                let login = LoginRequest(name: "anna", password: MeteredCluster.password)
+                return try await gateway.authenticator.logIn(login, for: guest).token
+            }
+        }
+        let oldest = User(cluster: cluster, node: 2, token: try logIn())
+        func queryCount() throws -> Int {
+            let costs = try cluster.measure(1, at: 2) { gateway, _ in
+                _ = try await oldest.admit(gateway)
+            }.costs
+            return Int(costs[try #require(Cost.allCases.firstIndex(of: .queries))])
+        }
+        var counts = [try queryCount()]
+        for _ in 2...500 { _ = try logIn() }
+        counts.append(try queryCount())
+        #expect(counts == [1, 0])
+        // An account has at most 500 tokens.
+        _ = try logIn()
+        #expect(throws: ServiceError.self) { try queryCount() }
+    }
+
     @Test func `a table reports a count that has risen or fallen`() {
         func table(messages: Double) -> CostTable {
             var table = CostTable()
@@ -102,7 +127,7 @@ private struct User: Sendable {
     let node: Int
     let token: String
 
-    private func admit(_ gateway: MeteredCluster.Gateway, reading item: ItemID? = nil) async throws
+    func admit(_ gateway: MeteredCluster.Gateway, reading item: ItemID? = nil) async throws
         -> Caller
     {
         var credentials = Credentials(from: "192.0.2.1")

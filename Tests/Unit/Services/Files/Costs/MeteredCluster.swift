@@ -92,26 +92,29 @@ final class MeteredCluster: @unchecked Sendable {
         }
         setup.journal.segmentByteCount = 8 << 20
         setup.settings.balanceTicks = 0
-        let (device, notifier) = (InMemoryDisk(), DriveChangeNotifier())
+        let (device, notifier, logins) = (InMemoryDisk(), DriveChangeNotifier(), LoginRun())
         machine.boot { [meter, setup] process in
             let world = process.world(on: network)
             _ = try? Node.start(
                 setup, openStore: { MeteredStore(on: device, meter) },
-                machine: MeteredMachine(base: StateMachineFactory(watch: notifier), meter: meter),
+                machine: MeteredMachine(
+                    base: StateMachineFactory(watch: notifier, logins: logins), meter: meter),
                 world: world,
                 whenStarted: { [unowned self] in
-                    gateways[node] = makeGateway(node, on: $0, notifier, process, world)
+                    gateways[node] = makeGateway(node, on: $0, notifier, logins, process, world)
                 }, whenFailed: { Issue.record("\($0)") })
         }
     }
 
     private func makeGateway(
-        _ node: Int, on host: ReplicaHost, _ notifier: DriveChangeNotifier, _ process: Process,
+        _ node: Int, on host: ReplicaHost, _ notifier: DriveChangeNotifier, _ logins: LoginRun,
+        _ process: Process,
         _ world: World
     ) -> Gateway {
         let groups = host.assumeIsolated { [meter] in
             $0.observer = meter
-            return LocalClient(on: $0, slots: SlotMap { _ in 1 }, seed: UInt64(node))
+            return LocalClient(
+                on: $0, slots: SlotMap { _ in 1 }, seed: UInt64(node), logins: logins)
         }
         let lane = process.makeLane("gateway", mayBlock: false)
         let blocking = process.makeLane("hashing", mayBlock: true)
