@@ -40,6 +40,11 @@ package enum Feature: String, CaseIterable, Sendable {
     case commits
     /// Users and guests share, list, search and follow small files (`SharingTeam`).
     case collaboration
+    /// Some nodes follow the control group from outside: they have only the storage role, or the
+    /// group is full.
+    case outsiders
+    /// Nine servers and many storage nodes in three zones lose a zone, and then grow by a tenth.
+    case zones
 
     /// Each of these replaces the office's users. The drives get tiny limits, and a model of each
     /// drive predicts every answer.
@@ -47,6 +52,7 @@ package enum Feature: String, CaseIterable, Sendable {
     /// The features that do nothing which those models don't know.
     package static let besideModelled: [Feature] = [
         .membership, .shards, .fragments, .coldStore, .backups, .standby, .keys, .sync, .cleanup,
+        .outsiders,
     ]
 }
 

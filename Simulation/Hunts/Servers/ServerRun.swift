@@ -46,7 +46,9 @@ package final class ServerRun: @unchecked Sendable {
             }
             isFinished = true
         }
-        let deadline = cluster.simulator.now + stopAfter + .seconds(400)
+        let deadline =
+            cluster.simulator.now + stopAfter
+            + .seconds(office.features.contains(.zones) ? 2_000 : 400)
         while !isFinished, cluster.flaw == nil, cluster.simulator.escapeCount == 0 {
             cluster.simulator.run(for: .milliseconds(100))
             if cluster.simulator.now > deadline { cluster.fail(.rest, "a request never ends") }
@@ -59,7 +61,11 @@ package final class ServerRun: @unchecked Sendable {
     private func setUp(workingFor time: Duration) async throws {
         try await cluster.found(on: cluster.servers[0])
         await office.wait { try await office.unfinishedWork() }
-        for server in cluster.servers.dropFirst() { try await cluster.join(server) }
+        if office.features.contains(.zones) {
+            try await office.join(cluster.servers.dropFirst(), in: Office.zones)
+        } else {
+            for server in cluster.servers.dropFirst() { try await cluster.join(server) }
+        }
         await office.wait { try await office.unfinishedWork() }
         try await office.configure()
         if office.features.contains(.regions) { try await office.addRegion() }
@@ -79,6 +85,7 @@ package final class ServerRun: @unchecked Sendable {
             users.append(try await SharingTeam(in: office).run)
         }
         try await office.setRewindTime()
+        if office.features.contains(.zones) { try await office.fillAndRest() }
         // Most runs with shards have drives in two of them from the start.
         for _ in 0..<6 where office.features.contains(.shards) && cluster.simulator.seed % 4 != 0 {
             try? await office.moveDrive()
@@ -123,6 +130,7 @@ package final class ServerRun: @unchecked Sendable {
             tasks.addTask { await standby?.follow(in: office) }
             await cluster.sleep(healAfter)
             cluster.healed = office.now
+            if features.contains(.zones) { try await office.loseZoneAndGrow() }
             await cluster.sleep(stopAfter - healAfter)
             office.isStopping = true
         }

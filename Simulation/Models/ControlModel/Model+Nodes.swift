@@ -17,15 +17,7 @@ extension Model {
         try checkFree(checked.name)
         if let certificate = identity.certificate { try check(certificate) }
         if nodes.count >= limits.nodeCountMax { throw Refusal(.tooManyNodes) }
-        try checkPlace()
         return checked
-    }
-
-    private func checkPlace() throws(Refusal) {
-        let present = nodes.values.filter { $0.state != .drained && $0.state != .removed }
-        if present.count >= limits.presentNodeCountMax {
-            throw Refusal(.tooManyNodes)
-        }
     }
 
     mutating func add(
@@ -136,7 +128,6 @@ extension Model {
         }
         if !(ways[node.state] ?? []).contains(set.state) { throw Refusal(.nodeState) }
         if set.state == .active, node.certificates.isEmpty { throw Refusal(.noCertificate) }
-        if node.state == .drained, set.state == .active { try checkPlace() }
         if set.state == .drained || set.state == .removed {
             if isInShard(set.node) || isInPlacement(set.node) { throw Refusal(.nodeInUse) }
         }

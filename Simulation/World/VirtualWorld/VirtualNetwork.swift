@@ -13,6 +13,8 @@ package final class VirtualNetwork: @unchecked Sendable {
     package private(set) var faults: [String: Int] = [:]
     /// The number of messages that were sent.
     package private(set) var messageCount = 0
+    /// The bytes of the messages that each machine has sent, by its name.
+    package private(set) var sentByteCounts: [String: Int] = [:]
 
     private struct DirectedMachinePair: Hashable {
         let source: String
@@ -115,6 +117,7 @@ package final class VirtualNetwork: @unchecked Sendable {
     fileprivate func carry(_ message: [UInt8], from near: VirtualLink, to far: VirtualLink) {
         let sentAt = simulator.time
         messageCount += 1
+        sentByteCounts[near.process.machine.name, default: 0] += message.count
         if happens(settings.breakProbability, "break") {
             near.breakOff(.reset)
             near.lane.run { near.finish(.reset) }

@@ -55,6 +55,10 @@ package final class ChangedRows {
         if count <= countKept { rows.removeAll() } else { rows = Rows() }
     }
 
+    package func hasKey(where predicate: ([UInt8]) -> Bool) -> Bool {
+        rows.values.indices.contains { predicate(rows.keys.key($0)) }
+    }
+
     package func copy() -> ChangedRows {
         let copy = ChangedRows()
         copy.rows = rows

@@ -28,7 +28,7 @@ package enum FailureCode: String, CaseIterable, Sendable {
     /// The node's replica of the group is corrupt, and is being rebuilt.
     case rebuilding
     case stopping
-    /// The node is not a member of the control group, so it can't look up accounts.
+    /// The node can't reach the control group yet, so it can't look up accounts.
     case drained
     /// The node doesn't have the certificate authority's key.
     case noSigner = "no_signer"

@@ -44,11 +44,14 @@ package struct PartitionDigests: Equatable, Sendable {
 
     // MARK: On the wire
 
-    /// The wire format: 12 bytes for each partition, little-endian.
-    package var encoded: [UInt8] {
-        var bytes = [UInt8](repeating: 0, count: partitions.count * Self.byteCountEach)
+    /// The wire format: 12 bytes for each partition, little-endian. Nil selects all partitions.
+    package func encoded(_ selected: [Int]? = nil) -> [UInt8] {
+        let count = selected?.count ?? partitions.count
+        var bytes = [UInt8](repeating: 0, count: count * Self.byteCountEach)
         var span = bytes.mutableSpan
-        for (place, partition) in partitions.enumerated() where partition != Partition() {
+        for place in 0..<count {
+            let partition = partitions[selected?[place] ?? place]
+            guard partition != Partition() else { continue }
             let number = UInt128(partition.names) << 32 | UInt128(partition.count)
             for index in 0..<Self.byteCountEach {
                 span[place * Self.byteCountEach + index] = UInt8(
@@ -58,16 +61,17 @@ package struct PartitionDigests: Equatable, Sendable {
         return bytes
     }
 
-    /// Returns nil if the input has the wrong length.
-    package static func decoded(_ bytes: [UInt8]) -> [Partition]? {
-        guard bytes.count == partitionCount * byteCountEach else { return nil }
+    /// Returns nil if the input has the wrong length. Partitions that aren't selected are empty.
+    package static func decoded(_ bytes: [UInt8], _ selected: [Int]? = nil) -> [Partition]? {
+        let selectedCount = selected?.count ?? partitionCount
+        guard bytes.count == selectedCount * byteCountEach else { return nil }
         var partitions = [Partition](repeating: Partition(), count: partitionCount)
         let raw = unsafe bytes.span.bytes
-        for place in 0..<partitionCount {
+        for place in 0..<selectedCount {
             let start = place * byteCountEach
             let count = unsafe raw.unsafeLoadUnaligned(fromByteOffset: start, as: UInt32.self)
             let names = unsafe raw.unsafeLoadUnaligned(fromByteOffset: start + 4, as: UInt64.self)
-            partitions[place] = Partition(
+            partitions[selected?[place] ?? place] = Partition(
                 count: UInt32(littleEndian: count), names: UInt64(littleEndian: names))
         }
         return partitions

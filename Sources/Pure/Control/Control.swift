@@ -35,19 +35,32 @@ package struct Control: Sendable {
     package func apply(
         _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some StateMachineRows
     ) throws(StoreError) -> [UInt8] {
-        var keepsRights = false
-        return try apply(command, time: time, to: &state, keepsRights: &keepsRights)
+        var reach = Reach()
+        return try apply(command, time: time, to: &state, reach: &reach)
     }
 
-    /// Sets `keepsRights` if the command is a login that leaves all existing tokens as they are.
+    /// What a command may have changed.
+    package struct Reach: Sendable {
+        /// False for a login that leaves all existing tokens as they are.
+        package var rights = true
+        /// Nodes, shards, placement, settings or the format version.
+        package var machines = true
+
+        package init() {}
+    }
+
     package func apply(
         _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some StateMachineRows,
-        keepsRights: inout Bool
+        reach: inout Reach
     ) throws(StoreError) -> [UInt8] {
         guard let command = decoded(ControlCommand.self, command) else { return Self.malformed }
         let (answer, changes, endsToken) = try executed(command, time: time, on: state)
+        reach.machines = changes?.hasKey(where: ControlKeys.concernsMachines) ?? false
         switch command.body {
-        case .createAccountToken, .recordLogin, .useSecondFactor: keepsRights = !endsToken
+        case .createAccountToken, .recordLogin, .useSecondFactor: reach.rights = endsToken
+        case .changeAccount(let change) where change == ChangeAccount(token: change.token):
+            reach.rights = endsToken
+        case .raiseVersion: reach.machines = true
         default: break
         }
         // An answer that exceeds its limits is a bug. It fails the command instead of crashing the

@@ -24,10 +24,6 @@ package struct ControlLimits: Sendable {
     /// The maximum number of nodes, including removed ones whose rows still exist. A chunk
     /// placement supports this many. Exceeding the limit fails with `tooManyNodes`.
     package var nodeCountMax: UInt32 = 1_000
-    /// The maximum number of nodes that are neither drained nor removed. Each is in the control
-    /// group, which has at most 64 members. Two places stay free for nodes that join before others
-    /// have left. Exceeding the limit fails with `tooManyNodes`.
-    package var presentNodeCountMax: UInt32 = 62
     /// The maximum placement weight of a node, chosen so that the sum over all nodes fits in 64
     /// bits. Exceeding the limit fails with `weightTooLarge`.
     package static let weightMax: UInt32 = 1_000_000_000

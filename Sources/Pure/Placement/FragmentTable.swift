@@ -8,6 +8,8 @@
 package struct FragmentTable: Equatable, Sendable {
     /// Erasure coding needs this many storage nodes.
     package static let memberCountMin = 3
+    /// Only this many of the storage nodes hold fragments, because an encoded holder is one byte.
+    private static let memberCountMax = 254
     private static let noHolder = PlacementTable.noOwner
 
     package let code: ErasureCode
@@ -23,7 +25,9 @@ package struct FragmentTable: Equatable, Sendable {
         accepted: LossTolerance = .zero
     ) {
         precondition(previous == nil || previous?.code == code, "tables of one code")
-        let members = members.filter { $0.weight > 0 }.sorted { $0.node < $1.node }
+        let members = Array(
+            members.filter { $0.weight > 0 }.sorted { $0.node < $1.node }.prefix(
+                Self.memberCountMax))
         let width = code.fragmentCount
         var builder = PlacementTableBuilder(
             members, after: previous.map { ($0.members, $0.places) }, width: width,
@@ -57,9 +61,8 @@ package struct FragmentTable: Equatable, Sendable {
 
     /// Decodes a table. Returns nil if the bytes aren't a valid table for these members.
     package init?(_ code: ErasureCode, members: [PlacementMember], encoded bytes: [UInt8]) {
-        guard bytes.count == PlacementTable.partitionCount * code.fragmentCount,
-            members.count < UInt8.max
-        else { return nil }
+        guard bytes.count == PlacementTable.partitionCount * code.fragmentCount else { return nil }
+        let members = Array(members.prefix(Self.memberCountMax))
         self.code = code
         self.members = members
         places = bytes.map { $0 == .max ? Self.noHolder : UInt16($0) }
@@ -79,7 +82,7 @@ package struct FragmentTable: Equatable, Sendable {
         }
     }
 
-    /// One byte for each fragment of each partition, which is enough for the largest cluster.
+    /// One byte for each fragment of each partition.
     package var encoded: [UInt8] { places.map { UInt8(clamping: $0) } }
 
     package func holder(of partition: Int, index: Int) -> UInt64? {

@@ -1,4 +1,5 @@
 package import Accounts
+internal import Cluster
 package import Control
 package import Drive
 package import Files
@@ -26,7 +27,6 @@ package struct NodeLimits: Sendable {
     package var cacheByteCount = 512 << 20
 
     package init() {
-        // The control group has a member on each node.
-        host.raft.memberCountMax = 64
+        host.raft.memberCountMax = MembershipPlanner.memberCountMax
     }
 }

@@ -31,13 +31,13 @@ package struct StateMachineFactory: StateMachine {
     /// shard a budget of its own.
     private let budget: AncestorCacheBudget?
     private let watch: DriveChangeNotifier?
-    private let logins: LoginRun?
+    private let changes: ControlChanges?
 
     package init(
         control: Control = Control(), drive: Drive = Drive(), keptByteCountMax: Int? = nil,
-        watch: DriveChangeNotifier? = nil, logins: LoginRun? = nil
+        watch: DriveChangeNotifier? = nil, changes: ControlChanges? = nil
     ) {
-        (self.watch, self.logins) = (watch, logins)
+        (self.watch, self.changes) = (watch, changes)
         self.control = control
         self.drive = drive
         budget = keptByteCountMax.map { AncestorCacheBudget(byteCountMax: $0) }
@@ -49,12 +49,12 @@ package struct StateMachineFactory: StateMachine {
     ) throws(StoreError) -> [UInt8] {
         switch state.group {
         case Self.control:
-            var keepsRights = false
+            var reach = Control.Reach()
             let answer = try control.with(state.dateContext).apply(
-                operation, time: time, to: &state, keepsRights: &keepsRights)
+                operation, time: time, to: &state, reach: &reach)
             // The memory is dropped when a snapshot skips commands.
-            logins?.note(index, keepsRights: keepsRights && state.memory != nil)
-            state.memory = logins
+            changes?.note(index, state.memory == nil ? Control.Reach() : reach)
+            state.memory = changes
             return answer
         case Self.map: return try orderedMap.apply(operation, index: index, time: time, to: &state)
         default:
@@ -82,7 +82,8 @@ package struct StateMachineFactory: StateMachine {
     }
 
     package func makeMemory(for group: UInt64) -> AnyObject? {
-        Self.hasDrives(group) ? makeCache() : nil
+        if group == Self.control { changes?.forget() }
+        return Self.hasDrives(group) ? makeCache() : nil
     }
 
     private func makeCache() -> AncestorCache {

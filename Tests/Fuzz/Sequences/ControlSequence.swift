@@ -46,7 +46,6 @@ package struct ControlSequence {
     private static var lowLimits: ControlLimits {
         var limits = ControlLimits()
         limits.nodeCountMax = 5
-        limits.presentNodeCountMax = 4
         limits.shardCountMax = 4
         limits.slotChangeCountMax = 2
         limits.memberCountOfGroupMax = 2

@@ -265,34 +265,6 @@ import World
         }
     }
 
-    @Test func `a full cluster tells the next node why it can't join`() async throws {
-        try await withFolder { folder in
-            let cluster = try RunningCluster(1, in: folder)
-            let made = try cluster.cairn("admin", "join-token", "create", "--uses", "100", "--json")
-                .output
-            let text = try value(of: "token", in: made)
-            let door = Endpoint(host: "127.0.0.1", port: try cluster.servers[0].port(of: "admin"))
-            let loop = try EventLoop(name: "joining", mayBlock: true)
-            // These nodes are never started: an admitted node already counts towards the limit.
-            for number in 2...Int(ControlLimits().presentNodeCountMax) {
-                let ports = [7401, 7402] as [UInt16]
-                let joining = ClusterJoin(
-                    addresses: ports.map { Endpoint(host: "127.1.0.\(number)", port: $0) })
-                _ = try await joining.join(
-                    [door], with: AccessToken(parsing: text),
-                    as: DataFolder("\(folder)/node \(number)"), on: loop)
-            }
-            let next = try Run([
-                "server", "--data", folder + "/next", "--join", "\(door)", "--token", text,
-                "--node-listen", "127.0.0.1:\(try freePort())", "--admin-listen",
-                "127.0.0.1:\(try freePort())", "--client-listen", "127.0.0.1:0",
-                "--storage-listen", "127.0.0.1:0",
-            ])
-            #expect(next.code == 1)
-            #expect(next.talk.contains("has 62 nodes, and can't have more"), "\(next.talk)")
-        }
-    }
-
     /// No node has its disk mounted, as after a power cut.
     @Test func `disks that are mounted late are accepted with all their data`() throws {
         try withFolder { folder in

@@ -82,6 +82,7 @@ extension Plan {
             throw PlanParseError("the plan is empty")
         }
         if hasServers, !has("features") { features = [.sharing] }
+        let hasZones = lines.contains { $0.first == "features" && $0.contains("zones") }
         // The number of nodes is needed to check the faults.
         let ordered = lines.enumerated().sorted {
             ($0.element.first == "at" ? 1 : 0, $0.offset) < (
@@ -94,7 +95,7 @@ extension Plan {
             {
                 throw PlanParseError(line: place + 1, "`\(word)` is given twice")
             }
-            do throws(PlanParseError) { try take(words) } catch {
+            do throws(PlanParseError) { try take(words, hasZones: hasZones) } catch {
                 throw PlanParseError(line: place + 1, error.reason)
             }
         }
@@ -121,7 +122,7 @@ extension Plan {
         }
     }
 
-    private mutating func take(_ words: [String]) throws(PlanParseError) {
+    private mutating func take(_ words: [String], hasZones: Bool) throws(PlanParseError) {
         guard let first = words.first else { return }
         func argument<Value>(_ parse: (String) -> Value?) throws(PlanParseError) -> Value {
             guard words.count == 2, let value = parse(words[1]) else {
@@ -161,7 +162,7 @@ extension Plan {
                 throw PlanParseError("`\(modelled)` can't be combined with `\(other)`")
             }
         case "seed": seed = try argument { UInt64($0) }
-        case "nodes": nodeCount = try count(1...9)
+        case "nodes": nodeCount = try count(hasZones ? 15...900 : 1...9)
         case "witnesses": witnessCount = try count(0...8)
         case "spares": spareCount = try count(0...9)
         case "old": oldCount = try count(0...18)

@@ -37,7 +37,7 @@ package struct ServerPlans: Equatable, Sendable {
         let costly: Set<Feature> = [.sync, .regions, .keys, .jobs, .editing]
         plan.features = Set(
             Feature.allCases.filter {
-                $0 != .probes && !Feature.modelled.contains($0)
+                ![.probes, .outsiders, .zones].contains($0) && !Feature.modelled.contains($0)
                     && random.chance(common.contains($0) ? 0.75 : costly.contains($0) ? 0.25 : 0.5)
             })
         plan.isEncrypted = Machine.encrypts(seed: seed)
@@ -53,6 +53,7 @@ package struct ServerPlans: Equatable, Sendable {
                     })
             (plan.healAt, plan.stopAt) = (.seconds(12), .seconds(20))
         }
+        if seed % 3 == 1, plan.nodeCount > 1 { plan.features.insert(.outsiders) }
         // Without faults and moves, a late answer to a long poll is a flaw.
         if scenario == .sharing, faults == nil, seed % 3 == 0 {
             plan.features = [.collaboration]

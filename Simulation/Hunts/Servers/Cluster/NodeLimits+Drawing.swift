@@ -1,5 +1,6 @@
 internal import Accounts
 internal import Assembly
+internal import Chunks
 internal import Drive
 internal import Files
 internal import Jobs
@@ -59,6 +60,14 @@ extension NodeLimits {
         }
         journal.segmentByteCount = 4 << 20
         journal.batchByteCountMax = 2 << 20
+        // The control group then has three voters, and no learners.
+        if features.contains(.outsiders), random.chance(0.5) { host.raft.memberCountMax = 5 }
+        if features.contains(.zones) {
+            // With the drawn intervals, hundreds of nodes would do little but compare replicas.
+            (storageNode, maintenance) = (StorageNode.Settings(), StorageMaintenance.Settings())
+            storageNode.chunks.preallocationByteCount = 64 << 10
+            (storageClient, garbageIntervalMax) = (StorageClient.Limits(), nil)
+        }
         host.flushTicks = random.pick(10, host.flushTicks)
         host.raft.keptByteCount = random.pick(4 << 10, host.raft.keptByteCount)
         host.raft.stragglerByteCountMax = random.pick(16 << 10, host.raft.stragglerByteCountMax)

@@ -73,6 +73,12 @@ package final class ServerCluster: @unchecked Sendable {
         let process = Machine(name: "office", simulator: simulator).boot { _ in }
         (lane, world) = (process.makeLane("users", mayBlock: true), process.world(on: network))
         for _ in 0..<nodeCount { _ = addServer() }
+        // The operator may take a node away, and expects three voters to be there.
+        let fullCount = features.contains(.zones) ? 9 : features.contains(.membership) ? 3 : 1
+        for server in servers.dropFirst(fullCount)
+        where features.contains(.zones) || features.contains(.outsiders) && draws.chance(0.5) {
+            server.roles = .storageOnly
+        }
     }
 
     var members: [SimulatedServer] { servers.filter { $0.record != nil && !$0.isRetired } }
@@ -113,7 +119,8 @@ package final class ServerCluster: @unchecked Sendable {
 
     private func identity(of server: SimulatedServer) -> Schema.NodeIdentity {
         Schema.NodeIdentity(
-            name: server.name, roles: .all, addresses: server.addresses.map(NodeAddress.init),
+            name: server.name, roles: server.roles,
+            addresses: server.addresses.map(NodeAddress.init),
             weight: 100, incarnation: random.next() | 1, versionMin: FormatVersions.program.min,
             versionMax: FormatVersions.program.max, key: FixedBytes(array: server.key))
     }
@@ -173,7 +180,8 @@ package final class ServerCluster: @unchecked Sendable {
         let (secret, identity) = (world.random.bytes(count: 32), identity(of: server))
         try await createToken(secret, in: region)
         let join = ClientJoin(
-            secret: FixedBytes(array: secret), request: server.key, name: server.name, roles: .all,
+            secret: FixedBytes(array: secret), request: server.key, name: server.name,
+            roles: server.roles,
             // A node that joins without its HTTP address has to report it.
             addresses: identity.addresses.dropLast(random.pick(0, 1)),
             incarnation: identity.incarnation,
@@ -232,7 +240,8 @@ package final class ServerCluster: @unchecked Sendable {
         as secret: AccountSecret?, to server: SimulatedServer? = nil,
         _ body: (ClusterClient) async throws -> Value
     ) async throws -> Value {
-        let addresses = (server.map { [$0] } ?? members.shuffled(using: &random)).map {
+        let known = members.filter { !$0.isSwitchedOff }
+        let addresses = (server.map { [$0] } ?? known.shuffled(using: &random)).map {
             $0.addresses[1]
         }
         let client = ClusterClient(
@@ -261,6 +270,10 @@ package final class ServerCluster: @unchecked Sendable {
         if let refused = answer.refused { throw refused }
         return answer
     }
+}
+
+extension NodeRoles {
+    static var storageOnly: Self { NodeRoles(metadata: false, storage: true, gateway: false) }
 }
 
 extension ServerCluster: ControlClient {

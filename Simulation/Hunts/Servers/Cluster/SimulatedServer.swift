@@ -1,8 +1,11 @@
 internal import Assembly
 internal import Chunks
+internal import Cluster
 internal import Encryption
 internal import Identity
+internal import Journal
 internal import KeyValue
+internal import Schema
 internal import Storage
 internal import StorageMachines
 internal import Telemetry
@@ -28,6 +31,7 @@ package final class SimulatedServer: @unchecked Sendable {
     private let chunkIndex: InMemoryDisk
     /// The hash of the node's key.
     let key: [UInt8]
+    var roles = NodeRoles(metadata: true, storage: true, gateway: true)
     /// Stands for `node.json`. The machine starts its node once it has one.
     var record: NodeRecord? {
         didSet {
@@ -39,6 +43,9 @@ package final class SimulatedServer: @unchecked Sendable {
     private(set) var inventory: ChunkInventory?
     /// Whether the machine is permanently gone.
     private(set) var isRetired = false
+    var isSwitchedOff = false {
+        didSet { simulator.schedule(after: .zero) { [self] in boot() } }
+    }
     private var platform: VirtualPlatform?
     private var downtime: Duration?
     private var calls: [(number: Int, abort: () -> Void)] = []
@@ -148,7 +155,7 @@ package final class SimulatedServer: @unchecked Sendable {
     }
 
     private func boot() {
-        guard let record, !machine.isUp, !isRetired else { return }
+        guard let record, !machine.isUp, !isRetired, !isSwitchedOff else { return }
         machine.boot { process in
             let platform = VirtualPlatform(self, process)
             self.platform = platform
@@ -163,6 +170,11 @@ package final class SimulatedServer: @unchecked Sendable {
             nodeListen: addresses[0], adminListen: addresses[1], storageListen: addresses[2],
             host: nil)
         settings.limits = cluster.limits
+        if roles.isStorageOnly {
+            // Its journal stays empty, and hundreds of these have to fit into memory.
+            settings.limits.journal.segmentByteCount = 256 << 10
+            settings.limits.journal.batchByteCountMax = 128 << 10
+        }
         settings.wrap = { [cluster] in CommandCounter(base: $0, cluster: cluster) }
         // The start rewrites all files but the volumes, which the node retires while it runs.
         if let files = platform.world.files as? EncryptedFileSystem, !files.keys.older.isEmpty {

@@ -52,7 +52,7 @@ extension Office {
         return chance(0.3) ? pick(editors) ?? drive.keeper : drive.keeper
     }
 
-    private func add(
+    func add(
         _ name: String, _ id: ItemID, _ version: UInt64, _ content: Content, to folder: KnownFolder,
         of drive: KnownDrive
     ) {

@@ -77,7 +77,7 @@ extension Office {
 
     /// Removes the emptied region. Every gateway must then find that its drives are gone.
     func removeRegion(_ region: UInt32) async throws {
-        let founder = try await homeNodes().first { $0.row.state == .active }?.node ?? 0
+        let founder = try await homeNodes().first(where: \.row.takesShards)?.node ?? 0
         let add = AddShard(members: [ShardMember(node: founder, role: .voter)])
         let heir = try await cluster.command(.addShard(add)).number
         await wait {
@@ -134,7 +134,7 @@ extension Office {
         }
     }
 
-    private func set(_ node: UInt64, to state: NodeState, isDead: Bool = false) async throws {
+    func set(_ node: UInt64, to state: NodeState, isDead: Bool = false) async throws {
         note("the operator sets node \(node) to \(state)")
         try await cluster.command(
             .setNodeState(
@@ -170,7 +170,7 @@ extension Office {
             StateMachineFactory.hasDrives($0.shard) && $0.row.region == nil
         }
         if shards.count < 2,
-            let node = pick(try await homeNodes().filter { $0.row.state == .active })
+            let node = pick(try await homeNodes().filter(\.row.takesShards))
         {
             try await cluster.command(
                 .addShard(AddShard(members: [ShardMember(node: node.node, role: .voter)])))

@@ -48,7 +48,7 @@ extension Office {
         else { return "a slot still moves" }
         for shard in try await cluster.shards()
         where shard.row.members.count(where: { $0.role == .voter })
-            < min(3, active(in: shard.row.region).count)
+            < min(3, nodes.inRegion(shard.row.region).count(where: \.row.takesShards))
         {
             return "group \(shard.shard) has too few voters"
         }

@@ -1,6 +1,7 @@
 internal import APIModel
 internal import Accounts
 internal import Assembly
+internal import Crypto
 internal import Drive
 internal import Files
 internal import Identity
@@ -37,6 +38,8 @@ final class Office: @unchecked Sendable {
     var region: UInt32?
     /// The subjects of the acknowledged jobs in the administrator's drive.
     var jobs: [UInt64] = []
+    /// The chunks whose moves are counted.
+    var watchedChunks: [Digest] = []
     var group: String?
     var allowsLinks = Fact.yes
     /// Counts the requests that may have granted a right.
@@ -82,7 +85,10 @@ final class Office: @unchecked Sendable {
 
     /// A load balancer would pass over a node that has been drained.
     func pickServer() -> SimulatedServer? {
-        pick(cluster.members.filter { $0.running?.node.readiness.obstacle != Readiness.drained })
+        pick(
+            cluster.members.filter {
+                !$0.isSwitchedOff && $0.running?.node.readiness.obstacle != Readiness.drained
+            })
     }
 
     /// Makes one attempt at a request, through any node.

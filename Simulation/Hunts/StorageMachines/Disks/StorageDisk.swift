@@ -58,7 +58,7 @@ final class StorageDisk: @unchecked Sendable {
             if let id = lost.keys.min() { return "chunk \(id) is lost in a restart" }
             if let flaw = records.danglingRow(in: rows) { return flaw }
         }
-        guard PartitionDigests.decoded(digests.encoded) == digests.partitions else {
+        guard PartitionDigests.decoded(digests.encoded()) == digests.partitions else {
             return "the partition digests change on the wire"
         }
         let time = UInt64(clamping: machine.clock.wallTime().nanosecondsSince1970)

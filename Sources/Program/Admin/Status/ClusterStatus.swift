@@ -253,6 +253,14 @@ struct ClusterStatus: Sendable {
                 groups[replica.group]?.unreliable.append(status.node)
             }
         }
+        // A quiet leader doesn't notice that it has lost its quorum.
+        for group in Array(groups.values) where group.answering.count < group.quorum {
+            let problems = nodes.first { $0.number == group.leader }?.problems ?? []
+            let missed = problems.flatMap(\.missedNodes).map(\.node)
+            if group.voters.count(where: { !missed.contains($0) }) < group.quorum {
+                groups[group.number]?.leader = nil
+            }
+        }
         for item in shards { groups[item.shard]?.preferredZone = item.row.preferredZone }
         for item in shards where item.row.state == .starting {
             guard var group = groups[item.shard] else { continue }

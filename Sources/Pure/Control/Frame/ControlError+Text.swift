@@ -166,12 +166,8 @@ extension ControlError: CustomStringConvertible {
         case .nodeNotReady:
             "\(node) is \(found(NodeState.self)) and accepts no new data; choose an active node"
         case .tooManyNodes:
-            self.value.map {
-                "the cluster has \($0) nodes, and can't have more; first take one out: "
-                    + "`cairn admin node remove NODE`"
-            }
-                ?? "the cluster knows \(limit) nodes, the most allowed; let it forget some that "
-                + "were removed: `cairn admin node forget NODE`"
+            "the cluster knows \(limit) nodes, the most allowed; let it forget some that were "
+                + "removed: `cairn admin node forget NODE`"
         case .addressMalformed:
             "invalid address: \(name), port \(value); "
                 + "use a host without spaces and a port from 1 to 65535"

@@ -223,6 +223,15 @@ enum ControlKeys {
         key(.answered, time) + request
     }
 
+    /// Whether a row says what nodes have to do. The progress of such work doesn't count.
+    static func concernsMachines(_ key: [UInt8]) -> Bool {
+        let table = key.first == Table.regional.rawValue ? key.dropFirst(9).first : key.first
+        return switch table.flatMap(Table.init) {
+        case .node, .regions, .shard, .slots, .placement, .coldStore, .setting: true
+        default: false
+        }
+    }
+
     static func table(_ table: Table) -> [UInt8] { [table.rawValue] }
 
     private static func key(_ table: Table, _ number: UInt64) -> [UInt8] {

@@ -30,19 +30,7 @@ extension Transaction {
         guard cluster.nodeCount < limits.nodeCountMax else {
             throw refusal(.tooManyNodes, limit: UInt64(limits.nodeCountMax))
         }
-        try requirePlace()
         return checked
-    }
-
-    private func requirePlace() throws(Failure) {
-        var count: UInt32 = 0
-        try forEach(in: .node) { (_, node: ClusterNodeRow) throws(Failure) in
-            if node.state != .drained, node.state != .removed { count += 1 }
-        }
-        guard count < limits.presentNodeCountMax else {
-            throw refusal(
-                .tooManyNodes, value: UInt64(count), limit: UInt64(limits.presentNodeCountMax))
-        }
     }
 
     /// Adds a node whose identity was already checked.
@@ -118,7 +106,6 @@ extension Transaction {
         if set.state == .active, before.certificates.isEmpty {
             throw refusal(.noCertificate, set.node)
         }
-        if before.state == .drained, set.state == .active { try requirePlace() }
         if set.state == .drained || set.state == .removed {
             try requireUnused(set.node, asMetadata: true, asStorage: true)
         }

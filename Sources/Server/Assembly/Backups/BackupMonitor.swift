@@ -51,7 +51,7 @@ struct BackupMonitor: Sendable {
                 }
             }
         } pause: {
-            await node.replicas.pause(.seconds(2), hasWork: isScheduled)
+            await node.replicas.pause(node.replicas.pollInterval(.seconds(2)), hasWork: isScheduled)
         }
     }
 

@@ -63,7 +63,8 @@ actor BackupScheduler {
             if term != nil { try await advance(schedule) }
         } pause: {
             await node.replicas.pause(
-                term == nil ? .seconds(1) : .milliseconds(250), hasWork: isScheduled || term != nil)
+                term == nil ? node.replicas.pollInterval(.seconds(1)) : .milliseconds(250),
+                hasWork: isScheduled || term != nil)
         }
     }
 

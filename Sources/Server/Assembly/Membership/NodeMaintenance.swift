@@ -46,22 +46,20 @@ actor NodeMaintenance {
     private var tasks: [Task<Void, Never>] = []
     /// The cluster map that `GroupReconciler` read last.
     private var map: ClusterMap?
-    private var seen: LogIndex?
+    private var seen: UInt64?
     /// The nodes that storage was last told about.
     private var seenNodes: [ClusterNodeInfo] = []
     private var lostNodes: Set<UInt64> = []
     private var failedDisks: Set<UInt64> = []
     private var areConnectionsChecked = true
     private var isUpgradedByHand = false
-    /// When to ask other nodes for the cluster's state. Nil while the control group has a leader here.
-    private var outsideDue: Instant?
-    /// Whether other nodes have reported this one as drained.
-    private var isDrained = false
     /// The format version that the control group stores. The record's version may be higher.
     private var storedVersion: UInt32?
     /// Each group's commit index at the last check.
     private var committed: [UInt64: LogIndex] = [:]
     private var knownPeers: [NodeID: Endpoint]
+    /// The nodes as of the last complete update of the peers.
+    private var peerRows: [ClusterNodeInfo] = []
 
     init(
         _ record: NodeRecord, _ replicas: Replicas, versions: FormatVersions,
@@ -89,7 +87,6 @@ actor NodeMaintenance {
         tasks = [
             repeating("readiness") { await $0.checkReadiness() },
             repeating("membership") { try await $0.reconcile() },
-            repeating("following the placement from outside") { try await $0.followFromOutside() },
             supervisor.start { await self.watchForRemoval() },
             supervisor.start { await AccountDriveReconciler(replicas).run(under: supervisor) },
             supervisor.start {
@@ -137,10 +134,15 @@ actor NodeMaintenance {
                 reconciler?.map?.shards[$0.key]?.state != .starting
             }
             let statuses = home.keys.compactMap { host.status(of: $0) }
-            let obstacle =
-                host.isDiskHanging
-                ? "the disk of the data folder doesn't respond; check it (dmesg)"
-                : Readiness.obstacle(statuses, in: home, through: before)
+            var obstacle = Readiness.obstacle(statuses, in: home, through: before)
+            if host.isOutside, host.tablesIndexHeard == nil {
+                obstacle = Readiness.leaderless(StateMachineFactory.control)
+            } else if host.isOutside, home.isEmpty {
+                obstacle = nil
+            }
+            if host.isDiskHanging {
+                obstacle = "the disk of the data folder doesn't respond; check it (dmesg)"
+            }
             let committed = Dictionary(uniqueKeysWithValues: statuses.map { ($0.group, $0.commit) })
             for group in host.localGroups {
                 guard let status = host.status(of: group) else { continue }
@@ -156,13 +158,10 @@ actor NodeMaintenance {
         switch map?.node(record.node)?.state {
         case nil: obstacle = obstacle ?? "the cluster's nodes are not known yet; wait a moment"
         case .joining: obstacle = obstacle ?? "the node is about to be admitted; wait a moment"
+        case .drained: obstacle = Readiness.drained
         case _ where !isKnown:
             obstacle = obstacle ?? "the cluster doesn't know this node's address yet; wait a moment"
         default: break
-        }
-        if isDrained { obstacle = Readiness.drained }
-        if obstacle != nil, await control.hasReleased(of: record.node.rawValue) {
-            obstacle = Readiness.drained
         }
         if !record.former.isEmpty { obstacle = missing }
         if record.isRemoved { obstacle = "the node was removed from its cluster" }
@@ -190,21 +189,23 @@ actor NodeMaintenance {
         var settings = GroupReconciler.Settings(versions: versions.min...versions.max)
         settings.unlisted = [StateMachineFactory.map]
         settings.addresses = addresses.map(NodeAddress.init)
+        settings.memberCountMax = replicas.limits.host.raft.memberCountMax
         let (reconciling, tasks) = (settings, replicas.tasks)
         let now = now
-        let (applied, latest, leadsControl, lost) = await replicas.look { host in
+        let applied = await replicas.controlIndex
+        let (isOutside, latest, leadsControl, lost) = await replicas.look { host in
             let map = tasks.assumeIsolated { tasks in
                 if tasks.reconciler == nil { tasks.beginReconciling(reconciling) }
                 return tasks.reconciler?.map
             }
             let lost = tasks.assumeIsolated { $0.reconciler?.lostNodes(at: now) ?? [] }
-            let status = host.status(of: StateMachineFactory.control)
-            return (status?.applied, map, status?.role == .leader, lost)
+            return (host.isOutside, map, host.leads(StateMachineFactory.control), lost)
         }
-        guard let applied, applied > .zero, let latest else { return }
+        guard let latest else { return }
         map = latest
         // Update the peers' addresses first: a new peer may lead the groups that are queried below.
-        try await updatePeerAddresses(latest.nodes)
+        if latest.nodes != peerRows { try await updatePeerAddresses(latest.nodes) }
+        guard let applied, applied > 0 else { return }
         let failed = environment.storage.failedDisks
         // The map is read in the background, so a change of the nodes may show after its log entry.
         let isChanged = applied != seen || latest.nodes != seenNodes
@@ -212,31 +213,15 @@ actor NodeMaintenance {
             areConnectionsChecked = false
             isUpgradedByHand = try await control.settings()[.manualUpgrades]
             try await checkVersion()
-            try await environment.storage.follow(latest.nodes, asking: control)
+            try await environment.storage.follow(latest.nodes)
             if leadsControl { try await environment.storage.plan(latest.nodes, without: lost) }
             (seen, seenNodes, lostNodes, failedDisks) = (applied, latest.nodes, lost, failed)
         }
-        if !areConnectionsChecked { areConnectionsChecked = await environment.recheckConnections() }
-        if leadsControl { try await raiseVersion(latest.nodes) }
-    }
-
-    /// A drained node leaves the control group, and may miss the placement that releases its chunks,
-    /// or a later one. While it has chunks, it reads the placement from other nodes.
-    private func followFromOutside() async throws {
-        let isLed = await replicas.look {
-            $0.status(of: StateMachineFactory.control)?.leader != nil
+        // A node outside the control group doesn't hear of revocations.
+        if !areConnectionsChecked || isOutside {
+            areConnectionsChecked = await environment.recheckConnections()
         }
-        if isLed { return (outsideDue, isDrained) = (nil, false) }
-        guard let due = outsideDue else { return outsideDue = now + Self.doubt }
-        guard due <= now else { return }
-        defer { outsideDue = now + Self.doubt }
-        if isDrained, await environment.storage.report().chunkCount == 0 { return }
-        let remote = RemoteControlClient(replicas: replicas)
-        let nodes = try await remote.nodes()
-        isDrained = nodes.contains { $0.node == record.node.rawValue && $0.row.state == .drained }
-        guard isDrained else { return }
-        try await environment.storage.renewStorageLease(asking: remote)
-        try await environment.storage.follow(nodes, asking: remote)
+        if leadsControl { try await raiseVersion(latest.nodes) }
     }
 
     /// Forgets the node's former incarnations (the identities of its missing disks) once each of
@@ -312,9 +297,8 @@ actor NodeMaintenance {
         await replicas.look { $0.setPeerKeys(keys) }
         var peers: [NodeID: Endpoint] = [:]
         var clientAddresses: [NodeID: Endpoint] = [:]
-        for node in nodes where node.row.state != .removed {
-            guard NodeID(node.node) != record.node, let address = node.row.addressForNodes
-            else { continue }
+        for node in nodes.peers(of: record.node.rawValue) {
+            guard let address = node.row.addressForNodes else { continue }
             peers[NodeID(node.node)] = address
             clientAddresses[NodeID(node.node)] = node.row.addressForClients
         }
@@ -323,7 +307,7 @@ actor NodeMaintenance {
             try platform.write(record)
         }
         let nodeLast = max(record.nodeLast, NodeID(nodes.map(\.node).max() ?? 0))
-        guard peers != knownPeers || nodeLast != record.nodeLast else { return }
+        guard peers != knownPeers || nodeLast != record.nodeLast else { return peerRows = nodes }
         let (before, after) = (knownPeers, peers)
         let known = await replicas.look { host in
             var known = after

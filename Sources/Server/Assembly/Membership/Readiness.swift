@@ -65,6 +65,10 @@ package final class Readiness: Sendable {
         return nil
     }
 
+    static func leaderless(_ group: UInt64) -> String {
+        "group \(group) has no known leader; check that a majority of its nodes is running and reachable"
+    }
+
     /// Returns why a group isn't ready on this node, or nil if it is. It is ready if its leader is
     /// known, and the local replica votes if it should and has applied what was committed a moment
     /// ago. Under load the very latest entries are never applied yet.
@@ -72,10 +76,7 @@ package final class Readiness: Sendable {
         _ group: UInt64, _ status: GroupStatus?, votes: Bool, through committed: LogIndex
     ) -> String? {
         guard let status else { return "group \(group) is not here yet; wait a moment" }
-        guard status.leader != nil else {
-            return "group \(group) has no known leader; check that a majority of "
-                + "its nodes is running and reachable"
-        }
+        guard status.leader != nil else { return leaderless(group) }
         guard status.isVoter || !votes else {
             return "group \(group) is being copied to this node, or has been removed from it; "
                 + "`cairn admin raft show \(group)` shows which"

@@ -90,7 +90,9 @@ final class AdminSession: ResponseReceiver {
                         ?? .done(ClientDone(answer: [])))
             }
         default:
-            guard let group = body.group, StateMachineFactory.hasDrives(group), !host.serves(group)
+            guard let group = body.group,
+                host.mustForward(to: group)
+                    || group == StateMachineFactory.map && !host.localGroups.contains(group)
             else { return host.ask(body, ticket: ticket, client: self) }
             // Backups and `cairn admin job status` need every shard, but may know only one node.
             host.forward(body, to: group) { self.answer(ticket, $0) }

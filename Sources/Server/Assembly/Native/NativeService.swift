@@ -218,14 +218,15 @@ final class NativeService: Sendable {
     }
 
     /// The reason why this node can't query the control group, even a healthy one. Nil if the node
-    /// is a member of it.
+    /// is a member of it, or follows it from outside.
     private func absence() async -> String? {
         let own = record.node
         let isThere = await replicas.look { host in
-            let group = host.status(of: StateMachineFactory.control)?.membership.configuration
-            return group.map { $0.incoming.voters.contains(own) || $0.learners.contains(own) }
+            host.isOutside
+                || host.status(of: StateMachineFactory.control)?.membership.configuration.members
+                    .contains(own) == true
         }
-        if isThere ?? false, await !control.hasReleased(of: own.rawValue) { return nil }
+        if isThere { return nil }
         let others = await replicas.tasks.reconciler?.map?.nodes.filter {
             $0.row.state == .active && $0.node != record.node.rawValue
         }
@@ -234,8 +235,8 @@ final class NativeService: Sendable {
             ?? record.clientAddresses.sorted { $0.key < $1.key }.first { $0.key != record.node }?
             .value
         return
-            "node \(record.node) is not in the control group: it is drained, or has only just "
-            + "joined; try another node" + (other.map { ", such as \($0)" } ?? "")
+            "node \(record.node) can't reach the control group yet; try another node"
+            + (other.map { ", such as \($0)" } ?? "")
     }
 
     /// The work for a request that no replica answers. Nil for the others.

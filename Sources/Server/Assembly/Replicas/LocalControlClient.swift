@@ -40,25 +40,11 @@ package struct LocalControlClient: ControlCommandClient {
         return answer
     }
 
-    /// Reads from this node's replica, which may be stale.
+    /// Reads from a replica that may be stale.
     package func queryLocal(_ question: ControlQueryQuestion) async throws
         -> ControlQueryAnswerAnswer
     {
         try await ask(question) { try await replicas.queryLocal(StateMachineFactory.control, $0) }
-    }
-
-    /// Whether this node is drained and no longer in the control group. The node isn't notified:
-    /// the last state in its own replica is *draining*.
-    func hasReleased(of own: UInt64) async -> Bool {
-        let isHeard = await replicas.look { host in
-            host.status(of: StateMachineFactory.control).map { $0.isVoter || $0.leader != nil }
-                ?? true
-        }
-        guard !isHeard,
-            case .nodes(let found)? = try? await queryLocal(.node(NodeQuery(node: own))),
-            let state = found.nodes.first?.row.state
-        else { return false }
-        return state == .draining || state == .drained
     }
 
     /// Changes the settings that have other values.

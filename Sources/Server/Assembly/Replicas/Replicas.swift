@@ -25,11 +25,15 @@ package final class Replicas: Sendable {
     let limits: NodeLimits
     package let pacer: TickPacer
     private let waiting: PendingCalls
+    /// Whether the node has started without the disk of its replicas.
+    private let hasLostReplicas: Bool
 
     private init(
         _ client: LocalClient, _ tasks: ClusterBackgroundTasks, _ waiting: PendingCalls,
-        _ watch: DriveChangeNotifier, _ platform: any NodePlatform, _ limits: NodeLimits
+        _ watch: DriveChangeNotifier, _ platform: any NodePlatform, _ limits: NodeLimits,
+        hasLostReplicas: Bool
     ) {
+        self.hasLostReplicas = hasLostReplicas
         self.watch = watch
         self.client = client
         self.tasks = tasks
@@ -68,7 +72,7 @@ package final class Replicas: Sendable {
         setup.settings.queryLaneCount = min(max(4, platform.coreCount), 16)
         let (cluster, world) = (record.cluster, platform.world)
         setup.peerName = { cluster.peerName(of: $0) }
-        let (waiting, watch, logins) = (PendingCalls(), DriveChangeNotifier(), LoginRun())
+        let (waiting, watch, changes) = (PendingCalls(), DriveChangeNotifier(), ControlChanges())
         // Half of the cache holds rows that the drives' state machines read often, and half holds
         // RocksDB blocks. A cached row takes a tenth of the memory of the blocks that contain it.
         let rowByteCount = limits.cacheByteCount / 2
@@ -88,7 +92,7 @@ package final class Replicas: Sendable {
                         StateMachineFactory(
                             control: Control(limits: limits.control),
                             drive: Drive(limits: limits.drive), keptByteCountMax: rowByteCount,
-                            watch: watch, logins: logins)),
+                            watch: watch, changes: changes)),
                     world: world,
                     whenStarted: { host in
                         // Start with a new cluster's map from slots (partitions of the drives) to
@@ -97,9 +101,9 @@ package final class Replicas: Sendable {
                         host.assumeIsolated { host in
                             whenStarted(host)
                             let tasks = ClusterBackgroundTasks.begin(
-                                on: host, slots: slots, watch: watch)
+                                on: host, slots: slots, watch: watch, changes: changes)
                             let client = LocalClient(
-                                on: host, slots: slots, seed: world.random.next(), logins: logins)
+                                on: host, slots: slots, seed: world.random.next(), changes: changes)
                             running.withLock { $0 = client }
                             take()?.resume(returning: (client, tasks))
                         }
@@ -117,7 +121,9 @@ package final class Replicas: Sendable {
                 take()?.resume(throwing: error)
             }
         }
-        return Replicas(client, tasks, waiting, watch, platform, limits)
+        return Replicas(
+            client, tasks, waiting, watch, platform, limits, hasLostReplicas: !record.former.isEmpty
+        )
     }
 
     /// The groups that a new cluster has on its first node.
@@ -149,8 +155,13 @@ package final class Replicas: Sendable {
         for group in groups { try await client.mark(group: group, until: deadline) }
     }
 
-    /// Reads from this node's replica, which may be stale.
+    /// Reads from this node's replica of the control group, which may be stale. A node that needs no
+    /// such replica reads from a peer's.
     func queryLocal(_ group: UInt64, _ query: [UInt8]) async throws(RequestRefusal) -> [UInt8] {
+        let isOutside = await look { [hasLostReplicas] in
+            $0.isOutside || $0.status(of: group) == nil && !hasLostReplicas
+        }
+        if isOutside { return try await queryRemote(group, query, mayBeStale: true) }
         let answer = await waiting.ask(host) { host, ticket, client in
             host.queryLocal(group, query, ticket: ticket, client: client)
         }
@@ -158,29 +169,39 @@ package final class Replicas: Sendable {
         throw answer.refusal
     }
 
-    /// A linearizable read of a group that has no replica here, through any node that has one.
-    func queryRemote(_ group: UInt64, _ query: [UInt8]) async throws(RequestRefusal) -> [UInt8] {
+    /// Reads a group that has no replica here, through any node that has one.
+    func queryRemote(_ group: UInt64, _ query: [UInt8], mayBeStale: Bool = false)
+        async throws(RequestRefusal) -> [UInt8]
+    {
         let peerCount = await look { $0.connectedPeers.count }
         for _ in 0..<peerCount where !Task.isCancelled {
             let answer = await waiting.ask(host) { host, ticket, client in
-                host.ask(
-                    GroupRequest(group, isQuery: true, query), ticket: ticket, client: client)
+                var request = GroupRequest(group, isQuery: true, query)
+                request.mayBeStale = mayBeStale
+                host.ask(request, ticket: ticket, client: client)
             }
             if case .done(let bytes) = answer { return bytes }
         }
         throw .refused(reason: "no reachable node answers for group \(group)")
     }
 
-    /// The applied index of the local replica of the control group, if there is one.
+    /// The applied index of the local replica of the control group, if there is one. Outside the
+    /// group, it changes only with the tables of nodes, shards, placement and settings.
     ///
     /// A linearizable read wakes the group on all nodes for seconds. So a periodic task notes this
     /// index before it reads, and reads again only once the index has changed.
     package var controlIndex: UInt64? {
-        get async { await look { $0.status(of: StateMachineFactory.control)?.applied.rawValue } }
+        get async {
+            await look {
+                $0.isOutside
+                    ? $0.tablesIndexHeard
+                    : $0.status(of: StateMachineFactory.control)?.applied.rawValue
+            }
+        }
     }
 
     /// Calls `read` unless `controlIndex` is still `seen`, and updates `seen` if that returns a value.
-    /// A node without a replica of the control group always reads.
+    /// A node without that index always reads.
     package func readIfControlChanged<Value>(
         since seen: inout UInt64?, _ read: () async throws -> Value?
     ) async rethrows -> Value? {
@@ -201,6 +222,11 @@ package final class Replicas: Sendable {
             await pacer.pause(interval, whenIdle: max(interval, .seconds(30)))
         }
         return !Task.isCancelled
+    }
+
+    /// Lengthens the interval of a poll that would go over the network from this node.
+    func pollInterval(_ interval: Duration) async -> Duration {
+        await look { $0.isOutside } ? max(interval, .seconds(10)) : interval
     }
 
     /// Runs `body` on the executor of the `ReplicaHost`.

@@ -130,9 +130,13 @@ package final class NodeStorage: Sendable {
                     return
                 }
                 renewal = nil
-                renewal = (index, try await storage.renewStorageLease(asking: control))
+                renewal = (index, try await storage.renewStorageLease())
             } pause: {
-                for client in regions.all { await storage.findFailedDisks(client) }
+                // A storage node needs neither the failures nor the distances of all others.
+                let own = await replicas.tasks.reconciler?.map?.node(record.node)
+                for client in regions.all where own?.roles.isStorageOnly != true {
+                    await storage.findFailedDisks(client)
+                }
                 for pool in pools + regions.all.flatMap({ [$0.pool, $0.downloadPool] }) {
                     pool.releaseUnused()
                 }
@@ -150,10 +154,16 @@ package final class NodeStorage: Sendable {
     ///
     /// Returns when to renew the lease if the settings stay the same.
     @discardableResult
-    func renewStorageLease(asking source: some ControlClient) async throws -> Instant {
+    private func renewStorageLease() async throws -> Instant {
         let began = platform.clock.now()
-        let values = try await source.settings()
+        let values = try await control.settings()
         let lostTime = values[.nodeLostTime]
+        // The leader decides which nodes are lost, and a forwarded read may have bypassed it.
+        let isSeen = await replicas.look { !$0.isOutside || $0.tablesIndexHeard != nil }
+        guard isSeen else {
+            throw Schema.Failure.notDone(
+                .noLeader, "the leader of the control group is unreachable")
+        }
         await disk.serve(until: began + lostTime * 2 / 3)
         await maintenance.change { [limit = replicas.limits.garbageIntervalMax] settings in
             settings.scrubInterval = values[.scrubTime]
@@ -223,7 +233,7 @@ package final class NodeStorage: Sendable {
         case .tierRound:
             return {
                 // The renewal reads the settings, which may have changed a moment ago.
-                _ = try? await self.renewStorageLease(asking: self.control)
+                _ = try? await self.renewStorageLease()
                 await self.maintenance.requestTierRound()
             }
         default: return nil
@@ -250,7 +260,7 @@ package final class NodeStorage: Sendable {
     // MARK: Placement
 
     /// Updates the placement and the nodes' addresses. Call it when the control group has changed.
-    func follow(_ nodes: [ClusterNodeInfo], asking source: some ControlClient) async throws {
+    func follow(_ nodes: [ClusterNodeInfo]) async throws {
         let present = nodes.filter { $0.row.state != .removed }
         members.keys.withLock { keys in
             keys = Dictionary(
@@ -261,13 +271,11 @@ package final class NodeStorage: Sendable {
                     )
                 })
         }
-        guard let own = nodes.first(where: { $0.node == node })?.row,
-            case .cluster(let answer) = try await control.queryLocal(.cluster(ClusterQuery()))
-        else { return }
-        let table = answer.regions ?? .empty
+        guard let own = nodes.first(where: { $0.node == node })?.row else { return }
+        let table = try await control.regions()
         regions.follow(table, own: own.region)
         for region in table.numbers {
-            guard var view = try await view(of: region, present.inRegion(region), source) else {
+            guard var view = try await view(of: region, present.inRegion(region)) else {
                 continue
             }
             view.foreignAddresses = [:]
@@ -283,12 +291,10 @@ package final class NodeStorage: Sendable {
     }
 
     /// Returns nil if the region has no placement yet.
-    private func view(
-        of region: UInt32?, _ present: [ClusterNodeInfo], _ source: some ControlClient
-    ) async throws
+    private func view(of region: UInt32?, _ present: [ClusterNodeInfo]) async throws
         -> PlacementView?
     {
-        let placement = try await source.ask(PlacementQuery(hasSecrets: true, region: region))
+        let placement = try await control.ask(PlacementQuery(hasSecrets: true, region: region))
         var view = PlacementView(placement, present, known: await regions.client(of: region).view)
         view?.coldStore = coldStores.store(placement.coldStore, of: region, control, platform)
         return view
@@ -350,8 +356,10 @@ package final class NodeStorage: Sendable {
     @concurrent private static func plan(
         for members: [Schema.PlacementMember], in region: UInt32?, after placement: PlacementAnswer
     ) async -> BeginPlacement {
+        // Nodes that have joined before keep what they have copied for the unfinished plan.
+        let pending = placement.next.flatMap { $0.members.allSatisfy(members.contains) ? $0 : nil }
         let table = PlacementTable(
-            for: members.map(\.member), after: placement.current?.replicaTable)
+            for: members.map(\.member), after: (pending ?? placement.current)?.replicaTable)
         return BeginPlacement(
             epoch: placement.epochNext ?? placement.epoch, members: members,
             coding: placement.coding(for: members), table: table.encoded, region: region)

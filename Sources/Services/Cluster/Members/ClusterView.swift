@@ -1,4 +1,3 @@
-internal import Control
 package import Raft
 
 /// The cluster as a node sees it when it plans the memberships of its groups.
@@ -18,6 +17,9 @@ package struct ClusterView: Equatable, Sendable {
         package var isAway = false
         /// Whether the node has been unreachable for so long that it counts as lost.
         package var isLost = false
+        /// False for a joining node that isn't connected.
+        package var isReached = true
+        package var isStorageOnly = false
 
         package init(
             _ id: NodeID, _ state: NodeState, hostsGroups: Bool = true, zone: String? = nil,
@@ -95,7 +97,7 @@ package struct ClusterView: Equatable, Sendable {
     package var voterCountMax = MembershipPlanner.voterCountMax
     package var shardVoterCountMax = MembershipPlanner.voterCountMax
     /// The maximum number of members in one group.
-    package var memberCountMax = Int(ControlLimits().presentNodeCountMax) + 2
+    package var memberCountMax = MembershipPlanner.memberCountMax
 
     package init(
         of own: NodeID, nodes: [Node], members: [UInt64: NodeSet], unlisted: NodeSet?,

@@ -29,8 +29,8 @@ package struct ClusterMap: Equatable, Sendable {
 ///
 ///     check → (tables have changed) nodes, page by page → shards → settings → steps
 ///
-/// 1. The reconciler reads the tables through this node's replica of the control group, and again
-///    after each change there. Every node has such a replica (`MembershipPlanner`).
+/// 1. The reconciler reads the tables again after each change. A node without a working replica of
+///    the control group learns of changes from that group's leader, and reads through a peer.
 /// 2. A new shard's first replica is created only in the store that its row names. If that store is
 ///    lost, no other store creates the replica: there would be two groups with the same number.
 /// 3. A replica is removed after `leftTime` without a table, a leader or a command that needs it,
@@ -39,13 +39,14 @@ package struct ClusterMap: Equatable, Sendable {
 ///    latest membership yet, and the group may need this vote.
 /// 4. A command names the revision that the decision is based on, so a late one is refused.
 /// 5. A step isn't repeated while it is in progress.
-/// 6. A leaving node has `leaveTime` to remove its replicas before it is declared drained. After
-///    that it can't read the tables. A node that is unreachable is declared drained at once.
+/// 6. A leaving node has `leaveTime` to remove its replicas before it is declared drained. A node
+///    that is unreachable is declared drained at once.
 package struct GroupReconciler: Sendable {
     package struct Settings: Sendable {
         /// Groups without a row in the control group. They run on the control group's voters.
         package var unlisted: [UInt64] = []
         package var voterCountMax = MembershipPlanner.voterCountMax
+        package var memberCountMax = MembershipPlanner.memberCountMax
         /// How long a node may be unreachable before it counts as lost. Overrides the cluster's
         /// setting.
         package var lostTime: Duration?
@@ -91,7 +92,7 @@ package struct GroupReconciler: Sendable {
         }
 
         package var now: Instant
-        /// The applied index of this node's replica of the control group.
+        /// An index of the control group that changes with the tables. Zero if it isn't known.
         package var applied: LogIndex
         /// The nodes that this node is connected to.
         package var reached: NodeSet
@@ -137,6 +138,7 @@ package struct GroupReconciler: Sendable {
     static let pageCountMax: UInt32 = 1000
     /// A copy of the control group's tables that is older than this counts as stale.
     static let freshTime: Duration = .seconds(2)
+    static let pollTime: Duration = .seconds(3)
 
     package let own: NodeID
     package let incarnation: Incarnation
@@ -147,6 +149,8 @@ package struct GroupReconciler: Sendable {
     package private(set) var home: [UInt64: Bool] = [:]
     /// The desired voters of each group, as of the last check.
     private(set) var assignment: VoterAssignment?
+    /// The nodes that have only the storage role.
+    private(set) var storageNodes: Set<NodeID> = []
     private var reading: ClusterMap?
     private var readingSince = Instant(nanoseconds: 0)
     private var readingAt = LogIndex.zero
@@ -170,6 +174,9 @@ package struct GroupReconciler: Sendable {
         self.settings = settings
     }
 
+    /// Whether this node follows the control group without being a member.
+    package var isOutside: Bool { assignment != nil && home[StateMachineFactory.control] == nil }
+
     package mutating func step(_ input: Input, into effects: inout Effects) {
         switch input {
         case .look(let view): look(view, into: &effects)
@@ -188,6 +195,8 @@ package struct GroupReconciler: Sendable {
         case .settings(let answer?):
             reading?.take(answer)
             map = reading ?? map
+            storageNodes = Set(
+                map?.nodes.filter(\.row.roles.isStorageOnly).map { NodeID($0.node) } ?? [])
             mapSince = readingSince
             seen = readingAt
             reading = nil
@@ -200,7 +209,12 @@ package struct GroupReconciler: Sendable {
     private mutating func look(_ view: View, into effects: inout Effects) {
         for node in view.reached { heard[node] = view.now }
         guard reading == nil else { return }
-        if !isNews, view.applied != seen || needsMap, view.applied > .zero {
+        // Without a leader in reach, only a peer can say where it is.
+        let isDue =
+            view.applied > .zero
+            ? view.applied != seen || needsMap
+            : !view.reached.isEmpty && view.now - readingSince >= Self.pollTime
+        if !isNews, isDue {
             needsMap = false
             reading = ClusterMap()
             readingSince = view.now
@@ -210,11 +224,7 @@ package struct GroupReconciler: Sendable {
         }
         isNews = false
         var steps: [Step] = []
-        if let map {
-            decide(map, view, into: &steps)
-        } else if view.replicas[StateMachineFactory.control] == nil {
-            steps.append(.create(StateMachineFactory.control, isFirst: false))
-        }
+        if let map { decide(map, view, into: &steps) }
         // Invariant 5: a step that is in progress isn't started again.
         for step in steps where !underWay.contains(step) {
             underWay.append(step)
@@ -227,8 +237,11 @@ package struct GroupReconciler: Sendable {
         let cluster = clusterView(map, view)
         let assignment = VoterAssignment(cluster, controlGroup: StateMachineFactory.control)
         self.assignment = assignment
-        home = [StateMachineFactory.control: assignment.control.contains(own)]
-        for group in settings.unlisted where assignment.control.contains(own) { home[group] = true }
+        home = assignment.readers.contains(own) ? [StateMachineFactory.control: false] : [:]
+        for group in [StateMachineFactory.control] + settings.unlisted
+        where assignment.control.contains(own) {
+            home[group] = true
+        }
         for (shard, row) in map.shards where shard != StateMachineFactory.control {
             if assignment.voters(of: shard).contains(own) || isFirst(of: row) { home[shard] = true }
         }
@@ -263,7 +276,9 @@ package struct GroupReconciler: Sendable {
         for node in gone.keys.sorted() where !planned.contains(.declareDrained(node)) {
             gone[node] = nil
         }
-        for node in heard.keys.sorted() where map.node(node) == nil { heard[node] = nil }
+        guard heard.count >= map.nodes.count else { return }
+        let listed = Set(map.nodes.map(\.node))
+        heard = heard.filter { listed.contains($0.key.rawValue) }
     }
 
     /// Whether this node's store is the one chosen to create the new shard's first replica
@@ -287,6 +302,7 @@ package struct GroupReconciler: Sendable {
             let heard = heard[node.id] ?? view.now
             // A node that was never heard from counts as silent since the first check.
             self.heard[node.id] = heard
+            node.isReached = node.state != .joining || view.reached.contains(node.id)
             node.isLost = view.now - heard >= lostTime
             node.isAway = node.isLost || view.now - heard >= settings.awayTime
             return node
@@ -305,7 +321,8 @@ package struct GroupReconciler: Sendable {
         cluster.homes = map.shards.mapValues { NodeSet($0.homes.map { NodeID($0.node) }) }
         cluster.regions = map.shards.compactMapValues(\.region)
         cluster.preferredZones = map.shards.compactMapValues(\.preferredZone)
-        cluster.voterCountMax = settings.voterCountMax
+        cluster.memberCountMax = settings.memberCountMax
+        cluster.voterCountMax = min(settings.voterCountMax, settings.memberCountMax - 2)
         cluster.shardVoterCountMax = min(settings.voterCountMax, map.policy.replicaCount)
         return cluster
     }
@@ -348,8 +365,7 @@ package struct GroupReconciler: Sendable {
         for group in view.replicas.keys.sorted() {
             guard let replica = view.replicas[group] else { continue }
             let isSpokenFor =
-                home[group] != nil || group == StateMachineFactory.control
-                || (members[group]?.contains(own) ?? false)
+                home[group] != nil || (members[group]?.contains(own) ?? false)
                 || isListed(group, map) && replica.hasLeader
             guard !isSpokenFor else {
                 idle[group] = nil
@@ -431,6 +447,7 @@ extension ClusterView.Node {
         self.init(
             NodeID(item.node), state, hostsGroups: item.row.roles.metadata, zone: item.row.zone,
             region: item.row.region)
+        isStorageOnly = item.row.roles.isStorageOnly
     }
 }
 

@@ -21,9 +21,9 @@ package enum MembershipStep: Equatable, Sendable {
 /// rest. Plans name the configuration that they are based on, so repeated or concurrent ones do no
 /// harm.
 ///
-/// 1. Every node is a member of the control group, because it learns its tasks there. Nodes without
-///    a vote are learners, and so are leaving nodes until they have left all other groups. Other
-///    groups have only voters.
+/// 1. Nodes with the metadata or the gateway role are members of the control group while it has
+///    room. Those without a vote are learners, and so are leaving nodes. All other nodes follow it
+///    from outside (`GroupReconciler`). Other groups have only voters.
 /// 2. A group adds a node before it removes one, and changes one voter at a time. So at most one
 ///    new member has to catch up, new members never form a quorum, and a group has at most one
 ///    surplus member.
@@ -34,6 +34,8 @@ package enum MembershipStep: Equatable, Sendable {
 package enum MembershipPlanner {
     /// Seven voters survive the loss of three. More would only slow each write.
     package static let voterCountMax = 7
+    /// The most members that Raft supports.
+    package static let memberCountMax = 64
 
     package static func steps(_ view: ClusterView, controlGroup: UInt64) -> [MembershipStep] {
         let assignment = VoterAssignment(view, controlGroup: controlGroup)
@@ -75,8 +77,10 @@ package enum MembershipPlanner {
         for node in view.nodes {
             switch node.state {
             case .joining:
+                let isOutside =
+                    !assignment.control.contains(node.id) && !assignment.readers.contains(node.id)
                 let isThere =
-                    present.contains(node.id)
+                    (isOutside ? node.isReached : present.contains(node.id))
                     && (!assignment.control.contains(node.id) || unlisted.contains(node.id))
                     && view.members.allSatisfy { shard, members in
                         members.contains(node.id) || !assignment.voters(of: shard).contains(node.id)

@@ -13,7 +13,7 @@ package struct NodeRegistry: Sendable {
     package struct AdmittedNode: Sendable {
         package let node: ClusterNodeInfo
         package let certificate: String
-        /// The other nodes that aren't removed.
+        /// The nodes that it connects to.
         package let peers: [ClusterNodeInfo]
     }
 
@@ -51,7 +51,7 @@ package struct NodeRegistry: Sendable {
         let own = try node(number, among: nodes)
         let signed = try sign(number)
         try await record(signed.record, of: own, origin: origin)
-        let peers = nodes.filter { $0.row.state != .removed && $0.node != number }
+        let peers = nodes.peers(of: number)
         return AdmittedNode(node: own, certificate: signed.text, peers: peers)
     }
 

@@ -4,6 +4,9 @@ package import World
 
 extension NodeRoles {
     package static var all: NodeRoles { NodeRoles(metadata: true, storage: true, gateway: true) }
+
+    /// Such nodes aren't members of the control group, and exchange only chunks with each other.
+    package var isStorageOnly: Bool { !metadata && !gateway }
 }
 
 extension NodeAddress {
@@ -40,6 +43,15 @@ extension FormatVersions {
 
 extension [ClusterNodeInfo] {
     package func inRegion(_ region: UInt32?) -> Self { filter { $0.row.region == region } }
+
+    /// The nodes with which a node exchanges the messages of groups.
+    package func peers(of node: UInt64) -> Self {
+        let isStorageOnly = contains { $0.node == node && $0.row.roles.isStorageOnly }
+        return filter {
+            $0.node != node && $0.row.state != .removed
+                && !(isStorageOnly && $0.row.roles.isStorageOnly)
+        }
+    }
 
     /// The nodes that should store chunks, in ascending order of their IDs.
     package var placementMembers: [PlacementMember] {

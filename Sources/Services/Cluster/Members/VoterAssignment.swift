@@ -15,7 +15,7 @@ package import Raft
 /// 6. A shard's voters are in its region, even if it then has too few.
 /// 7. A group has a voter in its preferred zone, if rules 5 and 6 allow that.
 ///
-/// Only shards count as load: the control group, and groups that it doesn't list, are on every node
+/// Only shards count as load: the control group, and groups that it doesn't list, are on many nodes
 /// or on the first few.
 package struct VoterAssignment {
     private let nodes: [NodeID: ClusterView.Node]
@@ -33,12 +33,12 @@ package struct VoterAssignment {
         control = voters(
             from: view.members[controlGroup] ?? [], zone: view.preferredZones[controlGroup],
             countMax: view.voterCountMax, isLoad: false)
-        // Draining nodes become learners of the control group first, because they need its tables
-        // most.
-        let others = view.nodes.filter { $0.isHere && !control.contains($0.id) }
-            .sorted { ($0.isFit ? 1 : 0, $0.id) < ($1.isFit ? 1 : 0, $1.id) }
+        let others = view.nodes.filter {
+            $0.isHere && !$0.isStorageOnly && !control.contains($0.id)
+        }
+        // Two places stay free for voters that join before others have left.
         let countMax = max(0, view.memberCountMax - control.count - 2)
-        readers = NodeSet(others.prefix(countMax).map(\.id))
+        readers = NodeSet(others.map(\.id).sorted().prefix(countMax))
         let shards = view.members.keys.filter { $0 != controlGroup }.sorted()
         for shard in shards {
             for node in view.members[shard] ?? [] { loads[node, default: 0] += 1 }

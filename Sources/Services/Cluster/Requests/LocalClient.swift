@@ -28,12 +28,12 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     private var due: Duration?
 
     package init(
-        on host: isolated ReplicaHost, slots: SlotMap, seed: UInt64, logins: LoginRun? = nil
+        on host: isolated ReplicaHost, slots: SlotMap, seed: UInt64, changes: ControlChanges? = nil
     ) {
         self.host = host
         lane = host.lane
         initialSlots = slots
-        barriers = ReadBarriers(on: host, logins)
+        barriers = ReadBarriers(on: host, changes)
         requests = GroupClient(slots: slots, seed: seed)
     }
 
@@ -184,11 +184,10 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
         armTimer()
     }
 
-    /// Every working node has a replica of the control group. Shards may be on other nodes only.
     private func send(_ request: ClientRequest, on host: isolated ReplicaHost) {
-        guard let group = request.body.group, StateMachineFactory.hasDrives(group),
-            !host.serves(group)
-        else { return host.ask(request.body, ticket: request.ticket, client: self) }
+        guard let group = request.body.group, host.mustForward(to: group) else {
+            return host.ask(request.body, ticket: request.ticket, client: self)
+        }
         host.forward(request.body, to: group) { [weak self, ticket = request.ticket] in
             self?.step(.answered(ticket: ticket, $0))
         }
@@ -210,5 +209,13 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
 
     package func answered(_ ticket: UInt64, _ answer: Answer) {
         step(.answered(ticket: ticket, answer.body))
+    }
+}
+
+extension ReplicaHost {
+    /// Whether a request to the group has to go through a peer.
+    package func mustForward(to group: UInt64) -> Bool {
+        StateMachineFactory.hasDrives(group)
+            ? !serves(group) : isOutside && group == StateMachineFactory.control
     }
 }

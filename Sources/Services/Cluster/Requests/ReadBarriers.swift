@@ -41,7 +41,7 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
     private static let timeAgeMax = Duration.milliseconds(100)
 
     private let host: ReplicaHost
-    private let logins: LoginRun?
+    private let changes: ControlChanges?
     private let lane: any Lane
     private let shared = Mutex(Shared())
     /// The batches by number. A ticket is twice that number, plus one for the batch's shard.
@@ -50,8 +50,8 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
     private var timer: (any LaneTimer)?
     private var isTimerArmed = false
 
-    init(on host: isolated ReplicaHost, _ logins: LoginRun?) {
-        (self.host, self.logins) = (host, logins)
+    init(on host: isolated ReplicaHost, _ changes: ControlChanges?) {
+        (self.host, self.changes) = (host, changes)
         lane = host.lane
     }
 
@@ -161,7 +161,7 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
         guard let version else { return nil }
         var point = ReadPoint(group: group, version: version, time: time, passedAt: now)
         if group == StateMachineFactory.control {
-            point.rightsSince = logins?.start(endingAt: version.index)
+            point.rightsSince = changes?.rightsSince(at: version.index)
         }
         return point
     }

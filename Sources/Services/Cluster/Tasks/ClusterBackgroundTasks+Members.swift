@@ -15,6 +15,17 @@ extension ClusterBackgroundTasks {
         assumeIsolated { $0.reconciler?.assignment?.voters(of: group) }
     }
 
+    package nonisolated func hosts(of group: UInt64) -> NodeSet {
+        assumeIsolated { tasks in
+            if group == StateMachineFactory.control {
+                let leaders = tasks.host.assumeIsolated { $0.controlPeers }
+                if !leaders.isEmpty { return leaders }
+            }
+            let recorded = tasks.reconciler?.map?.shards[group]?.members ?? []
+            return NodeSet(recorded.map { NodeID($0.node) }).union(voters(wantedIn: group) ?? [])
+        }
+    }
+
     package nonisolated func preferredLeaders(of group: UInt64) -> NodeSet {
         assumeIsolated { tasks in
             guard let map = tasks.reconciler?.map, let zone = map.shards[group]?.preferredZone
@@ -25,7 +36,10 @@ extension ClusterBackgroundTasks {
 
     func reconcile() {
         guard reconciler != nil else { return }
-        step(.look(host.assumeIsolated { $0.view }))
+        let changes = changes
+        step(.look(host.assumeIsolated { $0.view(changes) }))
+        let isOutside = reconciler?.isOutside == true
+        host.assumeIsolated { $0.isOutside = isOutside }
         balanceShards()
     }
 
@@ -76,7 +90,15 @@ extension ClusterBackgroundTasks {
 }
 
 extension ReplicaHost {
-    fileprivate var view: GroupReconciler.View {
+    /// Also updates `tablesIndex`.
+    fileprivate func view(_ changes: ControlChanges?) -> GroupReconciler.View {
+        let control = status(of: StateMachineFactory.control)
+        let own = control.flatMap { status in
+            status.leader == nil
+                ? nil
+                : changes?.machinesIndex(at: status.applied.rawValue) ?? status.applied.rawValue
+        }
+        tablesIndex = control?.role == .leader ? own : nil
         let reached = connectedPeers
         var replicas: [UInt64: GroupReconciler.View.Replica] = [:]
         let unavailable = groupsUnavailable
@@ -94,7 +116,7 @@ extension ReplicaHost {
             replicas[group] = GroupReconciler.View.Replica(hasLeader: true, members: [])
         }
         return GroupReconciler.View(
-            now: now, applied: status(of: StateMachineFactory.control)?.applied ?? .zero,
+            now: now, applied: LogIndex(own ?? tablesIndexHeard ?? 0),
             reached: reached, replicas: replicas)
     }
 

@@ -82,6 +82,7 @@ package actor ClusterBackgroundTasks {
     var balancer = ShardBalancer()
     /// Receives drive changes. Nil if nothing listens for them.
     let watch: DriveChangeNotifier?
+    let changes: ControlChanges?
     var news = NotificationState()
     /// Called at each tick of the host, with whether the host is idle.
     package var whenTicked: (@Sendable (_ isIdle: Bool) -> Void)?
@@ -111,17 +112,22 @@ package actor ClusterBackgroundTasks {
         unsafe host.unownedExecutor
     }
 
-    private init(_ host: ReplicaHost, _ slots: SlotMap?, _ watch: DriveChangeNotifier?) {
+    private init(
+        _ host: ReplicaHost, _ slots: SlotMap?, _ watch: DriveChangeNotifier?,
+        _ changes: ControlChanges?
+    ) {
         self.host = host
+        self.changes = changes
         self.watch = watch
         self.slots = slots
     }
 
     /// Starts the tasks of a node. They stop with its host.
     package static func begin(
-        on host: isolated ReplicaHost, slots: SlotMap?, watch: DriveChangeNotifier? = nil
+        on host: isolated ReplicaHost, slots: SlotMap?, watch: DriveChangeNotifier? = nil,
+        changes: ControlChanges? = nil
     ) -> ClusterBackgroundTasks {
-        let tasks = ClusterBackgroundTasks(host, slots, watch)
+        let tasks = ClusterBackgroundTasks(host, slots, watch, changes)
         host.hooks = tasks
         return tasks
     }

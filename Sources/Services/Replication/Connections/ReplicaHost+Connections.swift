@@ -35,6 +35,8 @@ final class Peer {
     var mark: JournalMark?
     /// The number of groups that the peer leads. Nil until it has reported that on this connection.
     var ledCount: Int?
+    /// What the peer has reported about the control group on this connection.
+    var tablesIndex: UInt64?
     /// The reason why the last handshake found the peer incompatible, if it did.
     var mismatch: String?
     /// The disk state that the peer last reported.
@@ -189,6 +191,7 @@ extension ReplicaHost {
         peers[node]?.link = nil
         peers[node]?.isReady = false
         peers[node]?.ledCount = nil
+        peers[node]?.tablesIndex = nil
         peers[node]?.commits = [:]
         dropQueue(to: node)
         expireForwarding()
@@ -253,6 +256,8 @@ extension ReplicaHost {
                     hear(round.sequence, from: node)
                     peer.ledCount = Int(round.leaderCount ?? 0)
                     peer.disk = DiskState(round.disk)
+                    if peer.tablesIndex != round.tablesIndex { endIdlePause() }
+                    peer.tablesIndex = round.tablesIndex
                 }
                 for message in round.messages { take(message, from: node) }
             case .date:
@@ -350,7 +355,9 @@ extension ReplicaHost {
     }
 
     private func mayBeNew(_ node: NodeID) -> Bool {
-        node > nodeLast && groupNumbers.contains { groups[$0]?.core.leader == nil }
+        node > nodeLast
+            && (groups.isEmpty && tablesIndexHeard == nil
+                || groups.values.contains { $0.core.leader == nil })
     }
 
     /// Reports a version mismatch, only once until a handshake succeeds.
@@ -386,7 +393,17 @@ extension ReplicaHost {
     }
 
     /// The peers whose connections are ready.
-    package var connectedPeers: NodeSet { NodeSet(peers.filter(\.value.isReady).keys) }
+    package var connectedPeers: NodeSet { peers { $0.isReady } }
+
+    /// The peers that claim to lead the control group.
+    package var controlPeers: NodeSet { peers { $0.tablesIndex != nil } }
+
+    /// The `tablesIndex` of the control group's leader. Nil if no such peer is connected.
+    package var tablesIndexHeard: UInt64? { peers.values.lazy.compactMap(\.tablesIndex).max() }
+
+    private func peers(where predicate: (Peer) -> Bool) -> NodeSet {
+        NodeSet(peers.compactMap { predicate($1) ? $0 : nil }.sorted())
+    }
 
     func sendDate() {
         for node in peers.keys.sorted() {
@@ -425,10 +442,11 @@ extension ReplicaHost {
     }
 
     func sendQueued() {
-        for node in peers.keys.sorted() {
-            guard let peer = peers[node], let link = peer.link, !peer.queued.isEmpty else {
-                continue
-            }
+        var nodes = Array(peers.keys)
+        nodes.removeAll { peers[$0]?.queued.isEmpty != false }
+        nodes.sort()
+        for node in nodes {
+            guard let peer = peers[node], let link = peer.link else { continue }
             peer.enqueueCommits()
             let queued = peer.queued
             dropQueue(to: node)
@@ -453,7 +471,7 @@ extension ReplicaHost {
         let count = isStopping ? Peer.stoppingCount : UInt32(truncatingIfNeeded: ledCount)
         let round = Round(
             messages: messages, leaderCount: count, disk: disk.reported.wire,
-            sequence: journalPosition.sequenceToReport)
+            sequence: journalPosition.sequenceToReport, tablesIndex: tablesIndex)
         send(.round, round, on: link)
     }
 

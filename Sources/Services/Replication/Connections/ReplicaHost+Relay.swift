@@ -7,6 +7,8 @@ package struct GroupRequest: Sendable {
     /// If false, the request is an operation that is safe to repeat.
     package let isQuery: Bool
     package let body: [UInt8]
+    /// Whether a replica may answer the query without asking its leader.
+    package var mayBeStale = false
 
     package init(_ group: UInt64, isQuery: Bool, _ body: [UInt8]) {
         self.group = group
@@ -58,37 +60,48 @@ extension ReplicaHost: ResponseReceiver {
             ticket: ticket, client: client)
         let call = RelayRequest(
             ticket: number, group: request.group, isQuery: request.isQuery, body: request.body,
-            after: timeSeen)
+            after: timeSeen, mayBeStale: request.mayBeStale ? true : nil)
         send(.relay(call), byteCount: request.body.count, to: node)
     }
 
     private func carryOut(_ request: GroupRequest, ticket: UInt64, client: any ResponseReceiver) {
-        if request.isQuery {
+        if request.isQuery, request.mayBeStale {
+            queryLocal(request.group, request.body, ticket: ticket, client: client)
+        } else if request.isQuery {
             query(request.group, request.body, ticket: ticket, client: client)
         } else {
             proposeWithoutSession(request.group, request.body, ticket: ticket, client: client)
         }
     }
 
-    /// The peer that receives this node's requests for a group. Each node starts with its
-    /// neighbour, which spreads the load.
+    /// The peer that receives this node's requests for a group. Nodes start with
+    /// different peers, which spreads the load.
     func relayPeer(for group: UInt64) -> NodeID? {
         let known = relay.peers[group]
         if let known, peers[known]?.isReady == true { return known }
-        relay.peers[group] = nextPeer(after: known ?? identity.node)
+        relay.peers[group] = nextPeer(after: known, for: group)
         return relay.peers[group]
     }
 
     /// Sends the group's future requests to the next peer, unless another request has switched
     /// peers already.
     func leaveRelayPeer(_ node: NodeID, of group: UInt64) {
-        if relay.peers[group] == node { relay.peers[group] = nextPeer(after: node) }
+        if relay.peers[group] == node { relay.peers[group] = nextPeer(after: node, for: group) }
     }
 
-    /// The next reachable peer, round-robin in the order of node IDs.
-    private func nextPeer(after node: NodeID) -> NodeID? {
-        let ready = peers.filter(\.value.isReady).keys.sorted()
-        return ready.first { node < $0 } ?? ready.first
+    /// The reachable peers that may have the group.
+    func candidates(for group: UInt64) -> NodeSet {
+        let ready = connectedPeers
+        let hosts = hooks?.hosts(of: group).intersection(ready) ?? []
+        return hosts.isEmpty ? ready : hosts
+    }
+
+    /// The next candidate, round-robin in the order of node IDs.
+    private func nextPeer(after node: NodeID?, for group: UInt64) -> NodeID? {
+        let all = candidates(for: group)
+        guard !all.isEmpty else { return nil }
+        guard let node else { return all[Int(identity.node.rawValue % UInt64(all.count))] }
+        return all.first { node < $0 } ?? all.first
     }
 
     func expireRelay() {
@@ -109,9 +122,9 @@ extension ReplicaHost: ResponseReceiver {
         timeSeen = max(timeSeen, call.after ?? 0)
         let ticket = nextNumber()
         relay.received[ticket] = (node, call.ticket)
-        carryOut(
-            GroupRequest(call.group, isQuery: call.isQuery, call.body), ticket: ticket,
-            client: self)
+        var request = GroupRequest(call.group, isQuery: call.isQuery, call.body)
+        request.mayBeStale = call.mayBeStale == true
+        carryOut(request, ticket: ticket, client: self)
     }
 
     /// Sends the answer back to the requesting peer. Only the host calls this, on its own lane.

@@ -56,7 +56,11 @@ extension ReplicaHost {
     /// Saves the peers' journal positions when they are due and have changed. Called on every tick.
     func saveMarks() {
         guard savedMarks.startIfDue(at: tick, every: settings.markTicks) else { return }
-        let marks = peers.compactMapValues(\.mark)
+        // If the file has no room for all peers, those that share a group with this node matter.
+        let marks = peers.compactMapValues(\.mark).filter { node, _ in
+            peers.count <= PeerJournalPositionsFile.nodeCountMax
+                || groups.values.contains { $0.core.membership[node] != nil }
+        }
         guard savedMarks.beginSaving(marks) else { return }
         snapshotLane.run { [files = world.files, host = self] in
             // A failed write, as on a full disk, is retried next time.
@@ -72,7 +76,7 @@ extension ReplicaHost {
 
 /// Stores the last known positions of the peers' journals.
 enum PeerJournalPositionsFile {
-    private static let nodeCountMax = 64
+    static let nodeCountMax = 64
     private static let file = ChecksummedNumbersFile(
         name: "peers", magic: "cairn-mk", wordCount: 4 * nodeCountMax)
 

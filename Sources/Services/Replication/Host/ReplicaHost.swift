@@ -109,6 +109,16 @@ package actor ReplicaHost {
 
     var relay = RequestRelay()
     var forwarding = ForwardedRequests()
+    /// What this node tells its peers while it leads the control group (`Round.tablesIndex`).
+    package var tablesIndex: UInt64? {
+        didSet {
+            // A change of the leader doesn't wait for the next heartbeat.
+            guard (oldValue == nil) != (tablesIndex == nil) else { return }
+            for peer in peers.values { peer.sentTick = tick - settings.silenceTicksMax }
+        }
+    }
+    /// Whether this node follows the control group without being a member.
+    package var isOutside = false
     /// The latest group time that this node has seen, in its own states or in a relayed request.
     package internal(set) var timeSeen: UInt64 = 0
 

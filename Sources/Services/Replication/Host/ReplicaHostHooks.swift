@@ -27,6 +27,9 @@ package protocol ReplicaHostHooks: AnyObject, Sendable {
     /// any member.
     func voters(wantedIn group: UInt64) -> NodeSet?
 
+    /// The nodes that probably have a replica of a group. Empty if they aren't known.
+    func hosts(of group: UInt64) -> NodeSet
+
     /// The nodes of the group's preferred zone. Empty if it has none.
     func preferredLeaders(of group: UInt64) -> NodeSet
 }

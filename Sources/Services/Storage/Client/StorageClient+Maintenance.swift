@@ -9,23 +9,26 @@ extension StorageClient {
     private static let answerTime = Duration.seconds(10)
 
     /// Returns each node's partition digests. Omits nodes that don't answer, or don't know the
-    /// given placement epoch.
+    /// given placement epoch. Only those of `partitions` are valid, so that the bytes of a
+    /// comparison don't grow with the number of nodes.
     func digests(
-        of nodes: Set<UInt64>, since epoch: UInt64 = 0, kind: PieceKind = .replica
+        of nodes: Set<UInt64>, in partitions: [Int], since epoch: UInt64 = 0
     ) async -> [UInt64: [PartitionDigests.Partition]] {
-        await gather(nodes) { client, node in
-            try? await client.digests(at: node, since: epoch, kind: kind)
+        let selected = partitions.count < PlacementTable.partitionCount ? partitions : nil
+        let request = DigestChunks(
+            partitions: selected?.flatMap { [UInt8(truncatingIfNeeded: $0), UInt8($0 >> 8)] })
+        return await gather(nodes) { client, node in
+            try? await client.digests(request, of: selected, at: node, since: epoch)
         }
     }
 
     private func digests(
-        at node: UInt64, since epoch: UInt64, kind: PieceKind = .replica
+        _ request: DigestChunks, of selected: [Int]?, at node: UInt64, since epoch: UInt64
     ) async throws(StorageError) -> [PartitionDigests.Partition] {
-        if node == own, let local { return try await local.confirmedDigests(kind: kind).partitions }
-        let reply = try await ask(
-            node, .digest(DigestChunks()), kind: kind, until: now + Self.answerTime)
+        if node == own, let local { return try await local.confirmedDigests().partitions }
+        let reply = try await ask(node, .digest(request), until: now + Self.answerTime)
         guard case .digests(let answer) = reply.body, answer.epoch >= epoch,
-            let digests = PartitionDigests.decoded(answer.digests)
+            let digests = PartitionDigests.decoded(answer.digests, selected)
         else { throw .malformed }
         return digests
     }
@@ -143,6 +146,15 @@ extension [Digest] {
         guard bytes.count % Digest.byteCount == 0 else { return nil }
         self = stride(from: 0, to: bytes.count, by: Digest.byteCount).compactMap { start in
             unsafe Digest(copying: bytes.span.bytes.extracting(start..<start + Digest.byteCount))
+        }
+    }
+}
+
+extension DigestChunks {
+    /// The partitions to answer for. Nil for all of them.
+    var selected: [Int]? {
+        partitions.map { bytes in
+            (0..<bytes.count / 2).map { Int(bytes[2 * $0]) | Int(bytes[2 * $0 + 1]) << 8 }
         }
     }
 }

@@ -40,7 +40,7 @@ extension StorageMaintenance {
         let larger = view.largerTable
         let owners = view.current.owners(ofAny: partitions)
             .union([own] + (larger?.members.map(\.node) ?? []))
-        var digests = await client.digests(of: owners)
+        var digests = await client.digests(of: owners, in: partitions)
         func differ(_ partition: Int) -> Bool {
             let known = view.current.owners(of: partition).compactMap { digests[$0]?[partition] }
             return known.contains { $0 != known[0] }
@@ -54,7 +54,7 @@ extension StorageMaintenance {
             await pause(.seconds(1))
             // Rule 1: compare the digests again, because uploads in flight cause brief differences.
             let compared = Set(digests.keys)
-            digests = await client.digests(of: owners)
+            digests = await client.digests(of: owners, in: partitions)
             // An owner that answers only now may lack chunks in any partition.
             differing = (compared.isSuperset(of: digests.keys) ? differing : partitions).filter(
                 differ)

@@ -78,7 +78,7 @@ extension StorageMaintenance {
         guard !isStopped, let view = await client.view else { return .after(garbageCheckInterval) }
         let leaving = view.leavingNodes
         // Rule 6: garbage collection doesn't wait for unreachable nodes that are leaving.
-        garbage.silent = await leaving.subtracting(client.digests(of: leaving).keys)
+        garbage.silent = await leaving.subtracting(client.digests(of: leaving, in: [0]).keys)
         garbage.found = []
         await condemnFragments(view)
         await condemnGarbage(view)

@@ -27,7 +27,7 @@ extension StorageMaintenance {
         }
         statistics.awaitedCount = UInt32(missing.count)
         let former = view.current.owners(ofAny: missing)
-        let digests = await client.digests(of: former, since: view.epoch)
+        let digests = await client.digests(of: former, in: missing, since: view.epoch)
         missing = leastReplicatedFirst(missing, digests)
         backlogs.placement = await backlog(
             in: missing.filter { view.mustConfirmReplicas(own, $0) }, digests)

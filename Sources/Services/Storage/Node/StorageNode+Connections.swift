@@ -135,13 +135,17 @@ extension StorageNode {
                 try await node.owe(Digest(owe.chunk), to: owe.node)
                 return .done(ChunkDone())
             }
-        case .digest:
+        case .digest(let asked):
+            let selected = asked.selected
+            guard selected?.allSatisfy({ $0 < PlacementTable.partitionCount }) ?? true else {
+                return caller.link.abort()
+            }
             answer(ticket, caller) { (node) throws(StorageError) in
                 // Read the placement epoch before the digests. Writes under older epochs are
                 // already refused, so the digests include every chunk written under them.
                 let epoch = node.epoch
                 let digests = try await node.confirmedDigests(kind: kind)
-                return .digests(ChunkDigests(digests: digests.encoded, epoch: epoch))
+                return .digests(ChunkDigests(digests: digests.encoded(selected), epoch: epoch))
             }
         case .condemn(let condemn):
             guard let ids = [Digest](splitting: condemn.chunks) else { return caller.link.abort() }

@@ -14,7 +14,6 @@ import Testing
     static var limits: ControlLimits {
         var limits = ControlLimits()
         limits.nodeCountMax = 5
-        limits.presentNodeCountMax = 4
         limits.tokenCountMax = 2
         limits.tokenTimeMax = 400 * ControlGroup.second
         limits.zoneCountMax = 3

@@ -113,19 +113,12 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `a drained node can return unless the node limit is reached`() throws {
-        var limits = ControlLimits()
-        limits.presentNodeCountMax = 2
-        var group = try ControlGroup(limits: limits)
+    @Test func `a drained node can return`() throws {
+        var group = try ControlGroup()
         let node = try group.node("n2", key: 2)
-        try group.done(.state(node, .draining))
-        try group.done(.state(node, .drained))
-        let other = try group.node("n3", key: 3)
-        #expect(try group.refused(.state(node, .active)) == .tooManyNodes)
-        try group.done(.state(other, .draining))
-        #expect(try group.refused(.state(node, .active)) == .tooManyNodes)
-        try group.done(.state(other, .drained))
-        try group.done(.state(node, .active))
+        for state in [.draining, .drained, .active] as [NodeState] {
+            try group.done(.state(node, state))
+        }
         #expect(try group.problems() == [])
     }
 

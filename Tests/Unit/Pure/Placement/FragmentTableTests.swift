@@ -58,6 +58,12 @@ import Testing
             ])
     }
 
+    @Test func `a table for more nodes than a byte can name is still valid`() {
+        let members = members(String(repeating: "abc", count: 100))
+        let table = FragmentTable(.fourPlusTwo, for: members, after: nil)
+        #expect(FragmentTable(.fourPlusTwo, members: members, encoded: table.encoded) == table)
+    }
+
     @Test func `only the share of a node that joins or leaves moves`() {
         let six = table("------")
         #expect(moveCount(from: six, to: table("------", after: six)) == 0)

@@ -65,11 +65,41 @@ import World
 
     private let control = GroupReconciler.View.Replica(hasLeader: true, members: [1, 2, 3])
 
-    @Test func `a new node starts with the control group`() {
+    @Test func `a new node reads the tables before it creates a replica`() {
         var reconciler = reconciler
         var effects = GroupReconciler.Effects()
         reconciler.step(.look(view(1, applied: 0, [:])), into: &effects)
-        #expect(effects.steps == [.create(0, isFirst: false)])
+        #expect(effects == GroupReconciler.Effects())
+        #expect(
+            read(&reconciler, [0: Self.shard([2, 3, 4])], at: 2, [:]) == [
+                .create(0, isFirst: false)
+            ])
+        #expect(!reconciler.isOutside)
+    }
+
+    @Test func `a node that hears of no leader asks a peer for the tables`() {
+        var reconciler = reconciler
+        let asks = [4, 5, 7].map { (time: UInt64) in
+            var effects = GroupReconciler.Effects()
+            reconciler.step(.look(view(time, applied: 0, [:])), into: &effects)
+            defer { reconciler.step(.nodes(nil), into: &effects) }
+            return effects.ask != nil
+        }
+        #expect(asks == [true, false, true])
+    }
+
+    @Test func `a drained node drops its control replica once the group has let it go`() {
+        var reconciler = reconciler
+        var row = Self.shard([2, 3, 4])
+        row.membershipIndex = 30
+        let stale = GroupReconciler.View.Replica(
+            hasLeader: false, members: [1, 2, 3, 4], membershipIndex: 30)
+        for time in [1, 10] as [UInt64] {
+            #expect(read(&reconciler, [0: row], at: time, [0: stale], state: .drained) == [])
+        }
+        #expect(reconciler.isOutside)
+        row.membershipIndex = 31
+        #expect(read(&reconciler, [0: row], at: 20, [0: stale], state: .drained) == [.clear(0)])
     }
 
     @Test func `a new shard's first replica is created in the store that its row names`() {

@@ -109,6 +109,13 @@ import Testing
         #expect(assignment.readers == [2])
     }
 
+    @Test func `a node with only the storage role is no member of the control group`() {
+        var storage = ClusterView.Node(2, .active, hostsGroups: false)
+        storage.isStorageOnly = true
+        let view = cluster([ClusterView.Node(1, .active), storage], [0: [1]])
+        #expect(VoterAssignment(view, controlGroup: 0).readers == [])
+    }
+
     @Test func `the number of learners respects the limit for members`() {
         var view = cluster(nodes(100), [0: [1, 2, 3]])
         view.memberCountMax = 64

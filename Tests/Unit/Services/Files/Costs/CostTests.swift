@@ -72,10 +72,13 @@ import World
             }.costs
             return Int(costs[try #require(Cost.allCases.firstIndex(of: .queries))])
         }
-        var counts = [try queryCount()]
-        for _ in 2...500 { _ = try logIn() }
-        counts.append(try queryCount())
-        #expect(counts == [1, 0])
+        #expect(try queryCount() > 0)
+        for _ in 2...499 { _ = try logIn() }
+        // Another session's request pays for the settings, which are read now and then.
+        let newest = User(cluster: cluster, node: 2, token: try logIn())
+        try cluster.run(at: 2) { _ = try await newest.admit($0) }
+        let count = try queryCount()
+        #expect(count == 0)
         // An account has at most 500 tokens.
         _ = try logIn()
         #expect(throws: ServiceError.self) { try queryCount() }

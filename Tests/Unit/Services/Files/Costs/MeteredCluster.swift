@@ -92,29 +92,30 @@ final class MeteredCluster: @unchecked Sendable {
         }
         setup.journal.segmentByteCount = 8 << 20
         setup.settings.balanceTicks = 0
-        let (device, notifier, logins) = (InMemoryDisk(), DriveChangeNotifier(), LoginRun())
+        let (device, notifier, changes) = (InMemoryDisk(), DriveChangeNotifier(), ControlChanges())
         machine.boot { [meter, setup] process in
             let world = process.world(on: network)
             _ = try? Node.start(
                 setup, openStore: { MeteredStore(on: device, meter) },
                 machine: MeteredMachine(
-                    base: StateMachineFactory(watch: notifier, logins: logins), meter: meter),
+                    base: StateMachineFactory(watch: notifier, changes: changes), meter: meter),
                 world: world,
                 whenStarted: { [unowned self] in
-                    gateways[node] = makeGateway(node, on: $0, notifier, logins, process, world)
+                    gateways[node] = makeGateway(node, on: $0, notifier, changes, process, world)
                 }, whenFailed: { Issue.record("\($0)") })
         }
     }
 
     private func makeGateway(
-        _ node: Int, on host: ReplicaHost, _ notifier: DriveChangeNotifier, _ logins: LoginRun,
+        _ node: Int, on host: ReplicaHost, _ notifier: DriveChangeNotifier,
+        _ changes: ControlChanges,
         _ process: Process,
         _ world: World
     ) -> Gateway {
         let groups = host.assumeIsolated { [meter] in
             $0.observer = meter
             return LocalClient(
-                on: $0, slots: SlotMap { _ in 1 }, seed: UInt64(node), logins: logins)
+                on: $0, slots: SlotMap { _ in 1 }, seed: UInt64(node), changes: changes)
         }
         let lane = process.makeLane("gateway", mayBlock: false)
         let blocking = process.makeLane("hashing", mayBlock: true)
