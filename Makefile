@@ -152,9 +152,10 @@ trial: cairn ## Run a long trial with real nodes (TRIAL=… names a program in T
 BENCH_files = $(INSTALL) python3 rclone && Tests/Benchmarks/Files/run
 BENCH_search = $(INSTALL) python3 rclone && Tests/Benchmarks/Files/search
 BENCH_clients = $(INSTALL) python3 rclone restic && Tests/Benchmarks/Files/clients
+BENCH_home = $(INSTALL) fuse3 linux-source-6.1 python3 rsync syncthing && Tests/Benchmarks/Sync/home
 BENCH_sync = $(INSTALL) fuse3 python3 rclone syncthing unison && Tests/Benchmarks/Sync/run
 
-bench: $(if $(CAIRN),,cairn) ## Measure beside the peers (BENCH=files, clients, sync or search; or components, as in BENCH="loop http")
+bench: $(if $(CAIRN),,cairn) ## Measure beside the peers (BENCH=files, home, clients, sync or search; or components, as in BENCH="loop http")
 ifdef BENCH_$(firstword $(BENCH))
 	@$(BENCH_$(firstword $(BENCH))) $(wordlist 2,99,$(BENCH))
 else

@@ -25,8 +25,12 @@ LOADS = [
 # These are assumptions about a node and a shard.
 CORES, NETWORK, DISK, UTILIZATION = 16, 25e9 / 8, 200e12, 0.7
 SHARD_SIZE, METADATA_PER_FILE = 100e9, 500
-# These are limits and defaults of Cairn, and the memory of the chunk index from docs/benchmarks.md.
-REPLICAS, NODES_MAX, ACCOUNTS_MAX, CHUNK_SIZE, INDEX_PER_CHUNK = 3, 62, 10e6, 4 << 20, 65
+# These are limits and defaults of Cairn, and the memory of the chunk index from docs/benchmark-details.md.
+REPLICAS, ACCOUNTS_MAX, CHUNK_SIZE, INDEX_PER_CHUNK = 3, 10e6, 4 << 20, 65
+# With the code 4+2, a chunk takes 1.5 times its size. This share of the data is old enough for it.
+CODED_OVERHEAD, CODED_SHARE, CODED_NODES_MAX, DISK_COUNT = 1.5, 0.9, 254, 10
+# Each partition of a lost node gets one new owner.
+PARTITIONS = 4096
 REPAIR_RATE, REPAIR_RATE_BUSY = 64 << 20, 4 << 20
 NEEDED_ROWS = ["stat", "list", "put", "put100k", "get100k", "put2m", "get2m"]
 
@@ -41,20 +45,23 @@ def needs(load, cpu):
              + load.uploads * transfer("put") + load.downloads * transfer("get"))
     # A node sends each upload to three owners. A download passes from an owner through a gateway.
     traffic = load.file_size * max(REPLICAS * load.uploads + 2 * load.downloads, (REPLICAS + 1) * load.uploads + load.downloads)
-    nodes = [ceil(need / UTILIZATION) for need in (cores / CORES, traffic / NETWORK, REPLICAS * load.stored / DISK)]
+    overhead = CODED_SHARE * CODED_OVERHEAD + (1 - CODED_SHARE) * REPLICAS
+    nodes = [ceil(need / UTILIZATION) for need in (cores / CORES, traffic / NETWORK, overhead * load.stored / DISK)]
     shards = [ceil(load.uploads * cpu["put"] / REPLICAS / UTILIZATION),
               ceil(load.stored / load.file_size * METADATA_PER_FILE / SHARD_SIZE)]
-    clusters = [ceil(max(nodes) / NODES_MAX), ceil(load.accounts / ACCOUNTS_MAX)]
-    per_node = REPLICAS * load.stored / max(nodes)
-    chunks = per_node / load.file_size * ceil(load.file_size / CHUNK_SIZE)
-    hours = [per_node / (NODES_MAX - 1) / rate / 3600 for rate in (REPAIR_RATE, REPAIR_RATE_BUSY)]
+    clusters = [ceil(max(nodes) / CODED_NODES_MAX), ceil(load.accounts / ACCOUNTS_MAX)]
+    pieces = CODED_SHARE * 6 + (1 - CODED_SHARE) * REPLICAS
+    chunks = pieces * load.stored / max(nodes) / load.file_size * ceil(load.file_size / CHUNK_SIZE)
+    heirs = pieces * PARTITIONS / min(max(nodes), CODED_NODES_MAX)
+    hours = [overhead * load.stored / max(nodes) / heirs / rate / 3600 for rate in (DISK_COUNT * REPAIR_RATE, REPAIR_RATE_BUSY)]
     return {
         "busy cores": number(cores),
         "nodes for their CPU": f"{nodes[0]:,}", "nodes for their network": f"{nodes[1]:,}",
-        "nodes for their disks": f"{nodes[2]:,}", "**nodes**": f"**{max(nodes):,}**",
+        "nodes for their disks, with three replicas": f"{ceil(REPLICAS * load.stored / DISK / UTILIZATION):,}",
+        "nodes for their disks, with erasure coding": f"{nodes[2]:,}", "**nodes**": f"**{max(nodes):,}**",
         "shards for the writes": f"{shards[0]:,}", "shards for the metadata's size": f"{shards[1]:,}",
         "**shards**": f"**{max(shards):,}**",
-        f"clusters of {NODES_MAX} nodes": f"{clusters[0]:,}", "clusters of ten million accounts": f"{clusters[1]:,}",
+        f"clusters of {CODED_NODES_MAX} nodes": f"{clusters[0]:,}", "clusters of ten million accounts": f"{clusters[1]:,}",
         "memory of a node's chunk index": f"{number(chunks * INDEX_PER_CHUNK / 1e9)} GB",
         "repair of a lost node, idle and busy": f"{hours[0]:.0f} h and {hours[1]:.0f} h"}
 

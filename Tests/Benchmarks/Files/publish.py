@@ -58,12 +58,24 @@ def chart(results):
     return "\n".join([*lines, "</svg>\n"])
 
 
+def losses(results):
+    """Returns a table of the rows in which a peer is faster."""
+    lines = [["Where a peer wins", "Cairn", "Fastest peer", "Ratio"]]
+    for name, row in ROWS.items():
+        rates = {system: figures["rate"] for system in results["systems"] if (figures := figures_of(results, system, name))}
+        if "Cairn" in rates and (best := max(rates, key=rates.get)) != "Cairn":
+            ours, theirs = (number(rates[system]) + UNITS[row.unit] for system in ("Cairn", best))
+            lines.append([row.title, ours, f"{best}: {theirs}", f"{rates['Cairn'] / rates[best]:.2f}"])
+    return lines
+
+
 def publish(results):
     (DOCS / "benchmark-files.json").write_text(json.dumps(results, indent=1) + "\n")
     (DOCS / "images/benchmark.svg").write_text(chart(results))
     setups = "\n".join(
         wrapped(f"- **{name} {system['version']}.** {system['setup']}", "  ") for name, system in results["systems"].items())
-    replace_part(DOCS / "benchmarks.md", [
+    replace_part(DOCS / "benchmarks.md", [wrapped(conditions(results)), markdown(losses(results))])
+    replace_part(DOCS / "benchmark-details.md", [
         wrapped(conditions(results)), setups, *map(markdown, tables(results)),
         *(wrapped(f"This row has failed: {text}") for _, text in failures(results))])
     if lines := capacity.table(results):

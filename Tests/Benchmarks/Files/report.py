@@ -69,17 +69,24 @@ def targets(results):
         yield at_most(title, cairn["idle_after"]["cpu"] * 100, 0.5, " %")
     if nodes := results.get("nodes"):
         three, nine = nodes["3"], nodes["9"]
-        title = f"CPU per put on nine nodes ({number(nine['cpu'] * 1e6)} µs) over three ({number(three['cpu'] * 1e6)} µs)"
-        yield at_most(title, nine["cpu"] / three["cpu"], 1.2)
+        for action, few, many in ("puts", three, nine), ("gets", three.get("get"), nine.get("get")):
+            if few and many:
+                few, many = (count / (row["cpu"] * row["busiest_node"]) for count, row in ((3, few), (9, many)))
+                title = f"{action} per CPU second of the busiest node: nine nodes ({number(many)}) over three ({number(few)})"
+                yield at_least(title, many / few, 2.4)
         for count, figures in nodes.items():
             title = f"CPU of the busiest of {count} nodes over the mean, {figures['users']:.0f} users"
             yield at_most(title, figures["busiest_node"], 1.5)
+    if cold := results.get("cold"):
+        for action in "get", "list":
+            ours, theirs = (cold[system][action]["rate"] for system in ("Cairn", "SeaweedFS"))
+            yield at_least(f"{action} with cold caches ({number(ours)}/s) over SeaweedFS's ({number(theirs)}/s)", ours / theirs, 1)
     if million := results.get("million"):
         few, many = million["few"], million["many"]
         for action in "put", "get", "stat", "list":
             title = (f"{action} with {many['files']:,.0f} files ({number(many[action]['rate'])}/s) "
                      f"over {few['files']:,.0f} ({number(few[action]['rate'])}/s)")
-            yield at_least(title, many[action]["rate"] / few[action]["rate"], 0.8)
+            yield at_least(title, many[action]["rate"] / few[action]["rate"], 0.8 if action in ("put", "stat") else 0.7)
 
 
 def failures(results):

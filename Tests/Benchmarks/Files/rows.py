@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
 from load import Failure, File, execute, request
-from servers import PORT, Cairn
+from servers import PORT, Cairn, SeaweedFS
 
 
 class Row(NamedTuple):
@@ -224,14 +224,61 @@ def in_turns(sessions, measure):
 
 
 def measure_nodes(generator, seconds, scale):
-    """Measures puts of 64 users on three nodes and on nine."""
-    user_count = max(2, round(64 * min(1, scale)))
-    with Cairn(3, user_count, base=PORT + 100) as three, Cairn(9, user_count) as nine:
-        sessions = {"3": Session(three, generator, seconds, scale), "9": Session(nine, generator, seconds, scale)}
-        for session in sessions.values():
-            session.writes(session.server.drives, 10_000, 64)  # This warms up all nodes.
-            session.seconds *= 3
-        return in_turns(sessions, lambda _, session: session.writes(session.server.drives, 10_000, 64) | {"users": user_count})
+    """Measures puts and gets on three nodes and on nine, with users and clients in proportion. A request goes to any node."""
+    def client_count(session):
+        return 21 * len(session.server.ports)
+
+    def put(_, session):
+        drives = session.server.drives
+        return session.writes(drives, 10_000, client_count(session)) | {"users": len(drives)}
+
+    def stored_files(session):
+        requests = []
+        for drive in session.server.drives:
+            folder = drive.make_folder("reads")
+            files = [session.new_file(folder, 10_000) for _ in range(PAGE)]
+            session.send(map(drive.put, files), 16)
+            requests += map(drive.get, drive.identify(files))
+        session.settle(session.server.deferral)
+        return requests
+
+    user_count = max(1, round(21 * min(1, scale)))
+    with Cairn(3, user_count, base=PORT + 100) as three, Cairn(9, 3 * user_count) as nine:
+        sessions = {"3": Session(three, generator, 3 * seconds, scale), "9": Session(nine, generator, 3 * seconds, scale)}
+        reads = {name: stored_files(session) for name, session in sessions.items()}
+        gets = in_turns(sessions, lambda name, session: session.reads(reads[name], client_count(session)))
+        return {name: figures | {"get": gets[name]} for name, figures in in_turns(sessions, put).items()}
+
+
+def measure_cold(generator, seconds, scale):
+    """Reads each file and folder once, after a restart and with nothing in the page cache. The disk may have a cache."""
+    def fill(session):
+        server = session.server
+        folders = [server.make_folder(f"cold-{number}") for number in range(session.scaled(400, 3))]
+        files = [session.new_file(folder, 10_000) for folder in folders for _ in range(PAGE)]
+        session.send(map(server.put, files), 64)
+        files = server.identify(files)
+        return [files[start:start + PAGE] for start in range(0, len(files), PAGE)]
+
+    def read(name, session):
+        server, (first, *rest) = session.server, pages[name]
+        # Listings and gets go to different folders, so that neither warms the other.
+        lists = [server.list(page[0].folder, [file.name for file in page]) for page in rest[::2]]
+        gets = [server.get(file) for page in rest[1::2] for file in page]
+        server.restart()
+        server.retry(lambda: session.send(map(server.get, first), 4))
+        session.settle()
+        figures = {}
+        for action, requests in ("list", lists), ("get", gets):
+            server.drop_page_cache()
+            generator.prepare(random.sample(requests, len(requests)))
+            figures[action] = session.measure(lambda: generator.run(server.ports, 16, seconds))
+        return figures | {"cpu": figures["get"]["cpu"]}
+
+    with Cairn() as cairn, SeaweedFS() as peer:
+        sessions = {server.name: Session(server, generator, seconds, scale) for server in (cairn, peer)}
+        pages = {name: fill(session) for name, session in sessions.items()}
+        return in_turns(sessions, read)
 
 
 def fill_folder(drive, number, folder=None):

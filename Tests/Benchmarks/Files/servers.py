@@ -53,6 +53,21 @@ class Server(contextlib.ExitStack):
         self.callback(process.wait)
         self.callback(process.kill)
 
+    def restart(self):
+        stopped, self.processes = self.processes, []
+        for process in stopped:
+            process.terminate()
+        for process in stopped:
+            process.wait()
+        for process in stopped:
+            self.spawn(*process.args)
+
+    def drop_page_cache(self):
+        os.sync()
+        for path in filter(Path.is_file, self.folder.rglob("*")):
+            with contextlib.suppress(FileNotFoundError), path.open("rb") as file:
+                os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+
     def execute(self, *words, **options):
         return execute(*words, env=self.environment, timeout=900, **options)
 

@@ -66,7 +66,7 @@ class Cluster(Nodes):
         """Sums up the API's requests, and the bytes of their bodies, over all nodes."""
         sums = collections.Counter(nodes_cpu=sum(map(cpu_seconds, self.pids)))
         names = {"cairn_api_requests_total": "requests", "cairn_api_received_bytes_total": "up",
-                 "cairn_api_sent_bytes_total": "down"}
+                 "cairn_api_sent_bytes_total": "down", "cairn_raft_term": "elections"}
         for node in range(1, len(self.pids) + 1):
             for line in get(f"http://127.0.0.1:{self.port + 10 * node + 4}/metrics").splitlines():
                 if name := names.get(line.partition(" ")[0].partition("{")[0]):
@@ -133,6 +133,8 @@ class Syncthing:
 
     def __init__(self, folder, port):
         self.folder, self.home, self.port = folder, Path(f"{folder}.syncthing"), port
+        # The port that others dial.
+        self.address = port
         folder.mkdir(exist_ok=True)
         self.environment = {"HOME": str(self.home), "STMONITORED": "yes", "STNOUPGRADE": "1"}
         run("syncthing", "generate", "--home", self.home, "--no-default-folder", "--skip-port-probing")
@@ -146,7 +148,7 @@ class Syncthing:
                 {"".join(f'<device id="{each.id}"/>' for each in instances)}
                 <maxConcurrentWrites>2</maxConcurrentWrites><weakHashThresholdPct>25</weakHashThresholdPct>
             </folder>
-            {"".join(f'<device id="{each.id}"><address>tcp://127.0.0.1:{each.port}</address></device>'
+            {"".join(f'<device id="{each.id}"><address>tcp://127.0.0.1:{each.address}</address></device>'
                      for each in instances)}
             <gui enabled="true"><address>127.0.0.1:{self.port + 1}</address><apikey>{self.id}</apikey></gui>
             <options>

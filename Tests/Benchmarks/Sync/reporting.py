@@ -1,0 +1,37 @@
+"""Times programs, and prints results beside their targets."""
+
+import os
+import time
+
+from systems import running
+
+LINE = "{:<46} {:>10} {:>20} {:>7} {:>8}  {}"
+missed = []
+
+
+def show(value, unit):
+    if unit == "B":
+        return f"{value / 1e6:,.1f} MB" if value >= 1e5 else f"{value / 1e3:.1f} kB"
+    return f"{value:.3g} s" if unit == "s" else f"{value:g}"
+
+
+def report(title, unit, ours, target, peer=None, theirs=None):
+    """`target` is the highest ratio to the peer, or without a peer the highest value."""
+    is_met = ours <= target * (theirs if peer else 1)
+    missed.extend([] if is_met else [title])
+    comparison = (f"{peer} {show(theirs, unit)}", f"{ours / theirs:.2f}", f"{target}×") if peer else (
+        "", "", show(target, unit))
+    print(LINE.format(title, show(ours, unit), *comparison, "met" if is_met else "MISSED"), flush=True)
+
+
+def note(text):
+    print(f"    {text}", flush=True)
+
+
+def timed(*words, **options):
+    """Runs a program, and returns its seconds, its CPU seconds and its peak of resident bytes."""
+    start = time.monotonic()
+    with running(*words, **options) as process:
+        _, status, usage = os.wait4(process.pid, 0)
+    assert status == 0, words
+    return time.monotonic() - start, usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024
