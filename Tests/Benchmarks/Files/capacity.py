@@ -25,7 +25,7 @@ LOADS = [
 # These are assumptions about a node and a shard.
 CORES, NETWORK, DISK, UTILIZATION = 16, 25e9 / 8, 200e12, 0.7
 SHARD_SIZE, METADATA_PER_FILE = 100e9, 500
-# These are limits and defaults of Cairn, and the memory of the chunk index from docs/benchmark-details.md.
+# These are limits and defaults of Cairn, and the memory of the chunk index from `make bench BENCH=chunk-index`.
 REPLICAS, ACCOUNTS_MAX, CHUNK_SIZE, INDEX_PER_CHUNK = 3, 10e6, 4 << 20, 65
 # With the code 4+2, a chunk takes 1.5 times its size. This share of the data is old enough for it.
 CODED_OVERHEAD, CODED_SHARE, CODED_NODES_MAX, DISK_COUNT = 1.5, 0.9, 254, 10

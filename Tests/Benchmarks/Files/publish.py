@@ -4,26 +4,20 @@ import json
 import textwrap
 
 import capacity
-from report import UNITS, conditions, failures, figures_of, number, tables
+from report import UNITS, conditions, failures, figures_of, number, tables, targets_at_scale
 from rows import ROWS
 from servers import ROOT
+from reporting import markdown, write_part  # `servers` has put its folder on the path.
 
 DOCS = ROOT / "docs"
-BEGIN, END = "<!-- Written by Tests/Benchmarks/Files/run --publish. -->\n", "<!-- End of the written part. -->\n"
 CHARTED_ROWS = ["put", "get", "stat", "put1", "get1", "list", "put100k", "get100k", "puttree", "put2m", "get2m", "gettree"]
 # The chart has no background. These colours have enough contrast on white and on black.
 TEXT, OURS, THEIRS = "#768390", "#2f81f7", "#8c959f"
 PANEL_WIDTH, LABEL_WIDTH, BAR_WIDTH, LINE_HEIGHT = 290, 78, 125, 18
 
 
-def markdown(lines):
-    head, *body = ("| " + " | ".join(line) + " |" for line in lines)
-    return "\n".join([head, "|---|" + "---:|" * (len(lines[0]) - 1), *body])
-
-
 def replace_part(path, paragraphs):
-    before, rest = path.read_text().split(BEGIN)
-    path.write_text(before + BEGIN + "\n" + "\n\n".join(paragraphs) + "\n\n" + END + rest.split(END)[1])
+    write_part(path, "Tests/Benchmarks/Files/run", paragraphs)
 
 
 def wrapped(text, indent=""):
@@ -74,9 +68,12 @@ def publish(results):
     (DOCS / "images/benchmark.svg").write_text(chart(results))
     setups = "\n".join(
         wrapped(f"- **{name} {system['version']}.** {system['setup']}", "  ") for name, system in results["systems"].items())
-    replace_part(DOCS / "benchmarks.md", [wrapped(conditions(results)), markdown(losses(results))])
+    at_scale = [["More nodes, more files, cold caches", "Result", "Target", ""], *(each.cells for each in targets_at_scale(results))]
+    replace_part(DOCS / "benchmarks.md", [wrapped(conditions(results)), markdown(losses(results)), markdown(at_scale)])
+    *figures, checks = tables(results)
+    missed = [["Missed target", "Result", "Limit"], *(line[:3] for line in checks if line[3] == "MISSED")]
     replace_part(DOCS / "benchmark-details.md", [
-        wrapped(conditions(results)), setups, *map(markdown, tables(results)),
+        wrapped(conditions(results)), setups, *map(markdown, [*figures, missed]),
         *(wrapped(f"This row has failed: {text}") for _, text in failures(results))])
     if lines := capacity.table(results):
         source = f"The costs are those of the [benchmark](benchmarks.md#files) of {results['date']}."

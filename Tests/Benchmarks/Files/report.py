@@ -67,6 +67,10 @@ def targets(results):
     if "idle_after" in cairn:
         title = f"the same after the work, when it has {cairn['idle_after']['memory'] / 1e6:.0f} MB"
         yield at_most(title, cairn["idle_after"]["cpu"] * 100, 0.5, " %")
+    yield from targets_at_scale(results)
+
+
+def targets_at_scale(results):
     if nodes := results.get("nodes"):
         three, nine = nodes["3"], nodes["9"]
         for action, few, many in ("puts", three, nine), ("gets", three.get("get"), nine.get("get")):

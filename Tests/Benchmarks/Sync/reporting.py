@@ -6,7 +6,7 @@ import time
 from systems import running
 
 LINE = "{:<46} {:>10} {:>20} {:>7} {:>8}  {}"
-missed = []
+missed, reported = [], []
 
 
 def show(value, unit):
@@ -21,7 +21,8 @@ def report(title, unit, ours, target, peer=None, theirs=None):
     missed.extend([] if is_met else [title])
     comparison = (f"{peer} {show(theirs, unit)}", f"{ours / theirs:.2f}", f"{target}×") if peer else (
         "", "", show(target, unit))
-    print(LINE.format(title, show(ours, unit), *comparison, "met" if is_met else "MISSED"), flush=True)
+    reported.append([title, show(ours, unit), *comparison, "met" if is_met else "MISSED"])
+    print(LINE.format(*reported[-1]), flush=True)
 
 
 def note(text):
@@ -35,3 +36,15 @@ def timed(*words, **options):
         _, status, usage = os.wait4(process.pid, 0)
     assert status == 0, words
     return time.monotonic() - start, usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024
+
+
+def markdown(lines):
+    head, *body = ("| " + " | ".join(line) + " |" for line in lines)
+    return "\n".join([head, "|---|" + "---:|" * (len(lines[0]) - 1), *body])
+
+
+def write_part(path, program, paragraphs):
+    """Replaces the part of a document that is marked as written by the program."""
+    begin, end = f"<!-- Written by {program} --publish. -->\n", "<!-- End of the written part. -->\n"
+    before, rest = path.read_text().split(begin)
+    path.write_text(before + begin + "\n" + "\n\n".join(paragraphs) + "\n\n" + end + rest.split(end, 1)[1])
