@@ -14,7 +14,7 @@ RUN_PACKAGES = bubblewrap ca-certificates ffmpeg libvips-tools poppler-utils
 TEST_PACKAGES = $(RUN_PACKAGES) chromium-headless-shell clamav-daemon curl fuse3 iproute2 jq litmus nextcloud-desktop-cmd \
 	nftables openssl patch procps python3-venv rclone tesseract-ocr
 ALL_TEST_PACKAGES = $(TEST_PACKAGES) cadaver chromium davfs2 dbus dunst fio firefox-esr forensics-samples-files \
-	glewlwyd libnotify-bin libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui owncloud-client-cmd \
+	glewlwyd mkdocs mkdocs-material libnotify-bin libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-writer-nogui owncloud-client-cmd \
 	restic rsync s3cmd sqlite3 vim xvfb
 DIST_PACKAGES = binutils patchelf podman zstd
 DIST_TEST_PACKAGES = $(DIST_PACKAGES) caddy catatonit containerd containernetworking-plugins curl dnsmasq-base ffmpeg \
@@ -33,7 +33,7 @@ BUILD = env LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always swift build -c re
 LINK_BACKTRACER = ln -sf "$$(swiftc -print-target-info | sed -n 's/.*"runtimeResourcePath": "\(.*\)"/\1/p' \
 	)/../../libexec/swift/linux/swift-backtrace-static" .build/release/swift-backtrace
 
-.PHONY: cairn run up down dist dist-test test test-all lint format sim fuzz mutants trial bench help
+.PHONY: cairn run up down dist manual dist-test test test-all lint format sim fuzz mutants trial bench help
 
 cairn: ## Build .build/release/cairn
 	@$(INSTALL) $(PACKAGES)
@@ -59,6 +59,10 @@ down: ## Stop that cluster, and keep its data; `cluster/local` lists more comman
 dist: PACKAGES = $(DIST_PACKAGES)
 dist: cairn ## Make a tarball, a Debian package and a container image in .build/dist
 	@cluster/dist/build .build/release/cairn .build/dist
+
+manual: PACKAGES = mkdocs mkdocs-material
+manual: cairn ## Build the manual into a site in .build/manual
+	@docs/build .build/release/cairn .build/manual
 
 # --- Testing --------------------------------------------------------------------------------
 

@@ -39,7 +39,7 @@ refused() {
 }
 
 # Prints the commands of a guide's marked block: commands GUIDE NAME
-commands() { sed -n "/<!-- dist-test: $2 -->/,/^\`\`\`\$/s/^\\$ //p" "$CHECKOUT/docs/$1.md" | grep .; }
+commands() { sed -n "/<!-- dist-test: $2 -->/,/^\`\`\`\$/s/^\\$ //p" "$CHECKOUT/docs/start/$1.md" | grep .; }
 follow() { eval "$(commands "$@" || echo false)"; }
 
 link_in() { grep -o 'https\?://[^ ]*/welcome#[^[:space:]]*' | tail -n 1; }

@@ -1,4 +1,4 @@
-# docs/home-server.md and docs/migrating.md, with certificates from pebble.
+# docs/start/home-server.md and docs/start/migrating.md, with certificates from pebble.
 use_podman
 host=10.77.0.254
 

@@ -1,4 +1,4 @@
-# docs/kubernetes.md on a real Kubernetes of one machine, under checked writes.
+# docs/start/kubernetes.md on a real Kubernetes of one machine, under checked writes.
 PATH=$KUBERNETES_BIN:$PATH
 export KUBECONFIG=$HOME/kubeconfig CONTAINERD_ADDRESS=/run/containerd/containerd.sock
 # The first address of the services' network is the API server's. No kube-proxy leads there.

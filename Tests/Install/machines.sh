@@ -1,4 +1,4 @@
-# docs/three-machines.md, with a partition.
+# docs/start/three-machines.md, with a partition.
 lab() { "$CHECKOUT/cluster/lab" "$@"; }
 status() { on 1 "$(commands three-machines status)"; }
 put() { cairn put -q "written/$1" /written/; }

@@ -1,5 +1,5 @@
 # Three Cairn nodes behind Caddy, to try a cluster. They share one machine, and fail with it:
-# docs/three-machines.md shows a real cluster. In this folder:
+# docs/start/three-machines.md shows a real cluster. In this folder:
 #
 #   echo DOMAIN=files.example.org > .env
 #   docker compose -f compose-three.yaml up -d

@@ -1,4 +1,4 @@
-# One Cairn node with HTTPS and backups. See docs/home-server.md. In this folder:
+# One Cairn node with HTTPS and backups. See docs/start/home-server.md. In this folder:
 #
 #   echo DOMAIN=files.example.org > .env
 #   docker compose up -d
@@ -41,7 +41,7 @@ services:
     volumes: ["./Caddyfile:/etc/caddy/Caddyfile:ro,z", "certificates:/data"]
     restart: unless-stopped
 
-  # The editor for office files. See docs/office.md.
+  # The editor for office files. See docs/tasks/office.md.
   office:
     profiles: [office]
     image: docker.io/collabora/code:latest

@@ -41,7 +41,7 @@ antiAffinity: required
 # in it, so nothing else may overwrite it.
 existingSecret: ""
 
-# Collabora Online, for editing office files. It needs the ingress. See docs/office.md.
+# Collabora Online, for editing office files. It needs the ingress. See docs/tasks/office.md.
 office:
   # The editor's own address, such as https://office.example.org. Empty for no editor.
   url: ""

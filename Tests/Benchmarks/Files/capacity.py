@@ -1,4 +1,4 @@
-"""Works out from the measured costs what three large loads need. docs/capacity.md explains the assumptions."""
+"""Works out from the measured costs what three large loads need. docs/reference/capacity.md explains the assumptions."""
 
 from math import ceil
 from typing import NamedTuple

@@ -9,7 +9,7 @@ from rows import ROWS
 from servers import ROOT
 from reporting import markdown, write_part  # `servers` has put its folder on the path.
 
-DOCS = ROOT / "docs"
+DOCS = ROOT / "docs/reference"
 CHARTED_ROWS = ["put", "get", "stat", "put1", "get1", "list", "put100k", "get100k", "puttree", "put2m", "get2m", "gettree"]
 # The chart has no background. These colours have enough contrast on white and on black.
 TEXT, OURS, THEIRS = "#768390", "#2f81f7", "#8c959f"
@@ -65,7 +65,7 @@ def losses(results):
 
 def publish(results):
     (DOCS / "benchmark-files.json").write_text(json.dumps(results, indent=1) + "\n")
-    (DOCS / "images/benchmark.svg").write_text(chart(results))
+    (ROOT / "docs/images/benchmark.svg").write_text(chart(results))
     setups = "\n".join(
         wrapped(f"- **{name} {system['version']}.** {system['setup']}", "  ") for name, system in results["systems"].items())
     at_scale = [["More nodes, more files, cold caches", "Result", "Target", ""], *(each.cells for each in targets_at_scale(results))]
@@ -79,4 +79,4 @@ def publish(results):
         source = f"The costs are those of the [benchmark](benchmarks.md#files) of {results['date']}."
         replace_part(DOCS / "capacity.md", [source, markdown(lines)])
     else:
-        print(f"docs/capacity.md is unchanged, because it needs the rows {', '.join(capacity.NEEDED_ROWS)}.")
+        print(f"docs/reference/capacity.md is unchanged, because it needs the rows {', '.join(capacity.NEEDED_ROWS)}.")

@@ -26,10 +26,10 @@ from harness.waiting import eventually
 
 DOCUMENTS = [
     path
-    for pattern in ["*.md", "docs/*.md", "cluster/README.md", "Simulation/README.md"]
+    for pattern in ["*.md", "docs/**/*.md", "Simulation/README.md"]
     for path in sorted(ROOT.glob(pattern))
 ]
-TESTED = ["README.md", "docs/user-guide.md", "docs/api.md"]
+TESTED = [str(path.relative_to(ROOT)) for path in DOCUMENTS if "<!-- tested -->\n" in path.read_text()]
 PASSWORD = "a password for the documents"
 
 pytestmark = [pytest.mark.smoke, needs("curl", "jq")]
@@ -106,6 +106,18 @@ def test_links_and_paths_exist():
     assert not broken, "\n".join(broken)
 
 
+def test_the_index_lists_every_page():
+    index = ROOT / "docs/README.md"
+    assert not [path for path in ROOT.glob("docs/*/*.md") if f"]({path.relative_to(index.parent)})" not in index.read_text()]
+
+
+@needs("mkdocs")
+def test_the_site_has_the_generated_reference(tmp_path):
+    subprocess.run([ROOT / "docs/build", CAIRN, tmp_path], check=True)
+    for page, entry in ("commands", "--accept-less"), ("metrics", "cairn_api_requests_total"), ("operations", "files/batch"):
+        assert entry in (tmp_path / f"docs/reference/{page}.html").read_text()
+
+
 def test_mentioned_commands_exist(tmp_path):
     subprocess.run([CAIRN, "manual", tmp_path], check=True)
     pages = {page.stem: page.read_text() for page in tmp_path.glob("*.1")}
@@ -125,7 +137,7 @@ def test_mentioned_commands_exist(tmp_path):
 
 
 def test_the_reference_lists_all_settings(single_node):
-    reference = ROOT / "docs/settings.md"
+    reference = ROOT / "docs/reference/settings.md"
     rows = [
         f"| `{setting['name']}` | {setting['default'] and '`' + setting['default'] + '`'} | {setting['summary']} |\n"
         for setting in json.loads(single_node.admin("settings", "list", "--json"))]

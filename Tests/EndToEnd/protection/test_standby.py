@@ -192,7 +192,7 @@ def test_a_standby_tests_its_copy_encrypted_never_goes_back_and_fences_guests_to
 
 def runbook_commands(heading, standby):
     """The `cairn admin standby` commands below a heading of the operators' guide, with this standby's paths."""
-    section = Path(ROOT, "cluster/README.md").read_text().split(f"\n### {heading}\n")[1].split("\n#")[0]
+    section = Path(ROOT, "docs/tasks/standby.md").read_text().split(f"\n## {heading}\n")[1].split("\n#")[0]
     paths = {"cairn": CAIRN, "/mnt/backups": str(standby.archive), "/var/lib/cairn/data": str(standby.data(1))}
     return [[paths.get(word, word) for word in shlex.split(line)] for line in re.findall(r"(?:--|\$) (cairn .*)", section)]
 

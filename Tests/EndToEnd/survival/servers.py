@@ -95,7 +95,7 @@ class Server:
             value = replacements.get(word, word)
             return value() if callable(value) else value
 
-        section = re.search(rf"^#+ {heading}\n(.*?)^#", (ROOT / "cluster/README.md").read_text(), re.S | re.M)[1]
+        section = re.search(rf"^#+ {heading}\n(.*?)(^#|\Z)", (ROOT / "docs/tasks/troubleshooting.md").read_text(), re.S | re.M)[1]
         return [
             self.cluster.execute(*map(replaced, shlex.split(command)))
             for command in re.findall(r"^ *\$ (cairn .*)", section, re.M)]

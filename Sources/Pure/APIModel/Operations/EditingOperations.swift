@@ -1,4 +1,4 @@
-// Editing a text file together. docs/api.md describes the messages of the WebSocket.
+// Editing a text file together. The manual's "REST API" describes the messages of the WebSocket.
 extension API {
     package struct EditableText: APIObject {
         package var text = ""

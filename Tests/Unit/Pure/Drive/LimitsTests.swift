@@ -84,7 +84,8 @@ import Testing
     }
 
     @Test func `the operator's manual lists the actual limits`() throws {
-        let page = try String(contentsOfFile: "\(checkout)/cluster/README.md", encoding: .utf8)
+        let page = try String(
+            contentsOfFile: "\(checkout)/docs/reference/limits.md", encoding: .utf8)
         let section = try #require(
             page.split(separator: "\n## ").first { $0.hasPrefix("Limits of a drive") })
         let lines = section.split(separator: "\n").filter { $0.hasPrefix("| ") }.dropFirst()

@@ -1,4 +1,4 @@
-// The client of an editing session. docs/api.md describes the protocol.
+// The client of an editing session. The manual's "REST API" describes the protocol.
 //
 // 1. The user's text is the confirmed text, with the sent edit and then the queued edit applied.
 // 2. The sent edit is repeated until an update contains it. Meanwhile, typing joins the queued edit.
