@@ -8,8 +8,6 @@
 package struct FragmentTable: Equatable, Sendable {
     /// Erasure coding needs this many storage nodes.
     package static let memberCountMin = 3
-    /// Only this many of the storage nodes hold fragments, because an encoded holder is one byte.
-    private static let memberCountMax = 254
     private static let noHolder = PlacementTable.noOwner
 
     package let code: ErasureCode
@@ -25,9 +23,7 @@ package struct FragmentTable: Equatable, Sendable {
         accepted: LossTolerance = .zero
     ) {
         precondition(previous == nil || previous?.code == code, "tables of one code")
-        let members = Array(
-            members.filter { $0.weight > 0 }.sorted { $0.node < $1.node }.prefix(
-                Self.memberCountMax))
+        let members = members.filter { $0.weight > 0 }.sorted { $0.node < $1.node }
         let width = code.fragmentCount
         var builder = PlacementTableBuilder(
             members, after: previous.map { ($0.members, $0.places) }, width: width,
@@ -61,11 +57,14 @@ package struct FragmentTable: Equatable, Sendable {
 
     /// Decodes a table. Returns nil if the bytes aren't a valid table for these members.
     package init?(_ code: ErasureCode, members: [PlacementMember], encoded bytes: [UInt8]) {
-        guard bytes.count == PlacementTable.partitionCount * code.fragmentCount else { return nil }
-        let members = Array(members.prefix(Self.memberCountMax))
+        let (count, isWide) = (PlacementTable.partitionCount * code.fragmentCount, members.isWide)
+        guard bytes.count == (isWide ? 2 * count : count) else { return nil }
         self.code = code
         self.members = members
-        places = bytes.map { $0 == .max ? Self.noHolder : UInt16($0) }
+        places =
+            isWide
+            ? (0..<count).map { UInt16(bytes[2 * $0]) | UInt16(bytes[2 * $0 + 1]) << 8 }
+            : bytes.map { $0 == .max ? Self.noHolder : UInt16($0) }
         let heldCount = min(code.fragmentCount, members.count * ErasureCode.parityCount)
         for partition in 0..<PlacementTable.partitionCount {
             var counts = [Int](repeating: 0, count: members.count)
@@ -82,8 +81,12 @@ package struct FragmentTable: Equatable, Sendable {
         }
     }
 
-    /// One byte for each fragment of each partition.
-    package var encoded: [UInt8] { places.map { UInt8(clamping: $0) } }
+    /// One byte for each fragment of each partition, or two little-endian ones from 255 members on.
+    package var encoded: [UInt8] {
+        members.isWide
+            ? places.flatMap { [UInt8(truncatingIfNeeded: $0), UInt8($0 >> 8)] }
+            : places.map { UInt8(clamping: $0) }
+    }
 
     package func holder(of partition: Int, index: Int) -> UInt64? {
         let place = places[partition * code.fragmentCount + index]
@@ -122,4 +125,8 @@ package struct FragmentTable: Equatable, Sendable {
     private func slots(of partition: Int) -> Range<Int> {
         partition * code.fragmentCount..<(partition + 1) * code.fragmentCount
     }
+}
+
+extension [PlacementMember] {
+    fileprivate var isWide: Bool { count >= UInt8.max }
 }

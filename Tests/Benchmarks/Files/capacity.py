@@ -26,9 +26,9 @@ LOADS = [
 CORES, NETWORK, DISK, UTILIZATION = 16, 25e9 / 8, 200e12, 0.7
 SHARD_SIZE, METADATA_PER_FILE = 100e9, 500
 # These are limits and defaults of Cairn, and the memory of the chunk index from `make bench BENCH=chunk-index`.
-REPLICAS, ACCOUNTS_MAX, CHUNK_SIZE, INDEX_PER_CHUNK = 3, 10e6, 4 << 20, 65
+REPLICAS, NODES_MAX, ACCOUNTS_MAX, CHUNK_SIZE, INDEX_PER_CHUNK = 3, 1_000, 10e6, 4 << 20, 65
 # With the code 4+2, a chunk takes 1.5 times its size. This share of the data is old enough for it.
-CODED_OVERHEAD, CODED_SHARE, CODED_NODES_MAX, DISK_COUNT = 1.5, 0.9, 254, 10
+CODED_OVERHEAD, CODED_SHARE, DISK_COUNT = 1.5, 0.9, 10
 # Each partition of a lost node gets one new owner.
 PARTITIONS = 4096
 REPAIR_RATE, REPAIR_RATE_BUSY = 64 << 20, 4 << 20
@@ -49,10 +49,10 @@ def needs(load, cpu):
     nodes = [ceil(need / UTILIZATION) for need in (cores / CORES, traffic / NETWORK, overhead * load.stored / DISK)]
     shards = [ceil(load.uploads * cpu["put"] / REPLICAS / UTILIZATION),
               ceil(load.stored / load.file_size * METADATA_PER_FILE / SHARD_SIZE)]
-    clusters = [ceil(max(nodes) / CODED_NODES_MAX), ceil(load.accounts / ACCOUNTS_MAX)]
+    clusters = [ceil(max(nodes) / NODES_MAX), ceil(load.accounts / ACCOUNTS_MAX)]
     pieces = CODED_SHARE * 6 + (1 - CODED_SHARE) * REPLICAS
     chunks = pieces * load.stored / max(nodes) / load.file_size * ceil(load.file_size / CHUNK_SIZE)
-    heirs = pieces * PARTITIONS / min(max(nodes), CODED_NODES_MAX)
+    heirs = pieces * PARTITIONS / min(max(nodes), NODES_MAX)
     hours = [overhead * load.stored / max(nodes) / heirs / rate / 3600 for rate in (DISK_COUNT * REPAIR_RATE, REPAIR_RATE_BUSY)]
     return {
         "busy cores": number(cores),
@@ -61,7 +61,7 @@ def needs(load, cpu):
         "nodes for their disks, with erasure coding": f"{nodes[2]:,}", "**nodes**": f"**{max(nodes):,}**",
         "shards for the writes": f"{shards[0]:,}", "shards for the metadata's size": f"{shards[1]:,}",
         "**shards**": f"**{max(shards):,}**",
-        f"clusters of {CODED_NODES_MAX} nodes": f"{clusters[0]:,}", "clusters of ten million accounts": f"{clusters[1]:,}",
+        f"clusters of {NODES_MAX:,} nodes": f"{clusters[0]:,}", "clusters of ten million accounts": f"{clusters[1]:,}",
         "memory of a node's chunk index": f"{number(chunks * INDEX_PER_CHUNK / 1e9)} GB",
         "repair of a lost node, idle and busy": f"{hours[0]:.0f} h and {hours[1]:.0f} h"}
 

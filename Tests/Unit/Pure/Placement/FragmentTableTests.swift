@@ -58,9 +58,12 @@ import Testing
             ])
     }
 
-    @Test func `a table for more nodes than a byte can name is still valid`() {
-        let members = members(String(repeating: "abc", count: 100))
+    @Test(arguments: [254, 255, 300]) func `every node of a large cluster holds fragments`(
+        count: Int
+    ) {
+        let members = members(String(String(repeating: "abc", count: 100).prefix(count)))
         let table = FragmentTable(.fourPlusTwo, for: members, after: nil)
+        #expect(table.loads.count { $0 > 0 } == count)
         #expect(FragmentTable(.fourPlusTwo, members: members, encoded: table.encoded) == table)
     }
 
