@@ -95,8 +95,11 @@ extension SyncEngine {
 
     /// Call it before planning. After a rewind, ids are known only once the server has been listed.
     func identifyOutdatedFiles() {
-        guard let rewind = saved.rewind, rewind.outdatedIDs == nil else { return }
-        saved.rewind?.outdatedIDs = rewind.outdatedPaths.compactMap { find($0, on: .remote) }
+        guard var rewind = saved.rewind, rewind.outdatedIDs == nil else { return }
+        rewind.outdatedIDs = rewind.outdatedPaths.compactMap { find($0, on: .remote) }
+        // If the server's clock is behind, its new versions have times that the device has seen.
+        rewind.lastSaved = min(rewind.lastSaved, saved.lastSaved)
+        saved.rewind = rewind
     }
 
     /// The file with the later modification time keeps the name and the id.

@@ -38,7 +38,8 @@ import Testing
     @Test(arguments: [
         (Scenario.files, [3], ["multipart upload completed", "content copied"]),
         (.sharing, [1, 15], ["hit in content checked", "folder tag checked"]),
-        (.sync, [1], ["rollbacks", "cursors refused as rewound"]),
+        // Seed 2 rolls back a server whose clock is behind.
+        (.sync, [2, 3], ["rollbacks", "cursors refused as rewound"]),
     ])
     func `the models agree with whole servers`(scenario: Scenario, seeds: [Int], actions: [String])
     {
