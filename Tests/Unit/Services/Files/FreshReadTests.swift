@@ -93,7 +93,9 @@ import World
     }
 
     @Test func `rights that may be newer than the shard's barrier void it`() throws {
-        _ = try Self.logIn(cluster)
+        // Unlike a login, a logout ends the cached rights of all tokens.
+        let other = try Self.logIn(cluster)
+        try cluster.run(at: 1) { try await $0.authenticator.logOut(for: $0.admit(other)) }
         let caller = try admit(at: 3)
         cluster.isolate(3)
         #expect(name(at: 3, for: caller) == nil)
