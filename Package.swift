@@ -633,9 +633,9 @@ let package = Package(
         tests(
             of: "Node", in: "Unit/Server",
             uses: [
-                "Assembly", "Cluster", "Control", "Drive", "Journal", "KeyValue", "NativeClient",
-                "Platform", "Raft", "Replication", "RocksDB", "Schema", "Supervisor", "Telemetry",
-                "World",
+                "Assembly", "Backup", "Cluster", "Control", "Drive", "Journal", "KeyValue",
+                "NativeClient", "Platform", "Raft", "Replication", "RocksDB", "Schema",
+                "Supervisor", "Telemetry", "World",
             ]),
         tests(
             of: "Storage", in: "Unit/Services",
