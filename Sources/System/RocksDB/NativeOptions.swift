@@ -129,6 +129,7 @@ internal import KeyValue
         unsafe rocksdb_options_set_enable_blob_files(handle, 1)
         unsafe rocksdb_options_set_min_blob_size(handle, 2 << 10)
         unsafe rocksdb_options_set_blob_file_size(handle, 64 << 20)
+        unsafe rocksdb_options_set_blob_compression_type(handle, native(family.compression))
         unsafe rocksdb_options_set_blob_gc_age_cutoff(handle, 0.05)
         unsafe rocksdb_options_set_blob_gc_force_threshold(handle, 0.5)
         guard family.filtersMemtables else { return }
