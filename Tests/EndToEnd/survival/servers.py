@@ -95,7 +95,8 @@ class Server:
             value = replacements.get(word, word)
             return value() if callable(value) else value
 
-        section = re.search(rf"^#+ {heading}\n(.*?)(^#|\Z)", (ROOT / "docs/tasks/troubleshooting.md").read_text(), re.S | re.M)[1]
+        tasks = "".join(path.read_text() for path in ROOT.glob("docs/tasks/*.md"))
+        section, = re.findall(rf"^#+ {heading}\n(.*?)(?=^#|\Z)", tasks, re.S | re.M)
         return [
             self.cluster.execute(*map(replaced, shlex.split(command)))
             for command in re.findall(r"^ *\$ (cairn .*)", section, re.M)]

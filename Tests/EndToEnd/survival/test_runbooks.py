@@ -1,4 +1,4 @@
-"""The runbooks of docs/tasks/troubleshooting.md work as they are written. Those about chunks and clocks are tested with their topics."""
+"""The runbooks of the manual work as they are written. Those about chunks and clocks are tested with their topics."""
 
 import json
 
