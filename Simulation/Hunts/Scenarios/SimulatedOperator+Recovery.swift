@@ -96,7 +96,9 @@ extension SimulatedOperator {
         let statuses = loss.statuses[group] ?? [:]
         guard statuses.count == loss.lost.count + loss.left.count,
             let commit = statuses.values.map(\.commit).max(),
-            statuses.values.allSatisfy({ $0.last == commit })
+            statuses.values.allSatisfy({ $0.last == commit }),
+            // A new leader may have committed its first entry since the statuses were taken.
+            cluster.record.ledger.tops[group] ?? .zero <= commit
         else { return false }
         // A leader with a stalled disk commits entries that it has yet to store, but applies none.
         return loss.left.contains { statuses[$0.id]?.applied == commit }

@@ -30,7 +30,7 @@ package struct ConsensusChecker {
     private var latestTerms: [UInt64: Term] = [:]
     private var applied: [LogPosition: (term: Term, outcome: Sessions.Outcome?, by: NodeID)] = [:]
     /// The highest index that was applied anywhere, by group.
-    private var tops: [UInt64: LogIndex] = [:]
+    private(set) var tops: [UInt64: LogIndex] = [:]
     private var executed: [[UInt8]: UInt64] = [:]
     private var executedIndexes: Set<UInt64> = []
     /// Nodes with silently corrupted data. Their states may differ until they notice.
