@@ -82,13 +82,13 @@ package struct ServerItem: Hashable, Sendable {
     package var id: SyncID
     package var item: SyncItem
     /// Changes whenever the item's place, content, mode or modification time does, and never
-    /// returns to an earlier value. A folder's revision doesn't depend on its children.
+    /// returns to an earlier value. Within a drive, a later change has a higher revision. A
+    /// folder's revision doesn't depend on its children.
     package var revision: UInt64
     /// The number of the file's current version. Folders have zero.
     package var version: UInt64
     package var isWritable: Bool
-    /// When the cluster saved the current version, by its own clock. Folders have zero. The trees
-    /// needn't keep it.
+    /// When the cluster saved the current version, by its own clock. Folders have zero.
     package var saved: WallTime
 
     package init(

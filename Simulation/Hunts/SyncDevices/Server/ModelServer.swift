@@ -65,6 +65,8 @@ package final class ModelServer {
     package var refusal: ServerError.Kind? { didSet { wakeWaiters() } }
     /// The probability that the server gives up before a change of a commit, and refuses the rest.
     package var interruptionRate = 0.0
+    /// How far the server's clock is behind.
+    package var clockLag = Duration.zero
     /// Alters the bytes of each fetched range.
     package var tamper: (([UInt8]) -> [UInt8])?
     package internal(set) var receivedByteCount = 0
@@ -87,8 +89,8 @@ package final class ModelServer {
     }
 
     var now: WallTime {
-        WallTime(
-            nanosecondsSince1970: 1_767_225_600_000_000_000 + Int64(simulator.time.nanoseconds))
+        let elapsed = Int64(simulator.time.nanoseconds) - clockLag.nanoseconds
+        return WallTime(nanosecondsSince1970: 1_767_225_600_000_000_000 + elapsed)
     }
 
     // MARK: Rights

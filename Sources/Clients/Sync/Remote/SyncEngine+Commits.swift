@@ -144,6 +144,7 @@ extension SyncEngine {
             let operation = entry.operation
             if case .applied(let item) = outcomes[index] {
                 receipt = CommitReceipt(key: intent.key, id: operation.id, item)
+                noteReplaced(operation.remote)
             }
             switch outcomes[index] {
             case .applied where operation.action == .deleteRemote:

@@ -24,7 +24,7 @@ extension SyncEngine {
         let current = versions.first { $0.number == remote.version }
         let base = trees[operation.id].synced?.content ?? .unknown
         if base == .unknown {
-            let isLost = refusal == nil && current.map { isLostByRewind(operation.id, $0) } == true
+            let isLost = refusal == nil && current != nil && isLostByRewind(remote)
             // Once a device has been in sync, an old content at a new place is its user's doing.
             let earlier = versions.filter { $0.number < remote.version && saved.lastSynced == nil }
             // If both hold, either file may be the newer one, as after two restores in a row.
@@ -81,25 +81,6 @@ extension SyncEngine {
         }
         try saveChunkList(remoteChunks)
         return true
-    }
-
-    /// Whether the server has gone back to a version that the local file had already replaced.
-    private func isLostByRewind(_ id: SyncID, _ version: ServerVersion) -> Bool {
-        guard let rewind = saved.rewind, let path = pathText(of: id, on: .local) else {
-            return false
-        }
-        return rewind.lastSaved != .zero && version.saved <= rewind.lastSaved
-            && !rewind.outdatedPaths.contains(path) && rewind.outdatedIDs?.contains(id) != true
-            && !rewind.unseenContents.contains(version.content.digest)
-    }
-
-    /// Call it before planning. After a rewind, ids are known only once the server has been listed.
-    func identifyOutdatedFiles() {
-        guard var rewind = saved.rewind, rewind.outdatedIDs == nil else { return }
-        rewind.outdatedIDs = rewind.outdatedPaths.compactMap { find($0, on: .remote) }
-        // If the server's clock is behind, its new versions have times that the device has seen.
-        rewind.lastSaved = min(rewind.lastSaved, saved.lastSaved)
-        saved.rewind = rewind
     }
 
     /// The file with the later modification time keeps the name and the id.

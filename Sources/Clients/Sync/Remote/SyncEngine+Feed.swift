@@ -94,13 +94,7 @@ extension SyncEngine {
 
     /// Collects all pages first, so that a failure leaves the tree as it was.
     private func readChanges(since known: String?, first: ChangePage?) async throws {
-        var lastSaved = saved.lastSaved
-        var cursor: String
-        if let known {
-            cursor = known
-        } else {
-            cursor = try await listRoot(&lastSaved)
-        }
+        var cursor = if let known { known } else { try await listRoot() }
         let start = cursor
         var steps: [FeedStep] = []
         var relist: [SyncID] = []
@@ -150,11 +144,10 @@ extension SyncEngine {
         }
         try await confirm(unshown, at: cursor)
         saved.receipts = []
-        for step in steps { apply(step, &lastSaved) }
+        for step in steps { apply(step) }
         for case .listing(let folder, _) in steps { removeOrphans(afterListing: folder) }
         trees.pruneRemoved()
         saved.cursor = cursor
-        saved.lastSaved = lastSaved
     }
 
     /// Suppose that `a/b` is moved into the synced folder, and `b` out of `a` before `a` is listed.
@@ -197,13 +190,13 @@ extension SyncEngine {
     }
 
     /// Replaces the remote tree page by page. Nothing is planned until that has succeeded.
-    private func listRoot(_ lastSaved: inout WallTime) async throws -> String {
+    private func listRoot() async throws -> String {
         // The server may have been restored since a first listing was interrupted.
         if saved.cursor == nil { trees.removeRemote(below: trees.root, except: []) }
         var listed: Set<SyncID> = []
         let cursor = try await list(trees.root, replacing: saved.cursor) { items in
             for item in items {
-                accept(item, &lastSaved)
+                accept(item)
                 listed.insert(item.id)
             }
         }
@@ -246,14 +239,17 @@ extension SyncEngine {
         {}
     }
 
-    private func apply(_ step: FeedStep, _ lastSaved: inout WallTime) {
+    private func apply(_ step: FeedStep) {
         switch step {
         case .page(let page):
             if let root = page.root { setRootWritable(root.isWritable) }
-            for id in page.gone where !id.isProvisional { trees.removeRemote(id) }
-            for item in page.items { accept(item, &lastSaved) }
+            for id in page.gone where !id.isProvisional {
+                noteReplaced(trees[id].remote)
+                trees.removeRemote(id)
+            }
+            for item in page.items { accept(item) }
         case .listing(let folder, let items):
-            for item in items { accept(item, &lastSaved) }
+            for item in items { accept(item) }
             // A folder that wasn't listed keeps its children for now, since it may have moved.
             let listed = Set(items.map(\.id))
             for parent in [folder] + items.filter({ $0.item.kind == .folder }).map(\.id) {
@@ -279,12 +275,12 @@ extension SyncEngine {
         }
     }
 
-    func accept(_ item: ServerItem, _ lastSaved: inout WallTime) {
+    func accept(_ item: ServerItem) {
         guard let item = sanitized(item) else {
             feed.hasInvalidItems = true
             return
         }
-        lastSaved = max(lastSaved, item.saved)
+        noteArrival(of: item)
         if let known = trees[item.id].remote,
             known.item != item.item || known.isWritable != item.isWritable
         {

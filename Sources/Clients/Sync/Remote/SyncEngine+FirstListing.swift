@@ -38,7 +38,7 @@ extension SyncEngine {
                 if item.id == trees.root {
                     setRootWritable(item.isWritable)
                 } else {
-                    accept(item, &saved.lastSaved)
+                    accept(item)
                 }
             }
             feed.listing?.previewed[id] = items != nil
@@ -49,7 +49,7 @@ extension SyncEngine {
         guard page.nextPage == nil || page.nextPage != token,
             feed.listing?.budget.admits(page.items.map(\.id)) == true
         else { throw ServerError.endlessPages }
-        for item in page.items { accept(item, &saved.lastSaved) }
+        for item in page.items { accept(item) }
         feed.listing?.nextPage = page.nextPage
         guard page.nextPage == nil else { return nil }
         trees.removeRemote(below: trees.root, except: feed.listing?.budget.seen ?? [])

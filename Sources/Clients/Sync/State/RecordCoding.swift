@@ -44,6 +44,9 @@ extension SyncItem: StateValue {
 extension SyncRecord: StateValue {
     private enum Presence: UInt8 { case absent, synced, different }
 
+    private static let writableFlag: UInt8 = 1
+    private static let savedFlag: UInt8 = 2
+
     init(from reader: inout StateReader) throws {
         self.init(synced: try reader.take())
         if let item = try takeItem(from: &reader) {
@@ -55,7 +58,10 @@ extension SyncRecord: StateValue {
         if let item = try takeItem(from: &reader) {
             remote = try ServerItem(
                 id: reader.take(), item: item, revision: reader.takeNumber(),
-                version: reader.takeNumber(), isWritable: reader.takeNumber() != 0)
+                version: reader.takeNumber(), isWritable: false)
+            let flags: UInt8 = try reader.takeNumber()
+            remote?.isWritable = flags & Self.writableFlag != 0
+            if flags & Self.savedFlag != 0 { remote?.saved = try reader.take() }
         }
     }
 
@@ -72,7 +78,8 @@ extension SyncRecord: StateValue {
             writer.put(remote.id)
             writer.put(number: remote.revision)
             writer.put(number: remote.version)
-            writer.put(number: remote.isWritable ? 1 : 0)
+            writer.put(number: UInt64(Self.savedFlag | (remote.isWritable ? Self.writableFlag : 0)))
+            writer.put(remote.saved)
         }
     }
 

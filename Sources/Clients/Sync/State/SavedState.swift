@@ -16,13 +16,14 @@ struct SavedState: Equatable {
 
     /// What the device knew when it learned that the server was restored from a backup.
     struct Rewind: Equatable {
-        /// The device had seen every version that was saved up to this time.
-        var lastSaved: WallTime
+        /// Whether the feed had confirmed everything that the device knew of the server.
+        var isOneHistory: Bool
         /// The local files that weren't based on the newest remote version.
         var outdatedPaths: [String]
-        /// The remote contents that were still to be downloaded, whatever their paths are now.
+        /// The remote contents that were still to be downloaded, or may date from after the restore.
         var unseenContents: [Digest]
-        /// The items at `outdatedPaths`, which may move. Nil until the server has been listed.
+        /// The items at `outdatedPaths`, which may move, and those that were saved after the
+        /// listing. Nil until the server has been listed.
         var outdatedIDs: [SyncID]?
     }
 
@@ -48,8 +49,6 @@ struct SavedState: Equatable {
     var marker = Marker(pairing: 0, pass: 0)
     /// Nil until the remote tree has been listed completely.
     var cursor: String?
-    /// The cluster's time of the newest version that the feed has reported.
-    var lastSaved = WallTime.zero
     var lastSynced: WallTime?
     var isPaused = false
     var exclusions: [Exclusion] = []
@@ -74,6 +73,8 @@ struct SavedState: Equatable {
     var wasSynced = false
     /// The files that a user has changed, although their contents may be those of old versions.
     var changedFiles: [FileIdentity] = []
+    /// The latest remote files that were replaced. During a rewind, it also has the current ones.
+    var seenFiles: [FileMark] = []
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone]
 }
@@ -84,7 +85,7 @@ extension SavedState: StateValue {
         try self.init(
             root: reader.take(),
             marker: Marker(pairing: reader.takeNumber(), pass: reader.takeNumber()),
-            cursor: reader.take(), lastSaved: reader.take(), lastSynced: reader.take(),
+            cursor: reader.take(), lastSynced: reader.takeAfterUnusedNumber(),
             isPaused: reader.takeNumber() != 0, exclusions: reader.take(), rewind: reader.take(),
             recentDeletions: reader.take(), confirmedDeletions: reader.take(),
             unlockedFolders: reader.take(), problems: reader.take())
@@ -98,6 +99,7 @@ extension SavedState: StateValue {
         isJoining = try reader.takeNumber() != 0
         wasSynced = try reader.takeNumber() != 0
         changedFiles = try reader.take()
+        if reader.remainingCount > 0 { seenFiles = try reader.take() }
     }
 
     func write(to writer: inout StateWriter) {
@@ -106,7 +108,7 @@ extension SavedState: StateValue {
         writer.put(number: marker.pairing)
         writer.put(number: marker.pass)
         writer.put(cursor)
-        writer.put(lastSaved)
+        writer.put(number: 0)
         writer.put(lastSynced)
         writer.put(number: isPaused ? 1 : 0)
         writer.put(exclusions)
@@ -125,6 +127,7 @@ extension SavedState: StateValue {
         writer.put(number: isJoining ? 1 : 0)
         writer.put(number: wasSynced ? 1 : 0)
         writer.put(changedFiles)
+        writer.put(seenFiles)
     }
 }
 
@@ -142,12 +145,12 @@ extension SavedState.Exclusion: StateValue {
 extension SavedState.Rewind: StateValue {
     init(from reader: inout StateReader) throws {
         try self.init(
-            lastSaved: reader.take(), outdatedPaths: reader.take(),
+            isOneHistory: reader.takeNumber() as UInt64 != 0, outdatedPaths: reader.take(),
             unseenContents: reader.take(), outdatedIDs: reader.take())
     }
 
     func write(to writer: inout StateWriter) {
-        writer.put(lastSaved)
+        writer.put(number: isOneHistory ? 1 : 0)
         writer.put(outdatedPaths)
         writer.put(unseenContents)
         writer.put(outdatedIDs)

@@ -2,8 +2,8 @@ internal import Chunking
 internal import Crypto
 internal import World
 
-/// A value that the engine keeps in its state. Fields follow each other without tags, so a change
-/// of any layout needs a new `SavedState.format`.
+/// A value that the engine keeps in its state. Fields follow each other without tags, so a layout
+/// may only grow at the end of a row or behind a flag. Any other change needs a new format.
 protocol StateValue {
     init(from reader: inout StateReader) throws
     func write(to writer: inout StateWriter)
@@ -56,6 +56,11 @@ struct StateReader {
     var remainingCount: Int { bytes.count - offset }
 
     mutating func take<Value: StateValue>() throws -> Value { try Value(from: &self) }
+
+    mutating func takeAfterUnusedNumber<Value: StateValue>() throws -> Value {
+        _ = try takeNumber() as UInt64
+        return try take()
+    }
 
     mutating func takeNumber<Number: FixedWidthInteger>() throws -> Number {
         var number: UInt64 = 0

@@ -81,7 +81,9 @@ extension SyncEngine {
             rewind: old.marker.pairing == 0 ? old.rewind : nil,
             unlockedFolders: old.unlockedFolders, attributes: old.attributes, holds: old.holds)
         saved.isJoining = saved.rewind == nil
-        if saved.rewind != nil { saved.changedFiles = old.changedFiles }
+        if saved.rewind != nil {
+            (saved.changedFiles, saved.seenFiles) = (old.changedFiles, old.seenFiles)
+        }
         saved.wasSynced = old.wasSynced || old.marker.pairing != 0 || (try? readMarker()) != nil
         guard !isReadOnly else {
             saved.marker.pairing = 1
@@ -131,28 +133,6 @@ extension SyncEngine {
             let marker = Marker.parse(bytes)
         else { return false }
         return (try? SavedState(decoding: row))?.marker.pairing == marker.pairing
-    }
-
-    /// Rejoins with a server that was restored from a backup, and notes which files are newer here.
-    func rejoinAfterRewind() throws {
-        let outdated = (trees.differing + trees.outOfScope).filter {
-            trees[$0].synced?.content != trees[$0].remote?.item.content
-        }
-        saved.changedFiles += trees.allIDs.compactMap { id in
-            guard let local = trees[id].local, local.item.kind != .folder,
-                local.item.content != trees[id].synced?.content
-                    || scanner.unhashed[local.identity] != nil
-            else { return nil }
-            return local.identity
-        }
-        saved.rewind = SavedState.Rewind(
-            lastSaved: saved.lastSaved,
-            outdatedPaths: outdated.flatMap { id in
-                Side.allCases.compactMap { pathText(of: id, on: $0) }
-            },
-            unseenContents: outdated.compactMap { trees[$0].remote?.item.content.digest })
-        saved.marker.pairing = 0
-        try rejoin()
     }
 
     private func flushMarker() throws { try folder.sync(.marker) }

@@ -5,7 +5,7 @@ typealias Slot = UInt32
 
 /// Stores records by id, and finds them by place, parent and local identity.
 ///
-/// A record whose trees agree takes one row of 128 bytes. The others are kept whole beside the
+/// A record whose trees agree takes one row of 136 bytes. The others are kept whole beside the
 /// rows. No lookup depends on the trees being well formed.
 struct RecordTable: Sendable {
     private struct Row {
@@ -13,6 +13,7 @@ struct RecordTable: Sendable {
         var changeTime: WallTime
         var revision: UInt64
         var version: UInt64
+        var saved: WallTime
         /// The item in every tree that has it, unless the record is in `divergent`.
         var item: SyncItem
         var isWritable: Bool
@@ -68,7 +69,7 @@ struct RecordTable: Sendable {
         rows[Int(slot)] = Row(
             identity: new.local?.identity ?? FileIdentity(inode: 0, birthTime: zero),
             changeTime: new.local?.changeTime ?? zero, revision: new.remote?.revision ?? 0,
-            version: new.remote?.version ?? 0, item: item,
+            version: new.remote?.version ?? 0, saved: new.remote?.saved ?? zero, item: item,
             isWritable: new.remote?.isWritable ?? false, hasRemote: new.remote != nil,
             hasLocal: new.local != nil, hasSynced: new.synced != nil, isDivergent: isDivergent)
         return old
@@ -148,7 +149,7 @@ struct RecordTable: Sendable {
         if row.hasRemote {
             record.remote = ServerItem(
                 id: id(at: slot), item: row.item, revision: row.revision, version: row.version,
-                isWritable: row.isWritable)
+                isWritable: row.isWritable, saved: row.saved)
         }
         return record
     }

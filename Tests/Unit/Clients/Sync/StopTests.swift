@@ -217,6 +217,85 @@ import Testing
         story.expect(story.a.snapshot.tree["f"], "after")
     }
 
+    @Test func aVersionThatWasSavedUnderAWrongClockIsKept() {
+        let story = Story(["f": "1", "g": "1"])
+        let backup = story.server.state
+        story.wait(60)
+        story.b.user.write("f", "lost")
+        story.b.user.write("g", "lost too")
+        story.sync(story.b)
+        story.server.rewind(to: backup)
+        story.server.clockLag = .seconds(40)
+        story.wait(5)
+        story.a.user.write("f", "after")
+        story.sync(story.a, story.b)
+        story.converge(to: ["f": "after", copy("f", of: "B"): "lost", "g": "lost too"])
+    }
+
+    @Test func workThatIsRepeatedAfterARewindIsNotTakenForTheLostWork() throws {
+        let story = Story(["f": "1", "g": "g"])
+        let (backup, file) = (story.server.state, try #require(story.server.id(at: "g")))
+        story.b.user.write("f", "lost")
+        story.sync(story.b)
+        story.server.move(file, into: ModelServer.root, as: "h")
+        story.sync(story.b)
+        story.server.rewind(to: backup)
+        story.wait(5)
+        story.a.user.write("f", "after")
+        story.sync(story.a)
+        story.server.move(file, into: ModelServer.root, as: "h")
+        story.sync(story.b)
+        story.converge()
+        story.expect(story.server.snapshot.tree["f"], "after")
+    }
+
+    @Test func anOldContentThatIsSavedAgainAfterARewindIsKept() {
+        let story = Story(["f": "1"])
+        story.b.user.write("f", "2")
+        story.converge()
+        let backup = story.server.state
+        story.b.user.write("f", "3")
+        story.sync(story.b)
+        story.server.rewind(to: backup)
+        story.sync(story.a)
+        story.wait(5)
+        story.a.user.write("f", "1")
+        story.sync(story.a, story.b)
+        story.converge(to: ["f": "1", copy("f", of: "B"): "3"])
+    }
+
+    @Test func aRestoredFileThatADeviceNeverSawIsNotReplacedByItsNamesake() {
+        let story = Story(["first": "1"])
+        story.a.user.write("f", "theirs")
+        story.sync(story.a)
+        story.wait(5)
+        story.a.user.write("g", "g")
+        story.sync(story.a)
+        let backup = story.server.state
+        story.a.user.delete("f")
+        story.sync(story.a, story.b)
+        story.b.user.write("f", "mine")
+        story.sync(story.b)
+        story.server.rewind(to: backup)
+        story.sync(story.b)
+        story.expect(story.server.snapshot.tree.values.sorted(), ["1", "g", "mine", "theirs"])
+    }
+
+    @Test func aRewindToAVersionThatADeviceHasSkippedMakesNoCopy() {
+        let story = Story(["f": "1"])
+        story.a.user.write("f", "2")
+        story.sync(story.a)
+        story.wait(5)
+        story.a.user.write("g", "g")
+        story.sync(story.a)
+        let backup = story.server.state
+        story.a.user.write("f", "3")
+        story.sync(story.a, story.b)
+        story.server.rewind(to: backup)
+        story.sync(story.b)
+        story.converge(to: ["f": "3", "g": "g"])
+    }
+
     @Test func aDeviceThatIsBehindDoesNotOverwriteWhatASecondRestoreBringsBack() {
         let story = Story(["f": "1"])
         let older = story.server.state
