@@ -106,10 +106,12 @@ extension SyncEngine {
         try status.kind == .folder ? folder.removeFolder(path) : folder.removeFile(path)
     }
 
-    private func finishStaging(_ operation: SyncOperation) throws -> LocalIntent {
+    private func finishStaging(_ operation: SyncOperation, written: LocalStatus? = nil) throws
+        -> LocalIntent
+    {
         let target = operation.target
         let path = FolderPath.part(of: operation.id, target.content)
-        guard let status = try folder.status(of: path), status.kind == target.kind,
+        guard let status = try written ?? folder.status(of: path), status.kind == target.kind,
             target.kind != .file || status.byteCount == target.content.byteCount
         else { throw ItemFailure.changedLocally }
         // A folder can be moved only while it is writable.
@@ -179,8 +181,7 @@ extension SyncEngine {
 
     private func stage(_ bytes: [UInt8], for operation: SyncOperation) -> LocalIntent? {
         do {
-            try write(bytes, for: operation)
-            return try finishStaging(operation)
+            return try finishStaging(operation, written: write(bytes, for: operation))
         } catch {
             fail(operation.id, error)
             return nil
@@ -196,7 +197,9 @@ extension SyncEngine {
         return bytes
     }
 
-    private func write(_ bytes: [UInt8], for operation: SyncOperation) throws {
+    /// Returns the status of a regular file.
+    private func write(_ bytes: [UInt8], for operation: SyncOperation) throws -> LocalStatus? {
+        var status: LocalStatus?
         let path = FolderPath.part(of: operation.id, operation.target.content)
         try replacingPart(path) {
             guard operation.target.kind == .file else {
@@ -205,7 +208,9 @@ extension SyncEngine {
             }
             let file = try folder.openForWriting(path)
             if !bytes.isEmpty { try file.write(bytes, at: 0) }
+            status = try file.status()
         }
+        return status
     }
 
     /// The verified bytes of a version that fits one request.

@@ -42,7 +42,8 @@ extension SyncEngine {
         requestHash(of: local.identity)
     }
 
-    /// Hashes the small files that are due, and starts jobs for the large ones.
+    /// Hashes the files that are due. Jobs take the large ones, and some of many small ones, which
+    /// are then hashed while passes wait for the server.
     func hashChangedFiles() async throws {
         scanner.fileSystemTime = nil
         scanner.suspects.forEach(distrustContent)
@@ -51,6 +52,10 @@ extension SyncEngine {
         var identities = scanner.unhashed.keys
         identities.removeAll(where: scanner.hashing.contains)
         identities.sort(by: FileIdentity.precedes)
+        // Each pass looks at all files that wait for a job, so their number is limited.
+        let firstForJobs = max(
+            settings.batchCountMax, identities.count - 64 * settings.batchCountMax)
+        var deferred: [FileIdentity] = []
         for (index, identity) in identities.enumerated() {
             guard var pending = scanner.unhashed[identity] else { continue }
             guard let id = fileID(with: identity), let item = trees[id].local?.item else {
@@ -74,12 +79,17 @@ extension SyncEngine {
                 }
             } else if isLarge(item), onDemandFolder?.knownContent(of: identity) == nil {
                 startHashing(identity, byteCount: item.content.byteCount)
+            } else if index >= firstForJobs, !isReadOnly {
+                deferred.append(identity)
             } else {
                 do { try hashSmallFile(id, identity) } catch { failHash(of: identity, error) }
             }
             guard index % 256 == 255 else { continue }
             await Task.yield()
             try checkNotStopping()
+        }
+        for start in stride(from: 0, to: deferred.count, by: 32) {
+            startHashing(small: Array(deferred[start...].prefix(32)))
         }
         if scanner.unhashed.count < identities.count / 2 { scanner.unhashed.shrink() }
         recheckRacyFiles()
@@ -173,6 +183,23 @@ extension SyncEngine {
                 if epoch == engine.jobs.epoch { engine.failHash(of: identity, error) }
             }
             if epoch == engine.jobs.epoch { engine.scanner.hashing.remove(identity) }
+        }
+    }
+
+    private func startHashing(small identities: [FileIdentity]) {
+        scanner.hashing.formUnion(identities)
+        enqueue(in: .smallHashes) { engine, epoch in
+            await Task.yield()
+            guard (try? engine.checkEpoch(epoch)) != nil else { return }
+            engine.scanner.hashing.subtract(identities)
+            for identity in identities {
+                guard let due = engine.scanner.unhashed[identity]?.notBefore, due <= engine.now,
+                    let id = engine.fileID(with: identity)
+                else { continue }
+                do { try engine.hashSmallFile(id, identity) } catch {
+                    engine.failHash(of: identity, error)
+                }
+            }
         }
     }
 

@@ -190,11 +190,12 @@ extension SyncEngine {
         }
     }
 
-    /// The sizes of the new files that are about to be hashed. Each may be a missing file's copy.
+    /// The sizes of the files that are about to be hashed. Each may be a missing file's copy.
     func sizesOfUnhashedFiles() -> Set<Int> {
         var sizes: Set<Int> = []
         for identity in scanner.unhashed.keys where scanner.unhashed[identity]?.backoff == nil {
-            for id in trees.ids(with: identity) where trees[id].synced == nil {
+            let hasJob = scanner.hashing.contains(identity)
+            for id in trees.ids(with: identity) where trees[id].synced == nil || hasJob {
                 if let size = trees[id].local?.item.content.byteCount, size > 0 {
                     sizes.insert(size)
                 }

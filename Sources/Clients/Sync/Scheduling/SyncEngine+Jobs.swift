@@ -1,19 +1,19 @@
 internal import World
 
-/// The work on large files, which runs beside the passes.
+/// The work on large files, and on many files, which runs beside the passes.
 struct Jobs {
     /// A job receives the epoch in which it started, and ends early when the epoch changes.
     typealias Job = @Sendable (isolated SyncEngine, _ epoch: Int) async -> Void
 
     /// Huge files have separate queues, so that smaller files don't wait for them.
     enum Queue: Int, CaseIterable {
-        case hash, hugeHash, transfer, hugeTransfer
+        case smallHashes, hash, hugeHash, transfer, hugeTransfer
 
         static let hugeByteCountMin = 32 << 20
 
         var width: Int {
             switch self {
-            case .hash, .hugeHash: 1
+            case .smallHashes, .hash, .hugeHash: 1
             case .transfer: 4
             case .hugeTransfer: 2
             }
