@@ -1,5 +1,6 @@
 """The requests and bytes that a tree of text costs, which decide its speed on a slow connection."""
 
+import json
 import random
 
 import pytest
@@ -44,3 +45,30 @@ def test_a_server_from_before_compression_gets_plain_bodies(desktop, proxy):
 
     proxy.fault = refuse
     desktop.run("cairn put Cairn $REMOTE/; mkdir copy; cairn get $REMOTE/Cairn copy; diff -r Cairn copy/Cairn")
+
+
+def test_a_folder_that_a_batched_listing_leaves_out_is_listed_by_itself(desktop, proxy):
+    desktop.work("mkdir a b c; echo a > a/f; echo b > b/f; echo c > c/f; cairn put . $REMOTE/tree")
+    proxy.alter(lambda path, status, body: (
+        status, json.dumps({"folders": json.loads(body)["folders"][1:]}).encode() if path == "folders/list" else body))
+    desktop.run("mkdir copy; cairn get $REMOTE/tree/. copy; diff -r Cairn copy")
+    assert any("folders/list" in str(request) for request in proxy.requests)
+
+
+def test_a_compressed_commit_whose_answer_is_lost_is_found_by_its_key(desktop, proxy):
+    desktop.work("for name in a b c; do seq 2000 > $name; done")
+    keys = []
+
+    def lose_answer(method, target, forward):
+        response, headers = forward(), forward.__self__.headers
+        if not headers["Content-Encoding"]:
+            return response
+        keys.append(headers["Idempotency-Key"])
+        desktop.process.kill()
+
+    proxy.fault = lose_answer
+    desktop.start()
+    desktop.process.wait()
+    proxy.fault, proxy.received = None, []
+    desktop.sync()
+    assert proxy.has_seen(keys[0])

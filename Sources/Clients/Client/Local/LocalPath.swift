@@ -1,11 +1,12 @@
+internal import CLinuxFiles
 internal import Descriptors
 internal import Glibc
 internal import World
 
 /// A file or folder on this machine. All access to local folders goes through this type.
 ///
-/// The user chose `root`, so symbolic links in it are followed. The `names` below it are opened one
-/// by one with `openat` and `O_NOFOLLOW`, so no operation leaves the root. All calls block.
+/// The user chose `root`, so symbolic links in it are followed. Those among the `names` below it
+/// aren't, so no operation leaves the root. All calls block.
 struct LocalPath: Hashable, Sendable {
     /// The process's umask. Reading the umask requires setting it, so it is 077 for a moment.
     static let creationMask: mode_t = {
@@ -191,6 +192,15 @@ struct LocalPath: Hashable, Sendable {
 
     private func withParent<Result>(_ body: (Int32, String) throws -> Result) throws -> Result {
         guard let name = names.last else { return try body(AT_FDCWD, root) }
-        return try parent.openFolder().use { try body($0, name.text) }
+        return try (parent.openAtOnce() ?? parent.openFolder()).use { try body($0, name.text) }
+    }
+
+    /// Opens a deep folder with one call. Nil if that fails, as it does at a mount point.
+    private func openAtOnce() -> OwnedFileDescriptor? {
+        guard names.count > 1, let top = try? LocalPath(root: root).openFolder() else { return nil }
+        let (path, flags) = (names.map(\.text).joined(separator: "/"), O_DIRECTORY | O_CLOEXEC)
+        return try? top.use {
+            try OwnedFileDescriptor(unsafe open_beneath($0, path, flags), orCannot: "open")
+        }
     }
 }

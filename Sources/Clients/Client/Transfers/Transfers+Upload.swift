@@ -266,12 +266,14 @@ extension Transfers {
         }
         var sent: [(SmallFile, APIClient.Slot)] = []
         var body: [UInt8] = []
+        body.reserveCapacity(readable.reduce(0) { $0 + $1.bytes.count + 512 })
         for small in readable {
             do {
                 let slot = try await slot(for: small.file)
                 let fields = Self.fields(of: small.file, small.status, small.checksum, in: slot)
                 let entry = API.BatchEntry { ($0.file, $0.size) = (fields, small.bytes.count) }
-                body += Array((entry.body.text + "\n").utf8) + small.bytes
+                body += (entry.body.text + "\n").utf8
+                body += small.bytes
                 sent.append((small, slot))
             } catch { report(.failed(small.file.source.text, error)) }
         }

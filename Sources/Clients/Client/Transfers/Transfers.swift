@@ -103,47 +103,51 @@ package final class Transfers: Sendable {
         await walk(jobs) { job in (await work(job), []) }
     }
 
-    /// Visits a tree of folders level by level. The small remote folders of a level are listed in
-    /// few requests. `visit` gets nil for a folder that it has to list itself.
+    /// Visits a tree of folders, parents first. Small remote folders are listed in few requests.
+    /// `visit` gets nil for a folder that it has to list itself.
     func walk<Job: Sendable, Output: Sendable>(
-        folders: [Job], listing remote: (Job) -> RemoteItem?,
+        folders: [Job], listing remote: @escaping @Sendable (Job) -> RemoteItem?,
         _ visit: @escaping @Sendable (Job, [RemoteItem]?) async -> (Output, [Job])
     ) async -> [Output] {
-        var (level, outputs) = (folders, [Output]())
-        while !level.isEmpty {
-            var groups: [(ids: [String], jobs: [(job: Job, id: String?)])] = []
-            var itemCount = 0
-            for job in level {
-                let folder = remote(job)
-                let count = folder?.vault == nil ? folder?.metadata.childCount : nil
-                // Half of the limit leaves space for items that were added meanwhile.
-                let (limit, size) = (API.ListFolders.itemCountMax / 2, count ?? .max)
-                guard let id = folder?.id, size <= limit else {
-                    groups.append(([], [(job, nil)]))
-                    continue
-                }
-                itemCount += size
-                if itemCount > limit || groups.last?.ids.isEmpty != false
-                    || groups.last?.ids.count == API.ListFolders.folderCountMax
-                {
-                    groups.append(([], []))
-                    itemCount = size
-                }
-                groups[groups.count - 1].ids.append(id)
-                groups[groups.count - 1].jobs.append((job, id))
+        let outputs = await walk(Self.listings(of: folders, remote)) { ids, jobs in
+            let request = API.ListFolders { $0.ids = ids }
+            let answer = ids.count > 1 ? try? await self.run { try $0.call(request) } : nil
+            let visited = await self.inParallel(jobs) { job in
+                let id = remote(job)?.id
+                return await visit(
+                    job, answer?.folders.first { $0.id == id }?.items.map { RemoteItem($0) })
             }
-            let visited = await inParallel(groups) { ids, jobs in
-                let request = API.ListFolders { $0.ids = ids }
-                let answer = ids.count > 1 ? try? await self.run { try $0.call(request) } : nil
-                return await self.inParallel(jobs) { job, id in
-                    await visit(
-                        job, answer?.folders.first { $0.id == id }?.items.map { RemoteItem($0) })
-                }
-            }.joined()
-            outputs += visited.map(\.0)
-            level = visited.flatMap(\.1)
+            return (visited.map(\.0), Self.listings(of: visited.flatMap(\.1), remote))
         }
-        return outputs
+        return Array(outputs.joined())
+    }
+
+    /// Groups the folders that one request can list.
+    private static func listings<Job>(of jobs: [Job], _ remote: (Job) -> RemoteItem?)
+        -> [(ids: [String], jobs: [Job])]
+    {
+        var groups: [(ids: [String], jobs: [Job])] = []
+        var itemCount = 0
+        for job in jobs {
+            let folder = remote(job)
+            let count = folder?.vault == nil ? folder?.metadata.childCount : nil
+            // Half of the limit leaves space for items that were added meanwhile.
+            let (limit, size) = (API.ListFolders.itemCountMax / 2, count ?? .max)
+            guard let id = folder?.id, size <= limit else {
+                groups.append(([], [job]))
+                continue
+            }
+            itemCount += size
+            if itemCount > limit || groups.last?.ids.isEmpty != false
+                || groups.last?.ids.count == API.ListFolders.folderCountMax
+            {
+                groups.append(([], []))
+                itemCount = size
+            }
+            groups[groups.count - 1].ids.append(id)
+            groups[groups.count - 1].jobs.append(job)
+        }
+        return groups
     }
 
     /// Returns the entries with unique names, and reports the duplicates. No duplicate is picked,
