@@ -54,11 +54,10 @@ final class SyncOutput: Sendable {
         state.withLock { state in
             // A single run on a terminal shows its progress and a summary, as `put` does.
             guard !isQuiet, state.isWatching || !showsProgress else { return }
-            clearProgress(&state)
             // A mount gets only placeholders.
-            let isListed = pairing.kind == .mount && change.action == .download
-            let text = isListed ? "listed \(change.path)" : change.text(isDone: true)
-            let line = isJSON ? change.json.text : Terminal.escaped(text)
+            guard isJSON || pairing.kind != .mount || change.action != .download else { return }
+            clearProgress(&state)
+            let line = isJSON ? change.json.text : Terminal.escaped(change.text(isDone: true))
             Terminal.put(line + "\n")
         }
     }
