@@ -8,6 +8,7 @@ final class DriveIndex {
 
     /// A text gets a new number each time, because FTS5 is fast only for ascending rows. The number
     /// 0 means no text. FTS5's blocks are smaller than usual, to fit beside a page's checksum.
+    /// Merging 16 segments at once, instead of 4, halves how often a word is written again.
     private static let schema = """
         CREATE TABLE state (format TEXT, cursor BLOB, last_text, item_count, text_count);
         CREATE TABLE items (
@@ -17,7 +18,7 @@ final class DriveIndex {
         CREATE TABLE texts (number INTEGER PRIMARY KEY, content BLOB);
         CREATE TABLE vectors (item INTEGER PRIMARY KEY, content BLOB);
         CREATE VIRTUAL TABLE words USING fts5 (stems, content = '', columnsize = 0, tokenize = ascii);
-        INSERT INTO words (words, rank) VALUES ('pgsz', 4000);
+        INSERT INTO words (words, rank) VALUES ('pgsz', 4000), ('automerge', 16), ('crisismerge', 48);
         """
 
     struct Row {

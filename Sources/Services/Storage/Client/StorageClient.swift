@@ -146,8 +146,9 @@ package actor StorageClient {
 
     var now: Instant { lane.clock.now() }
 
+    package nonisolated var isNodeBusy: Bool { local?.demand.isBusy == true }
     /// Whether this node, or a node that answered recently, is under user load.
-    var isBusy: Bool { local?.demand.isBusy == true || now < peersBusyUntil }
+    var isBusy: Bool { isNodeBusy || now < peersBusyUntil }
 
     // MARK: Placement
 

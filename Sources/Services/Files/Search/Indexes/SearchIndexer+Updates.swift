@@ -186,7 +186,7 @@ extension SearchIndexer {
                 embedded.append(entry)
             }
         }
-        var byteCount = 0
+        var (byteCount, began) = (0, now)
         while !unread.isEmpty {
             let batch = Array(unread.prefix(Self.textCountAtOnce))
             unread = unread.dropFirst(batch.count)
@@ -199,8 +199,8 @@ extension SearchIndexer {
                 byteCount += text.count
                 guard byteCount >= Self.commitByteCount else { continue }
                 try commit(&update)
-                byteCount = 0
-                await Task.yield()
+                await yieldToUsers(afterWorkSince: began)
+                (byteCount, began) = (0, now)
             }
         }
         try await addVectors(of: embedded, to: &update)

@@ -1,6 +1,7 @@
 internal import Cluster
 package import Identity
 package import Schema
+internal import Storage
 internal import Synchronization
 internal import TextIndex
 package import World
@@ -11,7 +12,7 @@ package import World
 ///    behind, and when the layout changes. So the indexer of an idle cluster does nothing.
 /// 2. Notifications are collected for a moment, so that a stream of uploads is indexed in batches.
 /// 3. Drives take turns, one page of changes at a time. A drive that fails waits, and delays no other.
-/// 4. While the gateway serves users, a backlog gets a fifth of a worker's time.
+/// 4. While users keep the node busy or change files, a backlog gets a tenth of a worker's time.
 ///
 /// This file schedules the work, `SearchIndexer+Updates` does it, and `SearchIndexer+Requests`
 /// answers. The actor runs on a blocking lane, because the indexes are files.
@@ -53,6 +54,7 @@ package actor SearchIndexer {
     private var ready: ArraySlice<DriveID> = []
     private var delayed: [DriveID: Instant] = [:]
     private var workerCount = 0
+    private var lastChange: Instant?
     private var sweepDue: Instant?
     private var sweepAllowed = Instant(nanoseconds: 0)
     private var isSweeping = false
@@ -171,6 +173,7 @@ package actor SearchIndexer {
             defer { inbox = Inbox() }
             return inbox
         }
+        if !news.drives.isEmpty { lastChange = now }
         for drive in news.drives.sorted() { scheduleIfOwn(DriveID(rawValue: drive)) }
         let due = delayed.filter { $0.value <= now }.keys.sorted { $0.rawValue < $1.rawValue }
         for drive in due {
@@ -230,20 +233,23 @@ package actor SearchIndexer {
         while layout != nil, let drive = ready.popFirst() {
             drives[drive]?.hasChanged = false
             do {
-                let began = now
-                let outcome = try await update(drive)
-                // A search may be waiting for this very backlog.
-                if case .hasMore = outcome, files.admission.requests.usage.held > 0,
-                    requestCount == 0
-                {
-                    await lane.sleep(min((now - began) * 4, .seconds(5)))
-                }
-                end(drive, outcome)
+                end(drive, try await update(drive))
             } catch {
                 fail(drive, error)
             }
         }
         workerCount -= 1
+    }
+
+    /// Rests after some work, unless a search may be waiting for it (invariant 4).
+    func yieldToUsers(afterWorkSince began: Instant) async {
+        await Task.yield()
+        let end = now + min((now - began) * 9, .seconds(5))
+        while now < end, requestCount == 0,
+            files.localStorage.isNodeBusy || lastChange.map({ now - $0 < .seconds(2) }) == true
+        {
+            await lane.sleep(min(end - now, Self.batchTime))
+        }
     }
 
     private func end(_ drive: DriveID, _ outcome: UpdateOutcome) {
