@@ -56,7 +56,7 @@ extension ReplicaHost {
     /// Saves the peers' journal positions when they are due and have changed. Called on every tick.
     func saveMarks() {
         guard savedMarks.startIfDue(at: tick, every: settings.markTicks) else { return }
-        // If the file has no room for all peers, those that share a group with this node matter.
+        // If the file has no space for all peers, those that share a group with this node matter.
         let marks = peers.compactMapValues(\.mark).filter { node, _ in
             peers.count <= PeerJournalPositionsFile.nodeCountMax
                 || groups.values.contains { $0.core.membership[node] != nil }

@@ -41,7 +41,11 @@ package final class ReplicaReader: Sendable {
     private let lanes: [any Lane]
     private let queues: Mutex<Queues>
     private let workMax: Int
+    /// How many queries in a row have needed a blocking lane.
+    private let missCount = Atomic<UInt>(0)
 
+    /// After this many misses the caches are cold, and most queries go to a blocking lane at once.
+    private static let missCountMax: UInt = 8
     /// The limit for one blocking lane's queue.
     private static let queueLengthMax = 1_024
 
@@ -62,11 +66,17 @@ package final class ReplicaReader: Sendable {
         _ query: [UInt8], of group: UInt64, atLeast index: UInt64, until deadline: Instant? = nil
     ) async -> [UInt8]? {
         guard let state = state(of: group) else { return nil }
-        switch state.answer(query, atLeast: index, in: .inMemory(workMax: workMax)) {
-        case .answered(let answer): return answer
-        case .unavailable: return nil
-        case .wouldBlock: break
+        let misses = missCount.load(ordering: .relaxed)
+        if misses < Self.missCountMax || misses % 8 == 0 {
+            switch state.answer(query, atLeast: index, in: .inMemory(workMax: workMax)) {
+            case .answered(let answer):
+                if misses > 0 { missCount.store(0, ordering: .relaxed) }
+                return answer
+            case .unavailable: return nil
+            case .wouldBlock: break
+            }
         }
+        missCount.wrappingAdd(1, ordering: .relaxed)
         let job = Job(query: query, group: group, index: index, number: nextNumber())
         return await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
