@@ -60,6 +60,15 @@ package struct Control: Sendable {
         case .createAccountToken, .recordLogin, .useSecondFactor: reach.rights = endsToken
         case .changeAccount(let change) where change == ChangeAccount(token: change.token):
             reach.rights = endsToken
+        case .changeLogins(let change):
+            let result: LoginResult? =
+                switch change.step {
+                case .passkeyLogin(let login): login.result
+                case .providerLogin(let login): login.result
+                default: nil
+                }
+            guard case .start = result?.effect else { break }
+            reach.rights = endsToken || changes?.hasKey(where: ControlKeys.grantsRights) == true
         case .raiseVersion: reach.machines = true
         default: break
         }

@@ -232,6 +232,11 @@ enum ControlKeys {
         }
     }
 
+    /// Whether a row is one that an identity provider's claims can change for existing tokens.
+    static func grantsRights(_ key: [UInt8]) -> Bool {
+        [.account, .member, .membership].contains(key.first.flatMap(Table.init))
+    }
+
     static func table(_ table: Table) -> [UInt8] { [table.rawValue] }
 
     private static func key(_ table: Table, _ number: UInt64) -> [UInt8] {

@@ -14,7 +14,10 @@ import Testing
         .changeLogins(ChangeLogins(step: step))
     }
 
-    private func login(_ number: Int, until end: UInt64, issuer: String = "idp")
+    private func login(
+        _ number: Int, until end: UInt64, issuer: String = "idp", subject: Int? = nil,
+        group: String = "staff"
+    )
         -> ControlCommandBody
     {
         let session = NewSession(
@@ -22,9 +25,9 @@ import Testing
             logoutKeys: [LogoutKey(hash: ControlGroup.bytes(1))])
         let login = ProviderLogin(
             challenge: LoginChallenge(id: FixedBytes { _ in UInt8(number) }, expires: end),
-            identity: ExternalIdentity(issuer: issuer, subject: "\(number)"),
+            identity: ExternalIdentity(issuer: issuer, subject: "\(subject ?? number)"),
             result: LoginResult(effect: .start(session)), name: "carla",
-            groups: [ClaimedGroupName(name: "staff")])
+            groups: [ClaimedGroupName(name: group)])
         return command(.providerLogin(login))
     }
 
@@ -40,6 +43,20 @@ import Testing
         }
         group.actor = 1
         #expect(try group.refused(login(1, until: .max)) == .forbidden)
+    }
+
+    @Test func `a login ends cached rights only if its claims have changed`() throws {
+        var group = try ControlGroup()
+        try group.done(command(Self.provider))
+        try group.done(login(1, until: .max))
+        for (number, name, changesRights) in [(2, "staff", false), (3, "guests", true)] {
+            var reach = Control.Reach()
+            let body = login(number, until: .max, subject: 1, group: name)
+            let bytes = try ControlCommand(actor: 0, body: body).encoded()
+            _ = try group.machine.apply(
+                bytes[...], time: group.time, to: &group.rows, reach: &reach)
+            #expect(reach.rights == changesRights)
+        }
     }
 
     @Test func `logins keep the indexes consistent, and a forgotten challenge stays refused`()

@@ -1,7 +1,10 @@
+import Control
 import Files
 import Identity
 import Testing
 import World
+
+@testable import Cluster
 
 /// A gateway caches tokens and reads its own replica. Neither may serve what is out of date.
 @Suite struct FreshReadTests {
@@ -90,6 +93,18 @@ import World
         try rename(at: 3, for: caller)
         cluster.isolate(3)
         #expect(name(at: 3, for: caller) == nil)
+    }
+
+    @Test func `a login after a snapshot revives no rights from before it`() {
+        let changes = ControlChanges()
+        var login = Control.Reach()
+        login.rights = false
+        changes.note(1, Control.Reach())
+        changes.note(2, login)
+        #expect(changes.rightsSince(at: 2) == 1)
+        _ = StateMachineFactory(changes: changes).makeMemory(for: StateMachineFactory.control)
+        changes.note(9, login)
+        #expect(changes.rightsSince(at: 9) == 9)
     }
 
     @Test func `rights that may be newer than the shard's barrier void it`() throws {
