@@ -158,13 +158,17 @@ package final class HTTPService: Sendable {
         for server in servers { await server.replace(certificate: certificate) }
     }
 
-    /// Gives up the running jobs and backups. That takes commands, so the node must still be running.
-    package func stopJobs() async { await services.stopJobs() }
+    /// Lets the running requests end, and gives up jobs and backups. The node must still be running.
+    package func drain(within time: Duration) async {
+        await withDiscardingTaskGroup { group in
+            for server in servers { group.addTask { await server.stop(within: time) } }
+        }
+        await services.stopJobs()
+    }
 
-    package func stop(within time: Duration) async {
+    package func stop() async {
         for loop in loops { loop.cancel() }
-        for server in servers { await server.stop(within: time) }
-        await metricsServer?.stop(within: time)
+        await metricsServer?.stop(within: .seconds(1))
         await services.stop()
     }
 

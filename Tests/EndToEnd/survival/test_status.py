@@ -5,6 +5,8 @@ import ctypes
 import json
 import os
 import re
+import signal
+import socket
 import ssl
 import subprocess
 import time
@@ -110,3 +112,22 @@ def test_the_operators_certificate_is_reloaded_and_watched(server, tmp_path):
     eventually(lambda: served_certificate(cluster) == second and server.status().returncode == 0)
     seconds = next(float(line.split()[1]) for line in cluster.metrics().splitlines() if line.startswith("cairn_certificate_ttl"))
     assert 29 * 86_400 < seconds <= 30 * 86_400
+
+
+def test_a_stopping_node_closes_all_ports_and_finishes_a_running_upload(server):
+    user, port = server.user, server.cluster.port + 10
+
+    def is_closed(port):
+        with socket.socket() as probe:
+            return probe.connect_ex(("127.0.0.1", port)) != 0
+
+    def body():
+        yield b"first half, "
+        eventually(lambda: re.search(r'^cairn_admission_used{.*requests.*} [1-9]', server.cluster.metrics(), re.M))
+        os.kill(int((server.cluster.folder / "1/pid").read_text()), signal.SIGTERM)
+        eventually(lambda: is_closed(port) and is_closed(port + 5), pause_max=0.1)
+        yield b"second half"
+
+    assert user.dav("PUT", "late.txt", body()).status == 201
+    assert not server.start()
+    assert user.dav("GET", "late.txt").body == b"first half, second half"

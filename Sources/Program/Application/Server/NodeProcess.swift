@@ -23,7 +23,7 @@ struct NodeProcess {
     private let logger: Logger
 
     /// The time that requests get to finish after the process is asked to stop.
-    private static let stopTimeout: Duration = .seconds(10)
+    private static let stopTimeout: Duration = .seconds(5)
 
     init(_ settings: Settings, wrap: @escaping StateMachineWrapper) {
         self.settings = settings
@@ -94,9 +94,9 @@ struct NodeProcess {
         setup.cancel()
         renewal.cancel()
         adminSocket?.close()
-        await clients.stopJobs()
+        await clients.drain(within: Self.stopTimeout)
         await node.stop()
-        await clients.stop(within: Self.stopTimeout)
+        await clients.stop()
         for loop in loops + [signals] { loop.stop() }
         logger.info("stopped")
         _ = log.flush(within: .seconds(1))
