@@ -388,10 +388,13 @@ struct ClusterStatus: Sendable {
                 return row.roles.metadata && (row.state == .joining || row.state == .active)
             }
             let role = nodes.count < 3 ? "" : " with the metadata role"
+            let drained = nodes.map(\.node).first {
+                $0.row.roles.metadata && [.draining, .drained].contains($0.row.state)
+            }
             advice.append(
                 count < 3
                     ? "the cluster can't tolerate a failure until it has three nodes\(role): "
-                        + "`cairn admin node add`"
+                        + "`cairn admin node \(drained.map { "undrain \($0.node)" } ?? "add")`"
                     : "the cluster can't tolerate a failure until its groups have three voters; "
                         + "they are being added automatically")
         }
