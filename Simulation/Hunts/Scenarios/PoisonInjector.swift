@@ -30,6 +30,8 @@ final class PoisonInjector: @unchecked Sendable {
     /// the entry was skipped by then.
     private var absentee: (node: NodeID, poison: PoisonedLogEntry)?
     private(set) var immune: NodeID?
+    /// The first skipped entry that the immune node has executed, by group.
+    private(set) var survived: [UInt64: UInt64] = [:]
     /// The poisoned log entries that some replica has got past, by group.
     private var resumed: [UInt64: Set<UInt64>] = [:]
     /// The members' answers to the operator's last round of questions.
@@ -95,9 +97,12 @@ final class PoisonInjector: @unchecked Sendable {
                 poisons.append(PoisonedLogEntry(group: group, index: index, operation: operation))
             }
         }
-        guard let poison = poisons.first(where: { $0.group == group && $0.operation == operation }),
-            node.id != immune || resumed[group]?.contains(index) != true
+        guard let poison = poisons.first(where: { $0.group == group && $0.operation == operation })
         else { return }
+        guard node.id != immune || resumed[group]?.contains(index) != true else {
+            survived[group] = min(index, survived[group] ?? .max)
+            return simulator.note("\(node.machine.name) survives entry \(index) of group \(group)")
+        }
         var downtime = node.random.duration(in: .milliseconds(5)...(.milliseconds(100)))
         if let absence = absence.take() {
             downtime = absence

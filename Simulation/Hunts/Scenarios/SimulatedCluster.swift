@@ -370,6 +370,10 @@ final class SimulatedCluster: @unchecked Sendable {
         switch notice {
         case .core, .clockDiffers, .diskIs, .waitsForRoom, .halted: return
         case .fenced(_, .appliedSkippedEntry) where node.id == traps.immune: return
+        // A digest may reveal that before the decision arrives.
+        case .fenced(let group, .stateDiffers(let index))
+        where node.id == traps.immune && index.rawValue >= traps.survived[group] ?? .max:
+            return
         default: break
         }
         if notice.isAlarming && hasHonestDisks {
