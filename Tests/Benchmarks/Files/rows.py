@@ -58,6 +58,7 @@ class Session:
 
     def __init__(self, server, generator, seconds, scale):
         self.server, self.generator, self.seconds, self.scale = server, generator, seconds, scale
+        self.ports = server.ports
         self.seeds, self.stored, self.large, self.tree = itertools.count(1), {}, None, None
 
     def scaled(self, count, least=1):
@@ -65,7 +66,7 @@ class Session:
 
     def send(self, requests, clients, **options):
         self.generator.prepare(requests)
-        return self.generator.run(self.server.ports, clients, **options)
+        return self.generator.run(self.ports, clients, **options)
 
     def new_file(self, folder, size):
         seed = next(self.seeds)
@@ -117,7 +118,7 @@ class Session:
         count = round(self.seconds * min(15_000, 2e9 / size)) + clients
         files = [self.new_file(folders[number % len(drives)], size) for number in range(count)]
         self.generator.prepare(drive.put(file) for drive, file in zip(itertools.cycle(drives), files))
-        figures = self.measure(lambda: self.generator.run(self.server.ports, clients, self.seconds), size)
+        figures = self.measure(lambda: self.generator.run(self.ports, clients, self.seconds), size)
         checks = []
         for number, drive in enumerate(drives):
             saved = files[number:figures["count"]:len(drives)]
@@ -130,7 +131,7 @@ class Session:
         self.send(random.sample(requests, len(requests)), clients, seconds=min(0.3, self.seconds), repeats=True)
         # The warm-up must not have cached just the files that come first.
         self.generator.prepare(random.sample(requests, len(requests)))
-        figures = self.measure(lambda: self.generator.run(self.server.ports, clients, self.seconds, repeats=True))
+        figures = self.measure(lambda: self.generator.run(self.ports, clients, self.seconds, repeats=True))
         return figures | {"distinct": len(requests)}
 
     def files(self, size):
@@ -224,7 +225,7 @@ def in_turns(sessions, measure):
 
 
 def measure_nodes(generator, seconds, scale):
-    """Measures puts and gets on three nodes and on nine, with users and clients in proportion. A request goes to any node."""
+    """Measures puts and gets on three nodes and on nine, with users and clients in proportion."""
     def client_count(session):
         return 21 * len(session.server.ports)
 
@@ -245,6 +246,10 @@ def measure_nodes(generator, seconds, scale):
     user_count = max(1, round(21 * min(1, scale)))
     with Cairn(3, user_count, base=PORT + 100) as three, Cairn(9, 3 * user_count) as nine:
         sessions = {"3": Session(three, generator, 3 * seconds, scale), "9": Session(nine, generator, 3 * seconds, scale)}
+        for session in sessions.values():
+            session.ports = [0]
+            for drive, port in zip(session.server.drives, itertools.cycle(session.server.ports)):
+                drive.choose_gateway(port)
         reads = {name: stored_files(session) for name, session in sessions.items()}
         gets = in_turns(sessions, lambda name, session: session.reads(reads[name], client_count(session)))
         return {name: figures | {"get": gets[name]} for name, figures in in_turns(sessions, put).items()}

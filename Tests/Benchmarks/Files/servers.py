@@ -7,6 +7,7 @@ import hmac
 import http.client
 import json
 import os
+import random
 import re
 import subprocess
 import sys
@@ -302,8 +303,15 @@ class Drive:
         self.cairn, self.token = cairn, token
         self.headers = f"{cairn.headers}Authorization: Bearer {token}\r\n"
 
-    def api(self, method, path, body=None):
-        return json.loads(self.cairn.ask(method, f"/api/v1/{path}", body, {"Authorization": f"Bearer {self.token}"}))
+    def api(self, method, path, body=None, port=None):
+        headers = {"Authorization": f"Bearer {self.token}"}
+        return json.loads(self.cairn.ask(method, f"/api/v1/{path}", body, headers, port))
+
+    def choose_gateway(self, port):
+        """Does what `cairn` does after a login at `port`: it goes to a node that holds the drive."""
+        if nearest := self.api("GET", "gateways", port=port)["nearest"]:
+            port = random.choice(nearest).rpartition(":")[2]
+        self.headers = f"Host: {HOST}:{port}\r\nAuthorization: Bearer {self.token}\r\n"
 
     def make_folder(self, name):
         return self.api("POST", "folders", json.dumps({"name": name}))["id"]
