@@ -1,0 +1,133 @@
+"""What happens to the cluster. Each function takes it and the dice, and returns when the fault has ended."""
+
+import os
+import signal
+import subprocess
+import time
+
+from nodes import ROOT, run
+from yearlong.cluster import CAIRN
+
+
+def lab(*words):
+    run(f"{ROOT}/cluster/lab", *map(str, words))
+
+
+def last(dice):
+    time.sleep(dice.uniform(3, 15))
+
+
+def victim(cluster, dice):
+    """The first of several nodes is spared, so that a leak has time to show in it. It also makes the backups."""
+    return dice.choice(cluster.nodes[1:] or cluster.nodes)
+
+
+def partition(cluster, dice):
+    side = dice.sample(cluster.nodes, dice.randint(1, len(cluster.nodes) // 2))
+    kind = dice.choice(["cut", "partition"])
+    for inside in side:
+        for outside in cluster.nodes:
+            if outside not in side:
+                lab(kind, inside.place, outside.place)
+    last(dice)
+    lab("heal")
+
+
+def kill(cluster, dice):
+    nodes = {victim(cluster, dice) for _ in range(dice.randint(1, 3))}
+    for node in nodes:
+        node.stop(is_killed=True)
+    last(dice)
+    for node in nodes:
+        node.start()
+
+
+def freeze(cluster, dice):
+    process = dice.choice(cluster.nodes).process
+    process.send_signal(signal.SIGSTOP)
+    last(dice)
+    process.send_signal(signal.SIGCONT)
+
+
+def full_disk(cluster, dice):
+    filler = victim(cluster, dice).disk / "filler"
+    subprocess.run(["dd", "if=/dev/zero", f"of={filler}", "bs=1M"], capture_output=True)
+    last(dice)
+    filler.unlink()
+
+
+def damage(node, pattern, dice):
+    for path in dice.sample(paths := sorted(node.data.glob(pattern)), min(1, len(paths))):
+        with path.open("r+b") as file:
+            try:
+                start = os.lseek(file.fileno(), dice.randrange(path.stat().st_size), os.SEEK_DATA)
+            except OSError:
+                start = os.lseek(file.fileno(), 0, os.SEEK_DATA)
+            os.pwrite(file.fileno(), bytes([os.pread(file.fileno(), 1, start)[0] ^ 1]), start)
+
+
+def damaged_metadata(cluster, dice):
+    node = victim(cluster, dice)
+    node.stop()
+    damage(node, "replicas/state/*.sst", dice)
+    node.start()
+    cluster.heal()
+    cluster.insist("check")
+
+
+def damaged_chunks(cluster, dice):
+    node = dice.choice(cluster.nodes)
+    for _ in range(5):
+        damage(node, "chunks/volumes/*.volume", dice)
+    last(dice)
+    cluster.insist("storage", "scrub", node.name)
+
+
+def wrong_clock(cluster, dice):
+    node = dice.choice(cluster.nodes)
+    node.clock.write_text(str(dice.choice([-1, 1]) * dice.choice([600, 86_400, 40 * 86_400])))
+    last(dice)
+    node.clock.write_text("0")
+    if len(cluster.nodes) == 1:
+        time.sleep(3)
+        cluster.attempt("clock", "confirm", "--yes")
+
+
+def replaced_node(cluster, dice):
+    node = victim(cluster, dice)
+    cluster.nodes.remove(node)
+    node.discard()
+    cluster.join(node.place)
+    cluster.insist("node", "remove", node.name, "--dead", "--yes")
+
+
+def key_rotation(cluster, _):
+    cluster.key = cluster.new_key("rotated")
+    for node in cluster.nodes:
+        old, node.key = node.key, cluster.key
+        first, = cluster.admin("key", "list", "--data", node.data, "--key-file", old)["unlock_keys"]
+        run(CAIRN, "admin", "key", "add", "--data", node.data, "--key-file", old, "--new-key-file", node.key)
+        for words in ["remove", first, "--yes"], ["renew"]:
+            run(CAIRN, "admin", "key", *words, "--data", node.data, "--key-file", node.key)
+        node.stop()
+        node.start()
+        cluster.heal()
+
+
+def rolling_upgrade(cluster, _):
+    cluster.program = CAIRN
+    for node in cluster.nodes:
+        node.stop()
+        node.program = CAIRN
+        node.start()
+        cluster.heal()
+
+
+def schedule(count, dice):
+    """Yields faults for ever. Those that restart all nodes come first."""
+    yield from (rolling_upgrade, key_rotation)
+    faults = [kill, freeze, full_disk, damaged_metadata, wrong_clock]
+    if count >= 3:
+        faults += [partition, partition, damaged_chunks, replaced_node]
+    while True:
+        yield from dice.sample(faults, len(faults))
