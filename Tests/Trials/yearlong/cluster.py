@@ -106,7 +106,12 @@ class Cluster:
         node = Node(self, place)
         node.start("--join", self.addresses, "--token", self.admin("join-token", "create")["token"], "--name", node.name)
         self.nodes.append(node)
-        until(lambda: '"health":"ready"' in self.attempt("node", "show", node.name, "--json").stdout, f"{node.name} joins")
+
+        def is_ready():
+            assert node.process.poll() is None, node.log.read_text()[-500:]
+            return '"health":"ready"' in self.attempt("node", "show", node.name, "--json").stdout
+
+        until(is_ready, f"{node.name} joins")
 
     def create(self, count):
         self.found("init", "--key-file", self.key)

@@ -97,8 +97,8 @@ def replaced_node(cluster, dice):
     node = victim(cluster, dice)
     cluster.nodes.remove(node)
     node.discard()
+    cluster.insist("node", "remove", node.name, "--dead", "--accept-less", "--yes")
     cluster.join(node.place)
-    cluster.insist("node", "remove", node.name, "--dead", "--yes")
 
 
 def key_rotation(cluster, _):
