@@ -52,7 +52,7 @@ extension SyncEngine {
         var identities = scanner.unhashed.keys
         identities.removeAll(where: scanner.hashing.contains)
         identities.sort(by: FileIdentity.precedes)
-        // Each pass looks at all files that wait for a job, so their number is limited.
+        // Only the last files go to jobs, because a long queue would slow down every pass.
         let firstForJobs = max(
             settings.batchCountMax, identities.count - 64 * settings.batchCountMax)
         var deferred: [FileIdentity] = []

@@ -6,7 +6,7 @@ internal import World
 struct FileMark: Equatable, StateValue {
     let id: SyncID
     let revision: UInt64
-    /// Identifies the version by its content and its exact time, which no other history repeats.
+    /// Combines the digest with the time of the save, so it differs if the content is saved again.
     let check: UInt64
 
     init?(_ remote: ServerItem) {
