@@ -21,7 +21,7 @@ package struct AdminAction: Sendable {
 
     /// The subcommands of `cairn admin`. Those in `local` work on a node's own folder.
     package static func commands<Action>(
-        _ wrap: (AdminAction) -> Action, local: (nodes: [Command<Action>], standby: Command<Action>)
+        _ wrap: (AdminAction) -> Action, local: (nodes: [Command<Action>], standby: Command<Action>, rollback: Command<Action>)
     ) -> [Command<Action>] {
         func section(
             _ heading: String, _ commands: [AdminCLICommand], _ more: [Command<Action>] = []
@@ -34,9 +34,10 @@ package struct AdminAction: Sendable {
         ]
         let people = [UserCommands.command] + UserGroupCommands.commands
         let nodes = [
-            NodeCommands.command, TokenCommands.command, UpgradeCommands.command,
+            NodeCommands.command, TokenCommands.command,
             RegionCommands.command, ConfirmClockCommand.command,
         ]
+        let upgrade = UpgradeCommands.command(wrap, rollback: local.rollback)
         let data = [
             ColdCommands.command, PlacementCommands.command, ShardCommands.command,
             GroupCommands.command,
@@ -47,7 +48,7 @@ package struct AdminAction: Sendable {
             EmbeddingsCommands.command, QuarantineCommands.command,
         ]
         return section("Health", StatusCommands.commands + health)
-            + section("Nodes", nodes, local.nodes)
+            + section("Nodes", nodes, [upgrade] + local.nodes)
             + section(
                 "Backups and recovery", [BackupCommands.command, RecoverCommand.command],
                 [local.standby])

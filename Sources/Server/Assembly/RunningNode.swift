@@ -33,6 +33,8 @@ package final class RunningNode: Sendable {
         package var host: String?
         /// The format versions that the node announces.
         package var versions = FormatVersions.program
+        /// Whether the node has a copy of its metadata from before this release first ran.
+        package var hasUpgradeSnapshot = false
         /// The program's name and version, for display.
         package var software = "cairn"
         package var limits = NodeLimits()
@@ -125,6 +127,7 @@ package final class RunningNode: Sendable {
         maintenance = NodeMaintenance(
             record, replicas, versions: settings.versions,
             in: NodeMaintenance.Environment(
+                hasUpgradeSnapshot: settings.hasUpgradeSnapshot,
                 storage: storage, supervisor: supervisor, readiness: parts.readiness,
                 peerCalls: PeerRPCClient(node: record.node, dialer: try platform.dialer(on: lane)),
                 whenReady: whenReady, recheckConnections: { await native.recheck() },

@@ -57,6 +57,9 @@ package final class NodeServer: Sendable {
             log.logger(for: "commands"), threshold: settings.slowAfter, registry)
         monitor = ServerMonitor(platform, NodeMetrics(registry, slow: slow, spans: spans), registry)
         var node = settings.node
+        if record.peers.isEmpty, node.versions.max > record.clusterVersion {
+            node.hasUpgradeSnapshot = Self.snapshot(folder, record, log.logger(for: "replicas"))
+        }
         node.limits.storageClient.workers = globalConcurrentExecutor
         node.edgeCache = try settings.edgeCache?.open(for: folder)
         let removal = "node \(record.node) was removed from its cluster; delete \(folder.path)"
@@ -74,6 +77,7 @@ package final class NodeServer: Sendable {
     private static func prepare(_ folder: DataFolder, _ settings: Settings, _ logger: Logger) throws
         -> NodeRecord
     {
+        try UpgradeSnapshot.requireNoRollback(in: folder)
         var record = try folder.readRecord(peers: settings.peers)
         do { try SpareCopies(in: folder.path).update() } catch {
             logger.warning("spare copies not written", ["reason": .text("\(error)")])
@@ -96,6 +100,20 @@ package final class NodeServer: Sendable {
         return record
     }
 
+    /// Returns false if that fails, as on a full disk. The node then keeps its format version.
+    private static func snapshot(_ folder: DataFolder, _ record: NodeRecord, _ logger: Logger)
+        -> Bool
+    {
+        logger.info("copying the metadata, so that the upgrade can be rolled back")
+        do { try UpgradeSnapshot.take(of: folder, at: record.clusterVersion) } catch {
+            logger.warning(
+                "the metadata was not copied; see `cairn admin upgrade status`",
+                ["reason": .text("\(error)")])
+            return false
+        }
+        return true
+    }
+
     /// The fingerprint of the cluster's certificate authority.
     package var authority: [UInt8] { platform.authority }
 
@@ -107,6 +125,11 @@ package final class NodeServer: Sendable {
         await running.begin(servingHTTPAt: endpoint, publicURL: publicURL)
         let started = [
             running.supervisor.start { await self.renewCertificate() },
+            running.supervisor.start { [running, platform] in
+                await running.supervisor.run("removing old snapshots", every: .seconds(3_600)) {
+                    try UpgradeSnapshot.removeExpired(in: platform.folder)
+                }
+            },
             running.supervisor.start {
                 await self.finishConversion(
                     of: self.platform.folder, self.log.logger(for: "encryption"))

@@ -73,11 +73,11 @@ class Cluster(contextlib.AbstractContextManager):
     def back_up(self, archive):
         self.admin("backup", "create", "--backups", archive, "--new")
 
-    def restore(self, archive):
+    def restore(self, archive, *flags):
         """Takes a cluster of one node back to a backup. Its users must log in again."""
         self.run("down")
         shutil.rmtree(self.data(1))
-        output = self.admin("backup", "restore", "--backups", archive, "--data", self.data(1), "--json")
+        output = self.admin("backup", "restore", "--backups", archive, "--data", self.data(1), "--json", *flags)
         (self.folder / "token").write_text(json.loads(output)["token"])
         self.run("up", 1)
 

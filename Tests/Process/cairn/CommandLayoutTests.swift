@@ -31,7 +31,7 @@ import Testing
         "admin sso": "link unlink adopt",
         "admin standby": "follow promote",
         "admin storage": "drain reweight repair scrub",
-        "admin upgrade": "finish",
+        "admin upgrade": "finish rollback",
         "admin usage": "forecast",
         "admin user": "reset-password contain erase purge recover",
         "completion": "bash fish zsh",

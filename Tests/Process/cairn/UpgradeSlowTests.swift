@@ -47,7 +47,11 @@ import Testing
             try restart(order[0], next)
             try expectStatus(#""format_version":\#(old),"agreed":\#(new),"manual":true"#)
 
-            // The version is raised automatically.
+            // With scheduled backups, the version is raised automatically.
+            let schedule = try nodes.cairn(
+                "admin", "backup", "schedule", "set", "--backups", "\(folder)/backups", "--new",
+                "--node", "1")
+            #expect(schedule.code == 0, "\(schedule.talk)")
             #expect(
                 try nodes.cairn("admin", "settings", "set", "upgrade.manual", "false").code == 0)
             for server in nodes.servers {

@@ -7,24 +7,32 @@ internal import Schema
 
 /// Commands that show the nodes' releases and the format version that they allow.
 struct UpgradeCommands: ConnectedCommands {
-    static let command = AdminCLICommand(
-        group: "upgrade", summary: "Manage rolling upgrades.",
-        discussion: "To upgrade a node, restart it with the new release. Once all nodes are "
-            + "upgraded, the format version is raised automatically. This enables the new "
-            + "features, and prevents downgrades. To control that step yourself: `cairn admin "
-            + "settings set upgrade.manual true`.",
-        commands: [
+    /// `rollback` works on a node's own folder.
+    static func command<Action>(
+        _ wrap: (AdminAction) -> Action, rollback: CommandLine::Command<Action>
+    ) -> CommandLine::Command<Action> {
+        .init(
+            group: "upgrade", summary: "Manage rolling upgrades.",
+            discussion: "To upgrade a node, restart it with the new release. Once all nodes are "
+                + "upgraded and there is a snapshot or a backup to go back to, the format version "
+                + "rises. This enables the new features, and keeps older releases from starting. "
+                + "To control that step yourself: `cairn admin settings set upgrade.manual true`.",
+            commands: commands.map { $0.map(wrap) } + [rollback])
+    }
+
+    private static let commands: [AdminCLICommand] = [
             Command(
                 "status", summary: "Show the format versions that each node supports.",
                 examples: ["cairn admin upgrade status"],
                 sections: [ClusterConnectionFlags.section],
                 action: perform { try await $0.status() }),
             Command(
-                "finish", summary: "Raise the format version, if upgrades are manual.",
+                "finish", summary: "Raise the format version now.",
                 examples: ["cairn admin upgrade finish"],
                 sections: [AdminCommands.how, ClusterConnectionFlags.section],
+                asksBecauseIt: "keeps the previous release from starting",
                 action: perform { try await $0.finish() }),
-        ])
+    ]
 
     let admin: AdminCommands
 
@@ -96,10 +104,11 @@ struct UpgradeStatus {
     var sentence: String {
         let newest = nodes.map(\.row.versionMax).max() ?? version
         if let agreed, agreed > version {
-            return isManual
-                ? "The cluster is at format version \(version), and all nodes support \(agreed): "
-                    + "`cairn admin upgrade finish` enables it."
-                : "The cluster is at format version \(version), and is about to move to \(agreed)."
+            return "The cluster is at format version \(version), and all nodes support \(agreed): "
+                + "`cairn admin upgrade finish` enables it."
+                + (isManual
+                    ? ""
+                    : " Make a backup first. With healthy scheduled backups, it rises by itself.")
         }
         guard newest > version else {
             return

@@ -91,6 +91,8 @@ struct ClusterStatus: Sendable {
     var forecastWarning: String?
     /// Why a part of this status is missing.
     var gap: String?
+    /// What to do if all nodes are upgraded, but the format version hasn't risen.
+    var unfinishedUpgrade: String?
 
     static func take(_ cluster: ClusterConnection, withMetrics: Bool = false) async throws -> Self {
         var triesLeft = 5
@@ -149,6 +151,8 @@ struct ClusterStatus: Sendable {
         guard look.isServing else { return look }
         do {
             look.forecastWarning = try await Forecast(from: cluster).warning
+            let upgrade = try await UpgradeStatus.look(cluster)
+            if upgrade.agreed ?? 0 > upgrade.version { look.unfinishedUpgrade = upgrade.sentence }
             look.jobs = try await JobSummary.all(in: look, isComplete: false)
             // Counting reads the row of every drive, so it is done only while scanning is on.
             if try await cluster.settings()[.scanMode] != "off" {
@@ -359,7 +363,7 @@ struct ClusterStatus: Sendable {
         advice += storage.advice + tierAdvice + encryptionAdvice
         advice += forecastAdvice + backupAdvice
         advice += regionAdvice + zoneAdvice
-        advice += jobs.flatMap(\.advice) + [gap].compactMap(\.self)
+        advice += jobs.flatMap(\.advice) + [gap, unfinishedUpgrade].compactMap(\.self)
         if infectedCount > 0 {
             advice.append(
                 "\(infectedCount) \(infectedCount == 1 ? "version contains" : "versions contain") "

@@ -14,6 +14,7 @@ enum Subcommand: Sendable {
     case admin(AdminAction)
     case standby(StandbyCommands.Action)
     case completion(Shell)
+    case rollback
     case manual
 
     /// Runs any job except the server.
@@ -27,6 +28,7 @@ enum Subcommand: Sendable {
         case .admin(let job): try await job.run(settings, LocalNodes())
         case .standby(let action): try await StandbyCommands(settings: settings).run(action)
         case .completion(let shell): Terminal.put(program.completion(for: shell))
+        case .rollback: try await RollbackCommand.run(settings)
         case .manual: try ManualCommand.run(settings)
         }
     }
@@ -72,7 +74,7 @@ private let adminCommand = Command<Subcommand>(
         Subcommand.admin,
         local: (
             [DiskCommand.command.map(Subcommand.disk), KeyCommand.command.map(Subcommand.key)],
-            StandbyCommands.command.map(Subcommand.standby)
+            StandbyCommands.command.map(Subcommand.standby), RollbackCommand.command
         )) + section("People", [ClientCommands.holds]))
 
 private let initCommand = Command<Subcommand>(

@@ -17,9 +17,6 @@ extension LostFiles {
             for root in [WellKnownItem.root, WellKnownItem.trash] {
                 do {
                     try search(root, of: drive, for: missing, applier)
-                } catch let error as DriveError where error.code == .noDrive {
-                    // The account has no drive yet, so it has no lost files.
-                    break
                 } catch let error as DriveError {
                     unsearched.append("\(drive.ownerName): \(error)")
                 }
@@ -31,24 +28,16 @@ extension LostFiles {
         _ root: UInt64, of drive: RestoredUserDriveReader, for missing: Set<Digest>,
         _ applier: isolated Applier
     ) throws {
-        var folders = [(item: root, path: "")]
-        while let folder = folders.popLast() {
-            for info in try drive.children(of: folder.item, applier) {
-                let (item, path) = (info.entry.item, "\(folder.path)/\(info.name)")
-                guard info.entry.kind != .folder else {
-                    folders.append((item, path))
-                    continue
-                }
-                for version in try drive.versions(of: item, applier) {
-                    let lacking = try drive.chunks(of: item, version, applier)
-                        .filter(missing.contains)
-                    guard !lacking.isEmpty else { continue }
-                    add(
-                        Version(
-                            owner: drive.ownerName, path: path, number: version,
-                            isCurrent: version == info.entry.version,
-                            isInTrash: root == WellKnownItem.trash), lacking: lacking)
-                }
+        try drive.forEachFile(below: root, applier) { path, info in
+            for version in try drive.versions(of: info.entry.item, applier) {
+                let lacking = try drive.chunks(of: info.entry.item, version, applier)
+                    .filter(missing.contains)
+                guard !lacking.isEmpty else { continue }
+                add(
+                    Version(
+                        owner: drive.ownerName, path: path, number: version,
+                        isCurrent: version == info.entry.version,
+                        isInTrash: root == WellKnownItem.trash), lacking: lacking)
             }
         }
     }

@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Control
+internal import Drive
 package import Replication
 internal import Requests
 package import Schema
@@ -103,6 +104,26 @@ package struct RestoredUserDriveReader {
         case .refused(let refused): throw refused
         default: throw DriveError(code: .malformed)
         }
+    }
+
+    /// Visits the files below a folder, with their paths from there. An unused drive has none.
+    package func forEachFile(
+        below root: UInt64? = nil, _ applier: isolated Applier,
+        _ visit: (_ path: String, ItemInfo) throws -> Void
+    ) throws {
+        var folders = [(item: root ?? WellKnownItem.root, path: "")]
+        do {
+            while let folder = folders.popLast() {
+                for info in try children(of: folder.item, applier) {
+                    let path = "\(folder.path)/\(info.name)"
+                    if info.entry.kind == .folder {
+                        folders.append((info.entry.item, path))
+                    } else {
+                        try visit(path, info)
+                    }
+                }
+            }
+        } catch let error as DriveError where error.code == .noDrive {}
     }
 
     package func children(of folder: UInt64, _ applier: isolated Applier) throws -> [ItemInfo] {

@@ -1,3 +1,4 @@
+internal import Backup
 internal import Cluster
 internal import Control
 internal import Raft
@@ -14,6 +15,7 @@ internal import World
 actor NodeMaintenance {
     /// The dependencies that the node's process provides.
     struct Environment: Sendable {
+        var hasUpgradeSnapshot: Bool
         var storage: NodeStorage
         var supervisor: Supervisor
         var readiness: Readiness
@@ -343,14 +345,27 @@ actor NodeMaintenance {
         environment.note("the cluster is at format version \(version)")
     }
 
-    /// Raises the format version, at the leader of the control group. This happens automatically,
-    /// so that upgrades need no further step. The setting `upgrade.manual` is for operators who
-    /// want to be able to roll back for a while.
+    /// Raises the format version, at the leader of the control group, once there is a way back.
     private func raiseVersion(_ nodes: [ClusterNodeInfo]) async throws {
         let speaking = nodes.filter { $0.row.state != .removed }.map { FormatVersions($0.row) }
         guard !isUpgradedByHand, let agreed = FormatVersions.agreed(by: speaking),
             let storedVersion, agreed > storedVersion
         else { return }
+        if speaking.count > 1 || !environment.hasUpgradeSnapshot {
+            guard try await hasRecentBackups(nodes) else { return }
+        }
         try await control.command(.raiseVersion(RaiseVersion(version: agreed)))
+    }
+
+    private func hasRecentBackups(_ nodes: [ClusterNodeInfo]) async throws -> Bool {
+        let now = UInt64(clamping: platform.clock.wallTime().nanosecondsSince1970)
+        var regions: Set<UInt32?> = []
+        for node in nodes where node.row.state != .removed && regions.insert(node.row.region).inserted {
+            let query = BackupScheduleQuery(region: node.row.region)
+            guard case .backupSchedule(let schedule) = try await control.queryLocal(.backupSchedule(query)),
+                BackupHealth(schedule, at: now, among: nodes).state == .healthy
+            else { return false }
+        }
+        return true
     }
 }

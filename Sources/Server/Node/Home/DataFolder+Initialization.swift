@@ -46,6 +46,28 @@ extension DataFolder {
         }
     }
 
+    /// Copies a file or a folder durably.
+    static func copyTree(_ path: String, from source: some FileSystem, to target: OSFileSystem)
+        throws(FileError)
+    {
+        // If a folder can't be listed, reading it as a file fails too.
+        if let names = try? source.list(path) {
+            try target.makeFolder(path)
+            for name in names { try copyTree("\(path)/\(name)", from: source, to: target) }
+            return try target.syncFolder(path)
+        }
+        let original = try source.open(path, OpenMode(.mustExist, isReadOnly: true))
+        let copy = try target.open(path, OpenMode(.mustBeNew))
+        let (buffer, byteCount) = (AlignedBuffer(capacity: 4 << 20), try original.byteCount())
+        for offset in stride(from: 0, to: byteCount, by: buffer.capacity) {
+            buffer.removeAll()
+            try original.read(into: buffer, at: offset)
+            try copy.write([buffer], at: offset)
+        }
+        try copy.truncate(byteCount: byteCount)
+        try copy.syncData()
+    }
+
     /// The SHA-256 fingerprint of the cluster's CA certificate, as `cairn login` shows it.
     package func readFingerprint() throws -> String {
         let pem = try readCertificates().authority

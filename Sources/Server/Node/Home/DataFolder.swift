@@ -64,7 +64,7 @@ package struct DataFolder: Sendable {
     }
 
     /// Opens the folder without a lock, to read immutable files while the node may be running.
-    init(reading path: String) {
+    package init(reading path: String) {
         self.path = path
         lock = nil
         encryption = nil
@@ -90,12 +90,15 @@ package struct DataFolder: Sendable {
         case noChunks(String)
         case standby(String)
         case noStandby(String)
+        case noSnapshot(String, UInt32)
+        case halfRolledBack(String)
         case otherFormat(String, found: Int?, supported: FormatVersions)
 
         /// Whether restarting the node is pointless.
         package var isPermanent: Bool {
             switch self {
-            case .removed, .standby, .needsKey, .noKeyring, .otherFormat, .locked(_, .wrongKey):
+            case .removed, .standby, .needsKey, .noKeyring, .otherFormat, .halfRolledBack,
+                .locked(_, .wrongKey):
                 true
             default: false
             }
@@ -150,10 +153,18 @@ package struct DataFolder: Sendable {
             case .noStandby(let path):
                 "\(path) is not a standby's folder; if a disk belongs there, mount it. `cairn "
                     + "admin standby follow` creates a standby"
+            case .noSnapshot(let path, let version):
+                "\(path) can't be rolled back: that works only for a single node, within a week "
+                    + "after its format version rose. Start it with any release that supports "
+                    + "format version \(version), or run `cairn admin backup restore`"
+            case .halfRolledBack(let path):
+                "a rollback was interrupted; run `cairn admin upgrade rollback --data \(path)` again"
             case .otherFormat(let path, let found, let supported):
                 "\(path) has \(found.map { "format version \($0)" } ?? "an older format"), but "
                     + "this build supports only \(supported), and has left it unchanged; get its "
                     + "files out with the build that wrote it"
+                    + (found ?? 0 > supported.max
+                        ? ", or run `cairn admin upgrade rollback` with that build" : "")
             }
         }
     }
@@ -250,15 +261,20 @@ package struct DataFolder: Sendable {
 
     /// Moves the data folder's contents aside. The folder itself stays, since it may be a mount
     /// point.
-    private func setAside() throws(FileError) {
-        let names = try SmallFile.names(in: replicas).filter {
-            $0 != "lost+found" && !$0.hasPrefix(Self.asidePrefix)
-        }
+    func setAside() throws(FileError) {
+        let names = try replicaFiles()
         guard !names.isEmpty else { return }
         let seconds = SystemClock.shared.wallTime().nanosecondsSince1970 / 1_000_000_000
         let aside = "\(replicas)/\(Self.asidePrefix)\(seconds)"
         try SmallFile.makeFolder(aside)
         for name in names { try SmallFile.rename("\(replicas)/\(name)", to: "\(aside)/\(name)") }
+    }
+
+    /// The names in `replicas/` that the node uses.
+    func replicaFiles() throws(FileError) -> [String] {
+        try SmallFile.names(in: replicas).filter {
+            !["lost+found", Self.asidePrefix, UpgradeSnapshot.prefix].contains(where: $0.hasPrefix)
+        }
     }
 
     private static let asidePrefix = "set-aside-"

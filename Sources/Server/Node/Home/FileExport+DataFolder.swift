@@ -20,7 +20,7 @@ extension FileExport {
         let record = try DataFolder(reading: data).readRecord()
         let data = try DataFolder(salvaging: data, key: record.isEncrypted ? key() : nil)
         return try await run(to: folder, account: account, path: path) { scratch, lane in
-            let (applier, logGaps) = try metadata(of: data, record, in: scratch, on: lane)
+            let (applier, logGaps) = try data.openCopy(of: data.replicas, in: scratch, on: lane)
             var gaps = logGaps
             var readers: [ChunkReader] = []
             for (number, disk) in try DiskList(in: data.path).disks.enumerated() {
@@ -39,53 +39,6 @@ extension FileExport {
         }
     }
 
-    private static func metadata(
-        of data: DataFolder, _ record: NodeRecord, in scratch: String, on lane: EventLoop
-    ) throws -> (applier: Applier, gaps: [String]) {
-        let (source, target) = (
-            try OSFileSystem(root: data.replicas), try OSFileSystem(root: scratch)
-        )
-        for name in [Node.journalFolder, Node.snapshotFolder, Node.stateFolder] {
-            try copy(name, from: UnchangedFiles(source), to: target)
-        }
-        let system = try World.system(folder: scratch, tls: nil)
-        let world = World(
-            clock: system.clock, files: try data.files(at: scratch), messages: system.messages,
-            random: system.random, makeLane: system.makeLane)
-        let setup = NodeSetup(
-            identity: NodeIdentity(
-                cluster: record.cluster, node: record.node, incarnation: record.incarnation),
-            endpoint: Endpoint(host: "", port: 0), groups: [:], store: record.store, isNew: false)
-        return try Node.salvage(
-            setup,
-            openStore: { () throws(StoreError) in
-                try RocksStore(in: "\(scratch)/\(Node.stateFolder)", data.storeSettings)
-            }, machine: StateMachineFactory(), world: world, on: lane)
-    }
-
-    private static func copy(
-        _ folder: String, from source: some FileSystem, to target: OSFileSystem
-    )
-        throws(FileError)
-    {
-        guard try source.list(".").contains(folder) else { return }
-        try target.makeFolder(folder)
-        let buffer = AlignedBuffer(capacity: 4 << 20)
-        for path in try source.list(folder).map({ "\(folder)/\($0)" }) {
-            // A file that can't be opened counts as lost.
-            guard let original = try? source.open(path, OpenMode(.mustExist)),
-                let byteCount = try? original.byteCount()
-            else { continue }
-            let copy = try target.open(path, OpenMode(.mustBeNew))
-            for offset in stride(from: 0, to: byteCount, by: buffer.capacity) {
-                buffer.removeAll()
-                try original.read(into: buffer, at: offset)
-                try copy.write([buffer], at: offset)
-            }
-            try copy.truncate(byteCount: byteCount)
-        }
-    }
-
     private static func bytes(of id: Digest, in readers: [ChunkReader]) throws -> [UInt8] {
         for reader in readers {
             if let chunk = try? reader.read(id, into: { AlignedBuffer(capacity: $0) }) {
@@ -93,6 +46,40 @@ extension FileExport {
             }
         }
         throw DiskError("this node has no intact replica of its chunk \(id)")
+    }
+}
+
+extension DataFolder {
+    /// Copies a folder of replicas to `scratch`, and loads as much of their states as can be read.
+    func openCopy(of replicas: String, in scratch: String, on lane: EventLoop) throws
+        -> (applier: Applier, gaps: [String])
+    {
+        let source = UnchangedFiles(try OSFileSystem(root: replicas))
+        let (target, record) = (try OSFileSystem(root: scratch), try readRecord())
+        for folder in [Node.journalFolder, Node.snapshotFolder, Node.stateFolder]
+        where try source.list(".").contains(folder) {
+            try target.makeFolder(folder)
+            // A file that can't be opened counts as lost.
+            for path in try source.list(folder).map({ "\(folder)/\($0)" })
+            where (try? source.open(path, OpenMode(.mustExist))) != nil {
+                try Self.copyTree(path, from: source, to: target)
+            }
+        }
+        let system = try World.system(folder: scratch, tls: nil)
+        let world = World(
+            clock: system.clock, files: try files(at: scratch), messages: system.messages,
+            random: system.random, makeLane: system.makeLane)
+        var setup = NodeSetup(
+            identity: NodeIdentity(
+                cluster: record.cluster, node: record.node, incarnation: record.incarnation),
+            endpoint: Endpoint(host: "", port: 0), groups: [:], store: record.store, isNew: false)
+        // Opening the folder has checked that this release supports its version.
+        setup.versions.max = max(setup.versions.max, record.clusterVersion)
+        return try Node.salvage(
+            setup,
+            openStore: { () throws(StoreError) in
+                try RocksStore(in: "\(scratch)/\(Node.stateFolder)", storeSettings)
+            }, machine: StateMachineFactory(), world: world, on: lane)
     }
 }
 

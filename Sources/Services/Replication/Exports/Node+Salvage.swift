@@ -37,7 +37,8 @@ extension Node {
             store: try stateFolder.open(isNew: false) { true }.store, machine: machine,
             files: world.files, folder: snapshotFolder,
             digestInterval: setup.settings.digestInterval,
-            byteCountMaxAtOnce: setup.settings.snapshotByteCountPerTick, lane: lane)
+            byteCountMaxAtOnce: setup.settings.snapshotByteCountPerTick,
+            versionMax: setup.versions.max, lane: lane)
         let found = try applier.assumeIsolated { [known] in try $0.open(known).found }
         for (group, state) in found.sorted(by: { $0.key < $1.key }) {
             do {

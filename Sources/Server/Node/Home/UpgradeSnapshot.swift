@@ -1,0 +1,177 @@
+internal import Assembly
+internal import Platform
+internal import Replication
+internal import Schema
+package import World
+
+/// A copy of a single node's metadata, from before its format version rose.
+///
+/// 1. The node takes it before it starts its replicas. Copies of several nodes would be from
+///    different times, so larger clusters rely on their backups instead.
+/// 2. It has no chunks, because deleted chunks are retained. It expires before they do.
+/// 3. It is a folder in `replicas/`, so a new data key converts it too. The folder's name has the
+///    stage, so an interrupted rollback can continue.
+///
+/// All calls block.
+package struct UpgradeSnapshot: Sendable {
+    fileprivate enum Stage: String {
+        /// The copy is being written or removed.
+        case partial
+        case complete
+        /// A rollback is moving the node's files aside.
+        case clearing
+        /// A rollback is moving the copy into their place.
+        case restoring
+    }
+
+    static let prefix = "upgrade-"
+    private static let lifetime = Duration.seconds(7 * 86_400)
+
+    private let folder: DataFolder
+    private var stage: Stage
+    /// The format version of the copy.
+    package let version: UInt32
+    package let time: WallTime
+
+    private var name: String { "\(Self.prefix)\(version)-\(time.nanosecondsSince1970)-\(stage)" }
+    private var path: String { "\(folder.replicas)/\(name)" }
+    private var age: Duration {
+        .nanoseconds(SystemClock.shared.wallTime().nanosecondsSince1970 - time.nanosecondsSince1970)
+    }
+
+    package var isBeingRestored: Bool { stage == .clearing || stage == .restoring }
+
+    /// The newest snapshot comes last.
+    private static func all(in folder: DataFolder) throws -> [UpgradeSnapshot] {
+        guard try SmallFile.names(in: folder.path).contains("replicas") else { return [] }
+        return try SmallFile.names(in: folder.replicas).compactMap { name -> UpgradeSnapshot? in
+            let words = name.split(separator: "-").map(String.init)
+            guard name.hasPrefix(prefix), words.count == 4, let version = UInt32(words[1]),
+                let time = Int64(words[2]), let stage = Stage(rawValue: words[3])
+            else { return nil }
+            return UpgradeSnapshot(
+                folder: folder, stage: stage, version: version,
+                time: WallTime(nanosecondsSince1970: time))
+        }.sorted { ($0.version, $0.time) < ($1.version, $1.time) }
+    }
+
+    private mutating func advance(to next: Stage) throws {
+        let old = path
+        stage = next
+        try SmallFile.rename(old, to: path)
+    }
+
+    // MARK: Starting a node
+
+    static func requireNoRollback(in folder: DataFolder) throws {
+        guard try all(in: folder).contains(where: \.isBeingRestored) else { return }
+        throw DataFolder.UnusableFolder.halfRolledBack(folder.path)
+    }
+
+    static func take(of folder: DataFolder, at version: UInt32) throws {
+        try removeExpired(in: folder)
+        let earlier = try all(in: folder).filter { $0.version == version }
+        // After a crash, the log may have the new version although `node.json` doesn't.
+        guard !earlier.contains(where: { (.zero ... .seconds(60)).contains($0.age) }) else {
+            return
+        }
+        var snapshot = UpgradeSnapshot(
+            folder: folder, stage: .partial, version: version, time: SystemClock.shared.wallTime())
+        do {
+            try SmallFile.makeFolder(snapshot.path)
+            let (source, target) = (
+                try OSFileSystem(root: folder.replicas), try OSFileSystem(root: snapshot.path)
+            )
+            for name in try folder.replicaFiles() {
+                try DataFolder.copyTree(name, from: source, to: target)
+            }
+            try target.syncFolder(".")
+        } catch {
+            try removeExpired(in: folder)
+            throw error
+        }
+        try snapshot.advance(to: .complete)
+        for var old in earlier { try old.remove() }
+    }
+
+    static func removeExpired(in folder: DataFolder) throws {
+        for var snapshot in try all(in: folder)
+        where snapshot.stage == .partial || snapshot.age > lifetime {
+            try snapshot.remove()
+        }
+    }
+
+    private mutating func remove() throws {
+        try advance(to: .partial)
+        try DataFolder.removeTree(name, in: OSFileSystem(root: folder.replicas))
+    }
+
+    // MARK: Rolling back
+
+    /// The snapshot to which a stopped node can return.
+    package static func find(in folder: DataFolder) throws -> UpgradeSnapshot {
+        let (record, snapshots) = (try folder.readRecord(), try all(in: folder))
+        if let interrupted = snapshots.first(where: \.isBeingRestored) { return interrupted }
+        let found = snapshots.last {
+            $0.stage == .complete && $0.version < record.clusterVersion && $0.age <= lifetime
+        }
+        guard let found, record.peers.isEmpty else {
+            throw DataFolder.UnusableFolder.noSnapshot(folder.path, record.clusterVersion)
+        }
+        return found
+    }
+
+    /// The paths of the files that were added, changed or deleted since the snapshot, each after its
+    /// change. Throws if the snapshot can't be read. The result is a failure if the node's current
+    /// metadata can't, which may be the very reason for the rollback.
+    package func laterChanges() async throws -> Result<[String], any Error> {
+        let before = try await files(in: path)
+        let after: [String: [UInt64?]]
+        do { after = try await files(in: folder.replicas) } catch { return .failure(error) }
+        let paths = Set(before.keys).union(after.keys).filter { before[$0] != after[$0] }
+        return .success(
+            paths.sorted().map {
+                (before[$0] == nil ? "added " : after[$0] == nil ? "deleted " : "changed ") + $0
+            })
+    }
+
+    /// Maps each file's path to its item and version.
+    private func files(in replicas: String) async throws -> [String: [UInt64?]] {
+        let lane = try EventLoop(name: "rollback", mayBlock: true)
+        defer { lane.stop() }
+        let now = SystemClock.shared.wallTime()
+        var scratch = UpgradeSnapshot(folder: folder, stage: .partial, version: version, time: now)
+        try SmallFile.makeFolder(scratch.path)
+        // The node's next start removes what is left.
+        defer { try? scratch.remove() }
+        return try await onLane(lane) { [folder, scratch = scratch.path] in
+            let (applier, gaps) = try folder.openCopy(of: replicas, in: scratch, on: lane)
+            if let gap = gaps.first { throw DiskError("\(replicas): \(gap)") }
+            return try applier.assumeIsolated { applier in
+                var files: [String: [UInt64?]] = [:]
+                let time = UInt64(clamping: now.nanosecondsSince1970)
+                for drive in try RestoredUserDriveReader.all(at: time, in: applier) {
+                    try drive.forEachFile(applier) { path, info in
+files[drive.ownerName + path] = [info.entry.item, info.entry.version] }
+                }
+                return files
+            }
+        }
+    }
+
+    /// Puts the snapshot in place. The node's newer metadata is set aside.
+    package mutating func restore() throws {
+        if stage != .restoring {
+            try advance(to: .clearing)
+            try folder.setAside()
+            try advance(to: .restoring)
+        }
+        for name in try SmallFile.names(in: path) {
+            try SmallFile.rename("\(path)/\(name)", to: "\(folder.replicas)/\(name)")
+        }
+        var record = try folder.readRecord()
+        record.clusterVersion = version
+        try folder.write(record)
+        try remove()
+    }
+}
