@@ -155,6 +155,15 @@ def test_a_leaver_is_disabled_even_if_the_new_address_is_taken(scim, anna, ben):
     scim(*request)
 
 
+def test_a_member_is_removed_even_if_the_new_name_of_the_group_is_taken(scim):
+    staying, leaving, taken = scim.new_user(), scim.new_user(), unique("taken")
+    scim("POST", "Groups", {"displayName": taken})
+    members = [{"value": staying}, {"value": leaving}]
+    group = "Groups/" + scim("POST", "Groups", {"displayName": unique("sales"), "members": members})["id"]
+    scim("PUT", group, {"displayName": taken, "members": members[:1]}, status=409)
+    assert scim.members(group) == {staying}
+
+
 def test_only_the_latest_token_works_and_only_for_scim(scim, admin, anna):
     SCIMClient(admin.token)("GET", "Users", status=401)
     anna.token = scim.token

@@ -117,18 +117,21 @@ package struct Provisioner: Sendable {
             } catch let error as ControlError {
                 if error.code == .changed { continue }
                 // A leaver loses access even if the rest of the request is refused.
-                if before.isActive, !after.isActive { try await deactivate(before) }
+                let leavers = before.members.subtracting(after.members)
+                var reduced = before
+                reduced.members.subtract(leavers)
+                reduced.isActive = before.isActive && after.isActive
+                if reduced != before, reduced != after {
+                    try await update(kind, id) {
+                        $0.members.subtract(leavers)
+                        $0.isActive = $0.isActive && reduced.isActive
+                    }
+                }
                 throw try await explained(error)
             }
         }
         throw ServiceError(
             .tooManyRequests, "changed", "too many requests change this entry; try again later")
-    }
-
-    private func deactivate(_ user: DirectoryEntry) async throws {
-        var user = user
-        user.isActive = false
-        _ = try await save(user, formerMembers: [])
     }
 
     /// An administrator reads this error in the provider's log, and can't choose another address.
