@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from harness.waiting import eventually
+from survival.servers import damage_content
 from tiers.test_coding import Coded
 
 
@@ -48,6 +49,19 @@ def test_an_incomplete_list_says_so(start_cluster):
     for flags, expected in {"": (100, False), "--check-all": (110, True), "--check-all --limit 5": (5, False)}.items():
         found = json.loads(cluster.attempt("storage", "lost-file", "list", "--json", *flags.split()).stdout)
         assert (len(found["files"]), found["complete"]) == expected
+
+
+def test_a_damaged_chunk_of_a_deleted_file_fails_no_backup_of_a_cluster_with_tiers(start_cluster, tmp_path):
+    cluster = start_cluster(3)
+    coded = Coded(cluster, 1, warm_after=None)
+    coded.convert("2+1", 3)
+    (file, content), = coded.files.items()
+    cluster.run("down")
+    for node in 1, 2, 3:
+        damage_content(cluster.data(node) / "chunks/volumes", content)
+    cluster.run("up", 3)
+    coded.user.api("DELETE", f"files/{file}?permanent=true")
+    cluster.back_up(tmp_path / "archive")
 
 
 def restart(cluster, nodes, erasing):

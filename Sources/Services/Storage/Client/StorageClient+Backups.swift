@@ -30,7 +30,7 @@ extension StorageClient {
                 do throws(StorageError) {
                     whole = try await wholeChunk(id, hint, until: now + duration)
                     known = whole?.byteCount
-                } catch { known = error.kind == .refused(.missing) ? 0 : nil }
+                } catch { known = error.isLoss ? 0 : nil }
             } else if known == nil {
                 known = await byteCountOfAnyCopy(id, until: now + duration)
             }
