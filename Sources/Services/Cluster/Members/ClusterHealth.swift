@@ -94,10 +94,14 @@ package struct ClusterHealth: Sendable {
     }
 
     package var level: String {
-        switch problems.first {
+        // A read-only cluster may have worse problems, which come later in the summary's order.
+        switch problems.first(where: { if case .readOnly = $0 { false } else { true } }) {
+        case .halted, .noLeader, .lostChunks: return "error"
+        default: break
+        }
+        return switch problems.first {
         case nil: "ok"
         case .slow, .unchecked: "unknown"
-        case .halted, .noLeader, .lostChunks: "error"
         default: "warning"
         }
     }

@@ -7,6 +7,7 @@ import Testing
     private func summary(
         _ problems: [HealthProblem]? = [], isDrained: Bool = false, mayBeSlow: Bool = false,
         groups: [ClusterHealth.Problem] = [], backups: [String] = [], readOnly: String = "",
+        part: KeyPath<ClusterHealth, String> = \.summary,
         _ change: (inout StorageReport) -> Void = { _ in }
     ) -> String {
         let nodes = [1, 2].map { (number: UInt64) in
@@ -34,7 +35,7 @@ import Testing
             groups: groups,
             storage: StorageSummary([.init(nodes[0], isReached: true, storage: report)]),
             backupAlarms: backups, readOnlyReason: readOnly
-        ).summary
+        )[keyPath: part]
     }
 
     @Test func `a cluster is healthy only on evidence`() {
@@ -50,6 +51,11 @@ import Testing
             let problem = HealthProblem(part: part, severity: severity, message: "")
             #expect(summary([problem]) == "Degraded: node 2 needs attention")
         }
+    }
+
+    @Test func `being read-only hides no error`() {
+        #expect(summary(readOnly: "moving", part: \.level) == "warning")
+        #expect(summary(readOnly: "moving", part: \.level) { $0.lost = ["00"] } == "error")
     }
 
     @Test func `the worst problem comes first, but none follows from a slow answer`() {
