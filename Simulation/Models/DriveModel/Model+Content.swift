@@ -249,9 +249,11 @@ extension Model {
             item.parent = try folder(parent)
         } else {
             item.parent = way(up: mark.parent).contains(1) ? mark.parent : 1
-            let wasHidden = formerWay(up: number).dropFirst().contains {
-                $0 != 1 && live($0).contains { $0.role == .denied }
-            }
+            let wasHidden =
+                !formerWay(up: number).contains(1)
+                || formerWay(up: number).dropFirst().contains {
+                    $0 != 1 && live($0).contains { $0.role == .denied }
+                }
             if item.parent != mark.parent, items[1]?.grants.isEmpty == false, wasHidden {
                 throw Refusal(code: .accessKept)
             }

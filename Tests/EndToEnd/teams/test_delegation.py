@@ -308,6 +308,8 @@ def test_the_trash_opens_no_hidden_folder(admin, anna, ben):
         anna.api("DELETE", f"files/{item}")
     assert ben.refusal("POST", "shares", {"resource_id": hr, "share_with": [Member().name]}) == (403, "forbidden")
     assert anna.refusal("POST", f"files/{pay}/restore", {})[1] == "access_kept"
+    anna.api("DELETE", f"files/{salaries}?permanent=true")
+    assert anna.refusal("POST", f"files/{pay}/restore", {})[1] == "access_kept"
 
 
 def test_restricting_a_share_doesnt_adopt_it(admin, anna, ben):

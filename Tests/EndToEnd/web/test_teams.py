@@ -54,3 +54,17 @@ def test_an_editor_restores_from_the_trash_and_a_manager_empties_it(open_page, a
     expect(page.get_by_text("Trash is empty")).to_be_visible()
     assert manager.names(root) == ["plan.txt"]
     assert len(manager.api("GET", "trash")["items"]) == 1
+
+
+def test_a_file_whose_folder_is_gone_is_restored_to_the_folder_that_the_user_picks(open_page, anna):
+    name, root = create_team(anna, anna)
+    gone, other = anna.create_folder("gone", root), anna.create_folder("other", root)
+    anna.api("DELETE", f"files/{anna.put(gone, 'pay.txt', b'text')}")
+    anna.api("DELETE", f"files/{gone}?permanent=true")
+    page = open_page(f"/drive/teams/{name}/trash", user=anna)
+    row(page, "pay.txt").click()
+    page.get_by_role("button", name="Restore").click()
+    page.get_by_role("option", name="other").click()
+    with page.expect_response("**/restore"):
+        page.get_by_role("button", name="Restore to “other”").click()
+    assert anna.names(other) == ["pay.txt"]

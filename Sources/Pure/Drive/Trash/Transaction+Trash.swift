@@ -50,10 +50,12 @@ extension Transaction {
         return try moveOver(walk, item, recording: .restored, parentBefore: nil)
     }
 
-    /// Whether a former ancestor that is in the trash too has kept users from the item.
+    /// Whether a former ancestor that is in the trash too has kept users from the item. One that
+    /// was deleted permanently may have.
     private func wasHidden(_ walk: AncestorWalk) throws(Failure) -> Bool {
-        for step in try formerWalk(of: walk).steps.dropFirst()
-        where step.number != WellKnownItem.root {
+        let former = try formerWalk(of: walk)
+        guard former.contains(WellKnownItem.root) else { return true }
+        for step in former.steps.dropFirst() where step.number != WellKnownItem.root {
             if try liveGrants(on: step.number, step.item).contains(where: { $0.role == .denied }) {
                 return true
             }

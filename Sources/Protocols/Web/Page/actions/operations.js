@@ -2,6 +2,7 @@
 // message if the server rejects them.
 import { confirmAction } from "../base/dialogs.js";
 import { itemsText } from "../base/format.js";
+import { pickFolder } from "../base/lazy-dialogs.js";
 import { numberText, plural, t } from "../base/messages.js";
 import {
     insertItems,
@@ -225,22 +226,34 @@ export async function trashItems(items) {
     }
 }
 
-async function sendRestores(items) {
+async function sendRestores(items, parent_folder_id) {
     const { done, failed } = await sendEach(
         items,
-        (item) => api("POST", `files/${item.file_id}/restore`, {}),
+        (item) => api("POST", `files/${item.file_id}/restore`, { parent_folder_id }),
     );
     const restored = visibleItems(done);
     insertItems(restored);
     selectItems(restored);
-    reportFailures(failed, "restore");
+    // The top of a shared drive might show these items to more users than their deleted folder did.
+    const needsFolder = ({ error }) => !parent_folder_id && error.code === "access_kept";
+    reportFailures(failed.filter((failure) => !needsFolder(failure)), "restore");
+    const rest = failed.filter(needsFolder).map(({ item }) => item);
+    if (rest.length > 0) {
+        pickFolder(
+            t("Restore {items}", { items: itemsText(rest) }),
+            (name) => t("Restore to “{name}”", { name }),
+            `${rest[0].file_id.split("-")[0]}-1`,
+            new Set(),
+            (folder) => restoreItems(rest, folder),
+        );
+    }
     return restored;
 }
 
-export async function restoreItems(items) {
+export async function restoreItems(items, folder) {
     removeFromListings(items);
     selectNext();
-    const restored = await sendRestores(items);
+    const restored = await sendRestores(items, folder);
     if (restored.length < items.length) state.listing?.refresh();
     if (restored.length > 0) {
         showUndoToast(
