@@ -40,10 +40,7 @@ extension APIClient {
         if type(of: operation).definition.rawBodies.contains(where: \.mayBeCompressed),
             case .bytes(let bytes) = body, let compressed = compressed(bytes)
         {
-            do {
-                return try send(
-                    method, target, .bytes(compressed), headers + [Self.zstdHeader], key: key)
-            } catch let refusal as Refused where refusal.status == 415 { mayCompress = false }
+            (body, headers) = (.bytes(compressed), headers + [Self.zstdHeader])
         }
         return try send(method, target, body, headers, key: key, to: sink)
     }
@@ -52,7 +49,7 @@ extension APIClient {
 
     /// Returns nil if compression saves little.
     func compressed(_ bytes: [UInt8]) -> [UInt8]? {
-        guard mayCompress, bytes.count >= 2_048,
+        guard bytes.count >= 2_048,
             let body = unsafe ContentEncoding.zstd.compress(bytes.span.bytes)
         else { return nil }
         // The progress display counts the original bytes.

@@ -27,8 +27,6 @@ package final class APIClient: @unchecked Sendable {
     private var knownOutage: Refused?
     /// How many more seconds this client waits for virus scans. Many held files share them.
     var scanWaitCount = 10
-    /// False once a server from an earlier release has refused a compressed body.
-    var mayCompress = true
     package var supervision = Supervision.command
     /// The cached result of `sharedItems`.
     var knownSharedItems: [API.IncomingShare]?

@@ -5,7 +5,6 @@ import random
 
 import pytest
 
-from harness.proxy import Response
 
 
 def write_tree(folder):
@@ -33,18 +32,6 @@ def test_a_tree_takes_few_requests_and_a_fraction_of_its_bytes(desktop, proxy):
         desktop.run(script)
         assert len(proxy.requests) <= requests_max and proxy.byte_count < share * byte_count, script
     assert desktop.files() == (write_tree(desktop.home / "new") and desktop.files(desktop.home / "new"))
-
-
-def test_a_server_from_before_compression_gets_plain_bodies(desktop, proxy):
-    write_tree(desktop.folder)
-
-    def refuse(method, target, forward):
-        if forward.__self__.headers["Content-Encoding"]:
-            return Response(415)
-        return Response(404) if target.endswith("folders/list") else forward()
-
-    proxy.fault = refuse
-    desktop.run("cairn put Cairn $REMOTE/; mkdir copy; cairn get $REMOTE/Cairn copy; diff -r Cairn copy/Cairn")
 
 
 def test_a_folder_that_a_batched_listing_leaves_out_is_listed_by_itself(desktop, proxy):
