@@ -148,7 +148,7 @@ mutants: ## Score the simulator on planted bugs, for hours (SAMPLE=… repeats t
 
 TRIAL = maintenance-latency
 
-trial: PACKAGES = fuse3 iproute2 nftables python3
+trial: PACKAGES = clamav-daemon fuse3 iproute2 nftables openssl python3
 trial: cairn ## Run a long trial with real nodes (TRIAL=… names a program in Tests/Trials)
 	Tests/Trials/$(TRIAL)
 

@@ -19,7 +19,8 @@ SETTINGS = {
     "audit.reads": "true", "audit.max-entries": "2000", "backup.interval": "10s", "backup.full-interval": "1m",
     "backup.verify-interval": "5m", "backup.keep-last": "2", "backup.keep-hourly": "0", "backup.keep-daily": "0",
     "gc.interval": "1m", "rewind.time": "1m", "trash.time": "1m", "versions.time": "1m", "scrub.interval": "1h",
-    "tier.interval": "1m", "tier.warm-after": "1m", "usage.interval": "1m", "shard.settle-time": "10s"}
+    "tier.interval": "1m", "tier.warm-after": "1m", "usage.interval": "1m", "shard.settle-time": "10s",
+    "tier.cold-after": "4m", "mail.delay": "10s", "mail.interval": "1m"}
 
 
 def until(action, what):
@@ -47,7 +48,8 @@ class Node:
             self.process = subprocess.Popen(
                 ["ip", "netns", "exec", f"cairn-lab-{self.place}", "env", f"LD_PRELOAD={self.cluster.folder}/clock.so",
                  f"CLOCK_OFF_FILE={self.clock}", self.program, "server", "--data", self.data, "--key-file", self.key,
-                 *listeners, *flags], stdin=subprocess.DEVNULL, stdout=log, stderr=log, env={"PATH": os.environ["PATH"]})
+                 "--unsafe-garbage-time=2m", f"--clamd={self.cluster.folder}/clamd", *listeners, *flags],
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=self.cluster.environment)
 
     def stop(self, is_killed=False):
         process, self.process = self.process, None
@@ -69,6 +71,7 @@ class Cluster:
     def __init__(self, folder):
         self.folder, self.numbers, self.nodes = folder, itertools.count(1), []
         self.program, self.token = os.environ.get("PREVIOUS", CAIRN), ""
+        self.environment = {"PATH": os.environ["PATH"], "SSL_CERT_FILE": f"{folder}/services.crt"}
         self.key, self.archive_key = self.new_key("nodes"), self.new_key("archive")
         self.archive = ["--backups", folder / "archive", "--key-file", self.archive_key]
         run("cc", "-shared", "-fPIC", "-o", folder / "clock.so", f"{ROOT}/Simulation/Chaos/WrongClock/clock.c")
@@ -79,7 +82,7 @@ class Cluster:
 
     def attempt(self, *words):
         variables = {"CAIRN_ADMIN_TOKEN": self.token, "CAIRN_ADDRESS": self.addresses} if self.token else {}
-        return subprocess.run([CAIRN, "admin", *map(str, words)], capture_output=True, text=True, env=variables)
+        return subprocess.run([CAIRN, "admin", *map(str, words)], capture_output=True, text=True, env=self.environment | variables)
 
     def admin(self, *words):
         result = self.attempt(*words, "--json")

@@ -1,5 +1,6 @@
 """What happens to the cluster. Each function takes it and the dice, and returns when the fault has ended."""
 
+import contextlib
 import os
 import signal
 import subprocess
@@ -7,6 +8,7 @@ import time
 
 from nodes import ROOT, run
 from yearlong.cluster import CAIRN
+from yearlong.users import counts
 
 
 def lab(*words):
@@ -57,13 +59,16 @@ def full_disk(cluster, dice):
 
 
 def damage(node, pattern, dice):
-    for path in dice.sample(paths := sorted(node.data.glob(pattern)), min(1, len(paths))):
-        with path.open("r+b") as file:
-            try:
-                start = os.lseek(file.fileno(), dice.randrange(path.stat().st_size), os.SEEK_DATA)
-            except OSError:
-                start = os.lseek(file.fileno(), 0, os.SEEK_DATA)
-            os.pwrite(file.fileno(), bytes([os.pread(file.fileno(), 1, start)[0] ^ 1]), start)
+    """Flips a bit in one of the files. A place in a hole, or of a file that has just gone, is drawn again."""
+    for _ in range(10_000):
+        path = dice.choice(sorted(node.data.glob(pattern)))
+        with contextlib.suppress(OSError), path.open("r+b") as file:
+            start = dice.randrange(path.stat().st_size + 1)
+            if any(byte := os.pread(file.fileno(), 1, start)):
+                os.pwrite(file.fileno(), bytes([byte[0] ^ 1]), start)
+                counts["flipped bits"] += 1
+                return
+    assert False, f"{node.name} has no data in {pattern}"
 
 
 def damaged_metadata(cluster, dice):
@@ -78,7 +83,7 @@ def damaged_metadata(cluster, dice):
 def damaged_chunks(cluster, dice):
     node = dice.choice(cluster.nodes)
     for _ in range(5):
-        damage(node, "chunks/volumes/*.volume", dice)
+        damage(node, "chunks/volumes/**/*.volume", dice)
     last(dice)
     cluster.insist("storage", "scrub", node.name)
 

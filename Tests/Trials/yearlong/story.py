@@ -14,6 +14,7 @@ from pathlib import Path
 
 from yearlong import faults
 from yearlong.cluster import Cluster
+from yearlong.services import Services
 from yearlong.users import REST, S3, Manager, Mount, Sync, Unavailable, WebDAV, counts
 
 # From the third quarter of the run to the last, a figure may grow by a quarter and this much. Sizes are in MiB.
@@ -25,6 +26,7 @@ class Year:
         self.count, self.seconds, self.dice = count, minutes * 60, random.Random(seed)
         self.folder = Path(tempfile.mkdtemp(prefix="cairn-year-", dir="/var/tmp"))
         self.cluster, self.users, self.samples = Cluster(self.folder), [], []
+        self.services = Services(self.folder)
         self.is_over, self.has_failed = threading.Event(), False
         self.say(f"SEED={seed} NODES={count} MINUTES={minutes:g}")
 
@@ -50,7 +52,9 @@ class Year:
                     counts["requests without an answer"] += 1
 
     def prepare(self):
+        self.services.start()
         self.cluster.create(self.count)
+        self.services.connect(self.cluster, self.dice)
         for number, kind in enumerate([Sync, Mount, WebDAV, S3, REST] * 2):
             self.users.append(kind(self.cluster, f"{kind.__name__.lower()}-{number}", self.dice))
         self.users.append(manager := Manager(self.cluster, "manager", self.dice))
@@ -63,7 +67,7 @@ class Year:
         for fault in faults.schedule(self.count, self.dice):
             if self.is_over.wait(5) or time.monotonic() > end:
                 return
-            self.say(fault.__name__.replace("_", " "))
+            self.say(f"{fault.__name__.replace('_', ' '):<18}{self.samples[-1] if self.samples else ''}")
             fault(self.cluster, self.dice)
             self.cluster.heal()
             counts["faults"] += 1
@@ -98,6 +102,7 @@ class Year:
             thread.join()
             user.stop()
         self.audit()
+        print(self.cluster.attempt("storage", "tier", "list").stdout)
         self.say("restore")
         self.cluster.restore()
         for user in self.users:
@@ -116,6 +121,7 @@ class Year:
             for user in self.users:
                 user.stop()
             self.cluster.destroy()
+            self.services.close()
         self.say(", ".join(f"{count} {name}" for name, count in sorted(counts.items())))
         if self.has_failed:
             self.say(f"The trial has failed. The logs are in {self.folder}.")

@@ -36,7 +36,9 @@ class User:
     def __init__(self, cluster, name, dice):
         self.cluster, self.name, self.dice = cluster, name, random.Random(dice.random())
         self.ledger, self.names, self.token = {}, [uuid.uuid4().hex for _ in range(30)], None
+        self.old_names = []
         first = cluster.admin("user", "create", name, *["--administrator"] * (name == "manager"))["password"]
+        cluster.admin("user", "set", name, "--email", f"{name}@example.org")
         self.log_in(password=first, new_password=PASSWORD)
         self.folder = self.api("POST", "folders", {"name": "work"})["id"]
 
@@ -91,6 +93,12 @@ class User:
 
     def step(self):
         name = self.dice.choice(self.names)
+        if self.dice.random() < 0.05:
+            # Some files rest for long enough to be erasure coded, and to move to the cold store.
+            self.old_names.append(name)
+            returning = self.old_names.pop(0) if len(self.old_names) > 25 else uuid.uuid4().hex
+            self.names[self.names.index(name)] = returning
+            return self.check(returning, self.read(returning))
         if self.dice.random() < 0.4:
             return self.check(name, self.read(name))
         content = None if self.dice.random() < 0.15 else self.content()
@@ -156,52 +164,66 @@ class S3(User):
         return None if status == 404 else content
 
 
-class Sync(User):
-    """A change is acknowledged once the client says that it is up to date."""
-    command, process = ["sync"], None
+class Device:
+    """A running sync client or mount."""
 
-    def start(self):
-        self.home = self.cluster.folder / self.name
-        self.local = self.home / "work"
+    def __init__(self, user, home, *command):
+        self.local, self.log = home / "work", home.with_suffix(".log")
         self.local.mkdir(parents=True)
         self.environment = {
-            "PATH": os.environ["PATH"], "HOME": str(self.home), "CAIRN_TOKEN": self.token,
-            "CAIRN_URL": f"https://{self.cluster.nodes[0].host}:7400", "CAIRN_CA": f"{self.cluster.folder}/authority.crt"}
-        with open(f"{self.home}.log", "w") as log:
+            "PATH": os.environ["PATH"], "HOME": str(home), "CAIRN_TOKEN": user.token,
+            "CAIRN_URL": f"https://{user.cluster.nodes[0].host}:7400", "CAIRN_CA": f"{user.cluster.folder}/authority.crt"}
+        with self.log.open("w") as log:
             self.process = subprocess.Popen(
-                [CAIRN, *self.command, self.local, "--remote", "/work"], env=self.environment, stdout=log, stderr=log)
-        # A status query that came first would take the folder's lock.
-        until(lambda: "Syncing" in open(f"{self.home}.log").read(), f"{self.name} starts")
-        self.settle()
-
-    def stop(self):
-        if self.process:
-            self.process.terminate()
-            self.process.wait(PATIENCE)
+                [CAIRN, *command, self.local, "--remote", "/work"], env=self.environment, stdout=log, stderr=log)
 
     def settle(self):
         def is_up_to_date():
-            assert self.process.poll() is None, f"{self.name}'s client has exited with {self.process.returncode}"
+            assert self.process.poll() is None, f"the client of {self.local} has exited with {self.process.returncode}"
             self.status = subprocess.run(
                 [CAIRN, "sync", "status", "--wait", self.local], env=self.environment, capture_output=True, timeout=PATIENCE)
             return self.status.returncode == 0
-        until(is_up_to_date, lambda: f"{self.name} is up to date: {self.status}")
+        until(is_up_to_date, lambda: f"{self.local} is up to date: {self.status}")
+
+
+class Sync(User):
+    """Works on two devices in turn. A change is acknowledged once its device says that it is up to date."""
+    command, devices = ["sync"], ()
+
+    def start(self):
+        self.devices = [Device(self, self.cluster.folder / f"{self.name}-{letter}", *self.command) for letter in "ab"]
+        for device in self.devices:
+            # A status query that came first would take the folder's lock.
+            until(lambda: "Syncing" in device.log.read_text(), f"{self.name} starts")
+        self.devices[0].settle()
+
+    def stop(self):
+        for device in self.devices:
+            device.process.terminate()
+            device.process.wait(PATIENCE)
+
+    def step(self):
+        if self.dice.random() < 0.2:
+            self.devices.reverse()
+            self.devices[0].settle()
+        super().step()
 
     def write(self, name, content):
-        (self.local / name).unlink(missing_ok=True) if content is None else (self.local / name).write_bytes(content)
-        self.settle()
-
-
-class Mount(Sync):
-    command = ["mount", "--cache", "1MB"]
+        path = self.devices[0].local / name
+        path.unlink(missing_ok=True) if content is None else path.write_bytes(content)
+        self.devices[0].settle()
 
     def read(self, name):
         try:
-            return (self.local / name).read_bytes()
+            return (self.devices[0].local / name).read_bytes()
         except FileNotFoundError:
             return None
         except OSError as error:
             raise Unavailable(error) from None
+
+
+class Mount(Sync):
+    command = ["mount", "--cache", "1MB"]
 
 
 class Manager(User):

@@ -1,3 +1,4 @@
+internal import Storage
 internal import Admin
 internal import Assembly
 internal import CommandLine
@@ -145,6 +146,10 @@ struct NodeProcess {
         running.versions = ServerConfigKeys.versions(settings)
         running.limits.cacheByteCount = cacheByteCount
         running.wrap = wrap
+        if let time = settings[ServerConfigKeys.unsafeGarbageTime] {
+            running.limits.maintenance.condemnedTime = time
+            running.limits.maintenance.deletedTime = time
+        }
         var node = NodeServer.Settings(running)
         node.peers = settings[ServerConfigKeys.peers]
         node.slowAfter = settings[ServerConfigKeys.slowAfter]

@@ -37,7 +37,7 @@ enum ServerConfigKeys {
         HelpSection("Web page", [web]),
         HelpSection("Logging", [logLevel, logLevels, accessLog, slowAfter]),
         HelpSection("Tracing", [otlpEndpoint, traceEvery]),
-        HelpSection("Testing upgrades", [formatVersionMax]),
+        HelpSection("Testing", [formatVersionMax, unsafeGarbageTime]),
     ]
 
     static let rules = [
@@ -230,6 +230,10 @@ enum ServerConfigKeys {
         .integer(Int(FormatVersions.program.min)...Int(FormatVersions.program.max) + 1),
         help: "The highest format version that this node announces. One above the program's "
             + "own simulates the next release.", reach: .outsideFile)
+    static let unsafeGarbageTime = Key(
+        optional: "unsafe-garbage-time", .duration(.seconds(120) ... .seconds(3_600)),
+        help: "Delete unused chunks after this time, and purge them after as long again. Slow "
+            + "uploads can then lose data, so use it only in trials.", reach: .flag)
     static let slowAfter = Key(
         "slow-after", .duration(.milliseconds(1) ... .seconds(3600)), default: .seconds(1),
         help: "Log commands that take longer than this, with the time of each stage.")
