@@ -33,6 +33,9 @@ package enum FileCommands {
     static let listedPaths = Key(
         "path", sources, default: ["/"], help: "Files and folders in the cluster.")
     static let newFolders = Key(required: "path", sources, help: "The folders to create.")
+    static let restoredTo = Key(
+        optional: "to", .string, help: "Restore into this folder instead of the original one.",
+        reach: .flag)
     static let trashedPaths = Key(
         required: "path", sources, help: "The original path, the name or the ID of an item.")
     static let localSources = Key(
@@ -205,7 +208,8 @@ package enum FileCommands {
                     Example(
                         "cairn trash restore /docs/plan.txt", "Undoes `cairn rm /docs/plan.txt`.")
                 ],
-                arguments: [trashedPaths], sections: [connection],
+                arguments: [trashedPaths],
+                sections: [HelpSection("Options", [restoredTo]), connection],
                 action: CommandAction { try TreeCommands($0).restore() }),
             Command(
                 "empty", summary: "Permanently delete everything in the trash.",

@@ -262,6 +262,13 @@ struct TreeCommands {
 
     func restore() throws {
         var trash = try client.trashedItems(near: settings[Keys.trashedPaths])
+        let folder = try settings[Keys.restoredTo].map { path in
+            let folder = try client.item(at: path)
+            if let vault = try client.knownVaults().entry(containing: RemotePath(path)) {
+                throw VaultAccessError.unsupported(in: vault.path)
+            }
+            return folder.id
+        }
         var operands = PathArgumentRunner(settings)
         for path in settings[Keys.trashedPaths] {
             try operands.attempt("restore \"\(path)\"") {
@@ -271,7 +278,8 @@ struct TreeCommands {
                             + "`cairn ls -l --trash \(vault.path.text)` shows for that time")
                 }
                 let id = try Self.find(path, in: trash).item.id
-                let answer = try client.change(API.RestoreItem { $0.id = id })
+                let answer = try client.change(
+                    API.RestoreItem { ($0.id, $0.parent) = (id, folder) })
                 trash.removeAll { $0.item.id == id }
                 settings.say("", answer?.json ?? object([]))
             }
