@@ -104,6 +104,14 @@ static inline gnutls_session_t connection_tls(struct MHD_Connection *connection)
     return info == NULL ? NULL : (gnutls_session_t)info->tls_session;
 }
 
+// GnuTLS describes a session only after its handshake.
+static inline int is_handshaking(gnutls_session_t session) {
+    char *description = gnutls_session_get_desc(session);
+    if (description == NULL) return 1;
+    gnutls_free(description);
+    return 0;
+}
+
 static inline void close_instead_of_chunking(struct MHD_Response *response) {
     MHD_set_response_options(response, MHD_RF_HTTP_VERSION_1_0_ONLY, MHD_RO_END);
 }

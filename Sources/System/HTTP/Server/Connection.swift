@@ -13,7 +13,7 @@ internal import World
 /// Invariants:
 /// 1. The connection is suspended exactly while libmicrohttpd's callbacks could make no progress.
 ///    That is, a body has no reader, a complete request has no response, or a started response has
-///    no bytes.
+///    no bytes. A TLS handshake that waits for the client is suspended too.
 /// 2. `deadline` is set exactly while the server waits for the client.
 ///
 /// `@unchecked Sendable`: used on the server's loop only.
@@ -43,6 +43,7 @@ internal import World
     private var isFresh = true
     /// When a body that is sent in place must be complete, at the minimum rate.
     private var inPlaceDeadline: UInt64 = 0
+    private var handshakeWatch: FileDescriptorWatcher?
     private let handle: OpaquePointer
     private let descriptor: Int32
 
@@ -80,6 +81,24 @@ internal import World
             "HTTP/1.1 \(status)\r\nContent-Type: text/plain\r\nContent-Length: \(text.utf8.count)\r\n"
             + "Connection: close\r\n\r\n" + text
         _ = unsafe send(descriptor, answer, answer.utf8.count, sendFlags)
+    }
+
+    /// Suspends an unfinished TLS handshake until its socket is ready. libmicrohttpd 0.9.75 would
+    /// retry it without a pause, so that one slow client keeps a core busy.
+    func pauseHandshake() {
+        guard !isGone, !isEnding, !isSuspended, !isUpgraded,
+            let session = unsafe connection_tls(handle), unsafe is_handshaking(session) != 0
+        else { return }
+        let handshakeDeadline = deadline
+        suspend()
+        deadline = handshakeDeadline
+        let watch = FileDescriptorWatcher(descriptor: descriptor, on: server.loop) {
+            [unowned self] _ in
+            resume()
+            server.handshakes.append(self)
+        }
+        watch.watch(for: unsafe gnutls_record_get_direction(session) == 0 ? .readable : .writable)
+        handshakeWatch = watch
     }
 
     // MARK: Header
@@ -443,7 +462,7 @@ internal import World
 
     private func resume() {
         guard isSuspended else { return }
-        isSuspended = false
+        (isSuspended, handshakeWatch) = (false, nil)
         if request?.phase == .body, request?.isWaitingForBody == true { startUploadDeadline() }
         unsafe MHD_resume_connection(handle)
         server.runSoon()

@@ -40,6 +40,8 @@ package import World
     private var sweepTimer: (any LaneTimer)?
     private var isSweepDue = false
     private var connections: [Connection] = []
+    /// The connections whose TLS handshakes libmicrohttpd continues in its next run.
+    var handshakes: [Connection] = []
     private var webSockets: [WebSocket] = []
     private var lingering: [LingeringSocket] = []
     /// The number of open connections and WebSockets. An upgraded connection counts once, although
@@ -123,9 +125,10 @@ package import World
 
     // MARK: Daemon
 
-    /// TLS 1.2 or later, with authenticated encryption and forward secrecy only.
+    /// TLS 1.2 or later, with authenticated encryption and forward secrecy only. The client's
+    /// preferences count, because asking for another key share would cost a round trip.
     private static let tlsPriorities =
-        "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:-MAC-ALL:+AEAD:-RSA:%SERVER_PRECEDENCE"
+        "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:-MAC-ALL:+AEAD:-RSA"
 
     private func startDaemon() -> NetworkError? {
         let settings = settings
@@ -175,6 +178,7 @@ package import World
     /// Runs libmicrohttpd once, and again while it has pending work that no descriptor will signal.
     private func runDaemon() {
         now = loop.clock.now().nanoseconds
+        defer { while let connection = handshakes.popLast() { connection.pauseHandshake() } }
         for _ in 0..<8 {
             guard let daemon = unsafe daemon else { return }
             unsafe MHD_run(daemon)
@@ -306,7 +310,9 @@ package import World
             refuse(connection, .tooManyConnectionsFromAddress(perAddressMax))
         } else {
             report(.connectionAccepted)
-            if certificate != nil { connection.answerIfPlain() }
+            guard certificate != nil else { return }
+            connection.answerIfPlain()
+            handshakes.append(connection)
         }
     }
 
