@@ -141,8 +141,9 @@ extension APIClient {
     /// Creates the folder and any missing folders above it.
     package func makeFolders(at text: String) throws -> RemoteItem {
         let path = RemotePath(text)
-        guard let name = path.names.last, try itemIfExists(at: text) == nil else {
-            let known = try item(at: text)
+        let found = try itemIfExists(at: text)
+        guard let name = path.names.last, found == nil else {
+            let known = try found ?? item(at: text)
             guard known.isFolder else {
                 throw Refused(
                     status: 409, code: "name_taken",

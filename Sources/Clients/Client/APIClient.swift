@@ -10,7 +10,7 @@ package import JSON
 package final class APIClient: @unchecked Sendable {
     let connection: HTTPConnection
     /// Carries the health checks of a gateway that leaves `connection` waiting.
-    lazy var probeConnection = try? HTTPConnection(authority: login.authority, progress: .init())
+    lazy var probeConnection = HTTPConnection(authority: login.authority, progress: .init())
     let login: Login
     /// The gateway in use comes first.
     var gateways: [String]
@@ -46,7 +46,8 @@ package final class APIClient: @unchecked Sendable {
     ) throws {
         self.login = login
         gateways = [login.gateway]
-        connection = try HTTPConnection(authority: login.authority, progress: progress)
+        connection = HTTPConnection(
+            authority: login.authority, token: login.token, progress: progress)
         let known = Self.alternatives(
             to: login.gateway, in: folder.gateways(knownTo: login.gateway).list)
         gateways += known

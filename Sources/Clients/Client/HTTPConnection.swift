@@ -2,10 +2,8 @@ internal import CCurl
 internal import Outbound
 package import Synchronization
 
-/// One connection to a gateway, through libcurl. Calls block, so each thread has its own.
-///
-/// `@unchecked Sendable`: a connection has one user at a time.
-package final class HTTPConnection: @unchecked Sendable {
+/// Sends requests to a gateway, through libcurl. Calls block.
+package final class HTTPConnection: Sendable {
     package enum Body {
         case none
         case bytes([UInt8])
@@ -59,16 +57,41 @@ package final class HTTPConnection: @unchecked Sendable {
         package init() {}
     }
 
-    private let curl: Curl
+    /// The handles that run no request, each with its open connections. The last one was used last.
+    private static let idle = Mutex<[(session: [String?], curl: Curl)]>([])
+    private static let idleCountMax = 128
+
+    private let authority: String?
+    private let session: [String?]
     let progress: ByteCounters
 
-    package init(authority: String?, progress: ByteCounters) throws {
+    /// Instances with the same `token` share their open connections, which saves handshakes. A new
+    /// login gets new connections, because it may have changed the file `authority`.
+    package init(authority: String?, token: String = "", progress: ByteCounters) {
+        (self.authority, self.progress) = (authority, progress)
+        session = [authority, token.isEmpty ? APIClient.newIdempotencyKey() : token]
+    }
+
+    private func takeHandle() throws(Failure) -> Curl {
+        let known = Self.idle.withLock { idle in
+            idle.lastIndex { $0.session == session }.map { idle.remove(at: $0).curl }
+        }
+        if let known { return known }
+        return try Self.makeHandle(trusting: authority)
+    }
+
+    private func keep(_ curl: Curl) {
+        Self.idle.withLock { idle in
+            if idle.count == Self.idleCountMax { idle.removeFirst() }
+            idle.append((session, curl))
+        }
+    }
+
+    private static func makeHandle(trusting authority: String?) throws(Failure) -> Curl {
         // Direct transfers alternate between the storage nodes, so several connections stay open.
         guard let curl = Curl(Curl.Connections(keeping: 16)) else {
             throw Failure(kind: .notConnected, description: "libcurl can't be used")
         }
-        self.curl = curl
-        self.progress = progress
         curl.set(CURLOPT_CONNECTTIMEOUT, 5)
         // Keepalive probes reveal a dead machine within about half a minute, also in a long poll.
         curl.set(CURLOPT_TCP_KEEPALIVE, 1)
@@ -79,10 +102,15 @@ package final class HTTPConnection: @unchecked Sendable {
         // The empty text stands for all encodings that libcurl can decode.
         curl.set(CURLOPT_ACCEPT_ENCODING, "")
         if let authority { curl.set(CURLOPT_CAINFO, authority) }
+        return curl
     }
 
-    /// Connects and verifies the certificate, without sending a request. Don't reuse the connection.
-    package func handshake(with url: String) throws(Failure) {
+    /// Connects and verifies the certificate, without sending a request.
+    package static func handshake(with url: String, trusting authority: String?) throws(Failure) {
+        try handshake(with: url, makeHandle(trusting: authority))
+    }
+
+    private static func handshake(with url: String, _ curl: Curl) throws(Failure) {
         curl.set(CURLOPT_URL, url)
         curl.set(CURLOPT_CONNECT_ONLY, 1)
         let code = curl.perform(nil)
@@ -92,12 +120,12 @@ package final class HTTPConnection: @unchecked Sendable {
     /// The certificates that a server presents, in PEM. The unverified connection stays private to
     /// this function, so that no request can be sent over it.
     static func unverifiedChain(of url: String) throws -> [String] {
-        let connection = try HTTPConnection(authority: nil, progress: ByteCounters())
-        connection.curl.set(CURLOPT_SSL_VERIFYPEER, 0)
-        connection.curl.set(CURLOPT_SSL_VERIFYHOST, 0)
-        connection.curl.set(CURLOPT_CERTINFO, 1)
-        try connection.handshake(with: url)
-        return connection.curl.certificates
+        let curl = try makeHandle(trusting: nil)
+        curl.set(CURLOPT_SSL_VERIFYPEER, 0)
+        curl.set(CURLOPT_SSL_VERIFYHOST, 0)
+        curl.set(CURLOPT_CERTINFO, 1)
+        try handshake(with: url, curl)
+        return curl.certificates
     }
 
     /// Successful bodies go to `sink`, if it is given. The sink returns false to abort.
@@ -107,6 +135,8 @@ package final class HTTPConnection: @unchecked Sendable {
         isDead: (Duration) -> Bool = { _ in false }
     ) throws(Failure) -> Response {
         let (exchange, supervision) = (Exchange(request, sink, progress), request.supervision)
+        let curl = try takeHandle()
+        defer { keep(curl) }
         curl.set(CURLOPT_URL, request.url)
         curl.set(CURLOPT_CUSTOMREQUEST, request.method)
         curl.set(CURLOPT_NOBODY, request.method == "HEAD" ? 1 : 0)

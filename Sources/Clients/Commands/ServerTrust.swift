@@ -76,7 +76,7 @@ struct ServerTrust {
     /// the login request can fail over to another node, and verifies the certificate again.
     private func isRejected(by authority: String?) throws -> Bool {
         do {
-            try HTTPConnection(authority: authority, progress: .init()).handshake(with: server)
+            try HTTPConnection.handshake(with: server, trusting: authority)
             return false
         } catch let failure as HTTPConnection.Failure {
             return failure.kind == .untrusted

@@ -47,7 +47,6 @@ struct RunningMount {
 
     /// Serves the mount until a signal or an unmount.
     func run() async throws {
-        if store.isEmpty { session.connectEarly() }
         let engine = try session.makeEngine(folder: MountFolder(store))
         if key == nil {
             try store.fillOnDemand()

@@ -411,7 +411,7 @@ import Testing
             anna = try TestUser("anna", of: cluster.servers[0]).token
             zoe = try TestUser("zoe", of: cluster.servers[0]).token
             ports = try cluster.servers.map { "\(try $0.port(of: "clients"))" }
-            connection = try HTTPConnection(authority: nil, progress: .init())
+            connection = HTTPConnection(authority: nil, progress: .init())
             _ = try cluster.cairn("admin", "user", "set", "anna", "--administrator")
             try waitForNotification("anna became an administrator")
         }

@@ -152,7 +152,7 @@ extension APIClient {
     {
         var request = HTTPConnection.Request("GET", "\(gateway)/health/live")
         request.supervision.silenceMax = time
-        do { _ = try probeConnection?.send(request) } catch { return error }
+        do { _ = try probeConnection.send(request) } catch { return error }
         return nil
     }
 

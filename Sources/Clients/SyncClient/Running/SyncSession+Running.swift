@@ -16,6 +16,8 @@ extension SyncSession {
         }
         try EventLoop(name: "remote-path", mayBlock: true).run {
             while true {
+                // The engine's first requests should get the connection that is open already.
+                usleep(500_000)
                 self.locateRemote()
                 sleep(600)
             }

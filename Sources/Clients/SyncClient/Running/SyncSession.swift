@@ -122,11 +122,6 @@ package final class SyncSession: Sendable {
         pairing.vault.map { (try? UnlockedKeys().key(withFingerprint: $0)) == nil } ?? false
     }
 
-    /// Opens a connection while the engine is still preparing its folder and its state.
-    package func connectEarly() {
-        Task(executorPreference: lane) { [server] in try? await server.children(of: server.root) }
-    }
-
     package func makeEngine(folder: any SyncFolder) throws -> SyncEngine {
         SyncEngine(
             folder: folder, server: server, state: store, lane: lane, random: SystemRandom(),

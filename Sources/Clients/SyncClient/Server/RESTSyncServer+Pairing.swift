@@ -7,14 +7,14 @@ extension RESTSyncServer {
     /// Returns the id of a folder, which `remote` names by a path or by its id. With `creating`, a
     /// missing folder is created with its parents, even if other devices do the same.
     package static func resolveFolder(
-        _ remote: String, creating: Bool, _ login: Login, over open: APIClient? = nil
+        _ remote: String, creating: Bool, _ login: Login
     ) throws
         -> String
     {
         // A short text such as `2026-12` is a name, although it has the form of an id.
         let isID = RemoteFolderID(remote) != nil && remote.prefix { $0 != "-" }.count >= 12
         let path = isID ? "id:" + remote : remote
-        let folder = try withClient(login, open) { client in
+        let folder = try withClient(login) { client in
             guard creating else { return try client.item(at: path) }
             // Each lost race means that one more of the path's folders exists.
             for _ in RemotePath(path).names {
@@ -51,14 +51,14 @@ extension RESTSyncServer {
 
     /// Adds a device to the account's list, and returns its id. A long name is cut.
     package static func registerDevice(
-        named name: String, of folder: String? = nil, _ login: Login, over open: APIClient? = nil
+        named name: String, of folder: String? = nil, _ login: Login
     )
         throws -> String
     {
         if let folder {
             // The server refuses some characters that a local folder's name can have.
             do {
-                return try registerDevice(named: "\(name): \(folder)", login, over: open)
+                return try registerDevice(named: "\(name): \(folder)", login)
             } catch let error as ServerError where error.kind == .invalid {}
         }
         var name = name
@@ -66,20 +66,19 @@ extension RESTSyncServer {
         let register = API.RegisterDevice {
             ($0.name, $0.type, $0.system) = (name, "desktop", "Linux")
         }
-        let id = try withClient(login, open) { try $0.call(register).id }
+        let id = try withClient(login) { try $0.call(register).id }
         try ServerError.require(
             id.utf8.count <= 16 && UInt64(id, radix: 16) != nil, "a device has a wrong id")
         return id
     }
 
-    /// A client that is `open` already saves the round trips of a new connection.
     static func withClient<Value>(
-        _ login: Login, _ open: APIClient? = nil, _ body: (APIClient) throws -> Value
+        _ login: Login, _ body: (APIClient) throws -> Value
     )
         throws -> Value
     {
         do {
-            let client = try open ?? APIClient(login)
+            let client = try APIClient(login)
             client.supervision = Supervision(silenceMax: .seconds(15))
             return try body(client)
         } catch { throw ServerError(error) }

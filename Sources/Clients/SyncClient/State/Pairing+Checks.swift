@@ -33,7 +33,7 @@ extension Pairing {
         deviceName = settings[SyncOptions.device] ?? hostName
         do {
             remoteID = try RESTSyncServer.resolveFolder(
-                remote, creating: !isDryRun, login, over: client)
+                remote, creating: !isDryRun, login)
         } catch let error as ServerError where error.kind == .notFound {
             if isRemembered {
                 throw SyncClientError(
@@ -50,7 +50,7 @@ extension Pairing {
         guard !isDryRun else { return }
         try folder.create(mode: 0o777)
         deviceID = try RESTSyncServer.registerDevice(
-            named: deviceName, of: folder.names.last, login, over: client)
+            named: deviceName, of: folder.names.last, login)
         if kind == .sync { ControlFolder(in: folder).remember(self) }
     }
 
