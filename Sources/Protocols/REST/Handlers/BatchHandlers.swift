@@ -48,12 +48,13 @@ extension RESTService {
         var saved = try await files.uploads.upload(
             batch: entries.compactMap { try? $0.file.get() }, for: caller)[...]
         var answer = API.BatchResults()
+        let isMinimal = input.preference?.contains("return=minimal") == true
         for entry in entries {
             var note = API.BatchFileNotice { $0.name = entry.name }
             do {
                 _ = try entry.file.get()
                 let item = try saved.popFirst()?.get().item
-                if let item, input.preference?.contains("return=minimal") != true {
+                if let item, !isMinimal {
                     answer.results.append(.saved(await describe(item, call)))
                     continue
                 }

@@ -23,7 +23,13 @@ extension FieldTable {
             throw FieldError("must be a JSON object")
         }
         if unknownFields == .reject {
-            for member in members { try Self.requireKnown(member.name, in: .body) }
+            var names: [String] = []
+            for field in Self.fields where field.description.location == .body {
+                names.append(field.description.name)
+            }
+            for member in members where !names.contains(member.name) {
+                try Self.requireKnown(member.name, in: .body)
+            }
         }
         for field in Self.fields where field.description.location == .body {
             let name = field.description.name

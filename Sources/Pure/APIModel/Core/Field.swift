@@ -18,16 +18,27 @@ package struct FieldDescription: Sendable {
 /// Connects a property of `Root` with a JSON field or a request parameter.
 ///
 /// Its functions, and others of this folder, are not specialised: a copy for each of several hundred
-/// types would triple the module's build time.
-package struct Field<Root: Sendable>: Sendable {
+/// types would triple the module's build time. Such code is slow to copy a struct, so this is a class.
+package final class Field<Root: Sendable>: Sendable {
     package typealias Property<Value> = any WritableKeyPath<Root, Value> & Sendable
 
-    package private(set) var description: FieldDescription
-    private var reader: @Sendable (inout Root, JSONValue, UnknownFields) throws -> Void
+    package let description: FieldDescription
+    private let reader: @Sendable (inout Root, JSONValue, UnknownFields) throws -> Void
     /// Returns the field's JSON value, or nil if the field is left out.
     let write: @Sendable (Root) -> JSONValue?
     /// Writes that value with its name, straight into bytes.
     let member: MemberWriter<Root>
+
+    @inline(never) @_semantics("optimize.sil.specialize.generic.never")
+    private init(
+        description: FieldDescription,
+        reader: @escaping @Sendable (inout Root, JSONValue, UnknownFields) throws -> Void,
+        write: @escaping @Sendable (Root) -> JSONValue?, member: MemberWriter<Root>
+    ) {
+        (self.description, self.reader, self.write, self.member) = (
+            description, reader, write, member
+        )
+    }
 
     // MARK: Kinds of fields
 
@@ -113,23 +124,24 @@ package struct Field<Root: Sendable>: Sendable {
     /// Limits the value of an integer, or the length of a list.
     @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     package func limited(to range: ClosedRange<Int>) -> Field {
-        var field = self
+        var description = description
         let (reader, bounds) = (reader, "\(range.lowerBound) to \(range.upperBound)")
         if case .array(let element, _) = description.schema {
-            field.description.schema = .array(element, count: range)
+            description.schema = .array(element, count: range)
         } else {
-            field.description.schema = .integer(range)
+            description.schema = .integer(range)
         }
-        field.reader = { root, json, unknownFields in
-            if let integer = json.integer, !range.contains(integer) {
-                throw FieldError("must be \(bounds)")
-            }
-            if case .array(let items) = json.content, !range.contains(items.count) {
-                throw FieldError("must have \(bounds) items")
-            }
-            try reader(&root, json, unknownFields)
-        }
-        return field
+        return Field(
+            description: description,
+            reader: { root, json, unknownFields in
+                if let integer = json.integer, !range.contains(integer) {
+                    throw FieldError("must be \(bounds)")
+                }
+                if case .array(let items) = json.content, !range.contains(items.count) {
+                    throw FieldError("must have \(bounds) items")
+                }
+                try reader(&root, json, unknownFields)
+            }, write: write, member: member)
     }
 
     /// Flattens the fields of a nested struct that several types share into the fields of `Root`.
@@ -151,9 +163,10 @@ package struct Field<Root: Sendable>: Sendable {
     /// `json` is nil if the field is absent.
     @inline(never) @_semantics("optimize.sil.specialize.generic.never")
     func read(_ json: JSONValue?, into root: inout Root, _ unknownFields: UnknownFields) throws {
+        guard json != nil || description.isRequired else { return }
         try FieldError.prefixing(description.name, in: description.location) {
-            if let json { return try reader(&root, json, unknownFields) }
-            if description.isRequired { throw FieldError("is missing") }
+            guard let json else { throw FieldError("is missing") }
+            try reader(&root, json, unknownFields)
         }
     }
 }
