@@ -26,7 +26,7 @@ package actor ClientPool {
 
     package func run<Result: Sendable>(
         _ work: @escaping @Sendable (APIClient) throws -> Result
-    ) async throws -> Result {
+    ) async rethrows -> Result {
         let worker = await take()
         defer { give(worker) }
         return try await worker.run(work)
@@ -62,6 +62,6 @@ package actor ClientPool {
 
         func run<Result: Sendable>(
             _ work: @Sendable (APIClient) throws -> Result
-        ) throws -> Result { try work(client) }
+        ) rethrows -> Result { try work(client) }
     }
 }

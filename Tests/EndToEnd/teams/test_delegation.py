@@ -299,7 +299,7 @@ def test_only_the_owner_gives_a_folder_a_name_that_stands_for_other_drives(anna,
 
 
 def test_the_trash_opens_no_hidden_folder(admin, anna, ben):
-    name, root = create_team(admin, anna, write=ben)
+    _, root = create_team(admin, anna, write=ben)
     hr = anna.create_folder("hr", root)
     salaries = anna.create_folder("salaries", hr)
     pay = anna.put(salaries, "pay", b"text")
@@ -310,7 +310,7 @@ def test_the_trash_opens_no_hidden_folder(admin, anna, ben):
     assert anna.refusal("POST", f"files/{pay}/restore", {})[1] == "access_kept"
     anna.api("DELETE", f"files/{salaries}?permanent=true")
     assert anna.refusal("POST", f"files/{pay}/restore", {})[1] == "access_kept"
-    anna.cairn("trash", "restore", f"team:{name}/pay", "--to", f"id:{hr}")
+    anna.cairn("trash", "restore", f"id:{pay}", "--to", f"id:{hr}")
     assert anna.names(hr) == ["pay"]
 
 

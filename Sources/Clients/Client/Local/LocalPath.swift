@@ -41,9 +41,9 @@ struct LocalPath: Hashable, Sendable {
 
     // MARK: Reading
 
-    /// Returns nil if nothing has this path.
-    func status() throws -> FileStatus? {
-        try withParent { folder, name in
+    /// Returns nil if nothing has this path. It is faster with the `parent` already open.
+    func status(in parent: OwnedFileDescriptor? = nil) throws -> FileStatus? {
+        try withParent(parent) { folder, name in
             var status = stat()
             let flags = names.isEmpty ? 0 : AT_SYMLINK_NOFOLLOW
             if unsafe fstatat(folder, name, &status, flags) == 0 { return FileStatus(status) }
@@ -88,7 +88,7 @@ struct LocalPath: Hashable, Sendable {
     }
 
     func openFolder() throws -> OwnedFileDescriptor {
-        try open(O_DIRECTORY, orCannot: "open the folder")
+        try openAtOnce() ?? open(O_DIRECTORY, orCannot: "open the folder")
     }
 
     /// The target of this symbolic link.
@@ -190,9 +190,11 @@ struct LocalPath: Hashable, Sendable {
         }
     }
 
-    private func withParent<Result>(_ body: (Int32, String) throws -> Result) throws -> Result {
+    private func withParent<Result>(
+        _ opened: OwnedFileDescriptor? = nil, _ body: (Int32, String) throws -> Result
+    ) throws -> Result {
         guard let name = names.last else { return try body(AT_FDCWD, root) }
-        return try (parent.openAtOnce() ?? parent.openFolder()).use { try body($0, name.text) }
+        return try (opened ?? parent.openFolder()).use { try body($0, name.text) }
     }
 
     /// Opens a deep folder with one call. Nil if that fails, as it does at a mount point.

@@ -89,10 +89,10 @@ final class PartialFile: @unchecked Sendable {
         try file.write(bytes, at: byteCount)
         hasher.update(array: bytes)
         byteCount += bytes.count
+        // Writing to the disk begins early, so that the final sync has little to do.
+        guard byteCount >> 22 != (byteCount - bytes.count) >> 22 else { return }
+        file.use { start_writeback($0, 0, 0) }
     }
-
-    /// Starts to write the bytes from `offset` to the disk, so that the final sync has little to do.
-    func startWriting(from offset: Int) { file.use { start_writeback($0, offset, 0) } }
 
     /// Returns the checksum of all bytes. Only `restart`, `commit` or `discard` may follow.
     func finish() -> Digest { hasher.finish() }

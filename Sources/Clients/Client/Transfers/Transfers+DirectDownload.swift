@@ -76,7 +76,6 @@ extension Transfers {
                 // An interrupted download may have left the start of this chunk.
                 let known = partial.byteCount - chunk.offset
                 try partial.append(known == 0 ? bytes : Array(bytes[known...]))
-                partial.startWriting(from: chunk.offset)
             }
         }
     }

@@ -20,32 +20,17 @@ extension Transfers {
         for file in plan.files {
             plannedByteCount.wrappingAdd(file.remote.byteCount, ordering: .relaxed)
         }
-        var failedFolders: Set<LocalPath> = []
-        var changedFolders: Set<LocalPath> = []
         // Read the umask before any file is created, because reading it changes it briefly.
         _ = LocalPath.creationMask
-        for missing in plan.missingFolders {
-            let folder = missing.path
-            do {
-                guard !failedFolders.contains(folder.parent) else { throw Self.noFolder }
-                try await run { _ in
-                    try folder.createFolder(mode: missing.mode)
-                    if missing.mode != nil || missing.modified != nil {
-                        try folder.markUnfinished()
-                    }
-                }
-                changedFolders.insert(folder.parent)
-            } catch {
-                failedFolders.insert(folder)
-                report(.failed(folder.text, error))
-            }
-        }
+        let failedFolders = await pool.run { _ in self.createFolders(of: plan) }
+        var changedFolders = Set(
+            plan.missingFolders.map(\.path).filter { !failedFolders.contains($0) }.map(\.parent))
         let batched = await downloadInBatches(
             plan.files.filter { !failedFolders.contains($0.destination.parent) })
         changedFolders.formUnion(batched.folders)
         let left =
             batched.left + plan.files.filter { failedFolders.contains($0.destination.parent) }
-        let written = await inParallel(left) { [failedFolders] file -> LocalPath? in
+        let written = await inParallel(left) { file -> LocalPath? in
             do {
                 guard !failedFolders.contains(file.destination.parent) else { throw Self.noFolder }
                 try await self.downloadFollowingSave(file)
@@ -64,13 +49,29 @@ extension Transfers {
         // Set the permissions of subfolders first, because a parent's permissions may deny access
         // to them.
         let unfinished = plan.unfinishedFolders + plan.missingFolders
-        for folder in unfinished.reversed() where !failedFolders.contains(folder.path) {
-            do {
-                try await pool.run { _ in
+        await pool.run { _ in
+            for folder in unfinished.reversed() where !failedFolders.contains(folder.path) {
+                do {
                     try folder.path.finishFolder(mode: folder.mode, modified: folder.modified)
-                }
-            } catch { report(.failed(folder.path.text, error)) }
+                } catch { self.report(.failed(folder.path.text, error)) }
+            }
         }
+    }
+
+    /// Returns the folders that could not be created. This call blocks.
+    private func createFolders(of plan: DownloadPlan) -> Set<LocalPath> {
+        var failed: Set<LocalPath> = []
+        for folder in plan.missingFolders {
+            do {
+                guard !failed.contains(folder.path.parent) else { throw Self.noFolder }
+                try folder.path.createFolder(mode: folder.mode)
+                if folder.mode != nil || folder.modified != nil { try folder.path.markUnfinished() }
+            } catch {
+                failed.insert(folder.path)
+                report(.failed(folder.path.text, error))
+            }
+        }
+        return failed
     }
 
     private static let noFolder = TransferError("its folder could not be created")
@@ -114,7 +115,7 @@ extension Transfers {
             checksum = try await run { try Self.complete(partial, with: file.remote, $0) }
         } catch {
             if partial.byteCount == 0 || file.remote.checksum == nil || Self.isForbidden(error) {
-                try await pool.run { _ in partial.discard() }
+                await pool.run { _ in partial.discard() }
             }
             throw error
         }

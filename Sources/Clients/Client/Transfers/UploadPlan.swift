@@ -183,6 +183,7 @@ extension Transfers {
         var entries: [Entry] = []
         var hasFailures = false
         let folders = folder.names.map(\.text)
+        let opened = try folder.openFolder()
         for bytes in try folder.list() {
             let text = String(validating: bytes, as: UTF8.self)
             let shown = text ?? bytes.map(Self.escaped).joined()
@@ -195,7 +196,7 @@ extension Transfers {
                 guard let text else { throw Self.notUTF8 }
                 let name = try FileName(text)
                 let source = folder.appending(name)
-                guard let status = try source.status() else {
+                guard let status = try source.status(in: opened) else {
                     throw TransferError("was deleted while its folder was being read")
                 }
                 if status.kind == .folder,
