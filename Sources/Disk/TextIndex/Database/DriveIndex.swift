@@ -48,6 +48,8 @@ final class DriveIndex {
         let database = try SQLiteDatabase(path: path, vfs: vfs)
         try database.execute("PRAGMA cache_size = -2048; PRAGMA journal_size_limit = \(4 << 20)")
         try database.execute("PRAGMA secure_delete = ON")
+        // Small segments are merged and erased within 32 MiB of the log, and so never leave it.
+        try database.execute("PRAGMA wal_autocheckpoint = 8192")
         var own = isNew ? ownLanguage : nil
         if !isNew {
             try database.run("SELECT format FROM state") {

@@ -8,7 +8,7 @@ final class TextCodec {
 
     init(language: String) {
         stemmer = Stemmer(language: language, cachedCount: 1 << 14)
-        do { compressor = try Compressor(level: 1) } catch { preconditionFailure("\(error)") }
+        do { compressor = try Compressor(level: 3) } catch { preconditionFailure("\(error)") }
     }
 
     func compressed(_ text: [UInt8]) -> [UInt8] { unsafe compressor.compress(text.span.bytes) }

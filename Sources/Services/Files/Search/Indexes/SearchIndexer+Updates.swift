@@ -28,6 +28,8 @@ extension SearchIndexer {
         let drive: DriveID
         var stored: [UInt8]?
         var cursor: IndexCursor
+        /// When the work for the next commit began.
+        var began: Instant
         var changes: [IndexChange] = []
         /// How many texts `changes` removes from the index.
         var droppedCount = 0
@@ -50,7 +52,8 @@ extension SearchIndexer {
                 return try await startOver(drive, after: stored)
             }
             do {
-                return try await advance(Update(drive: drive, stored: stored, cursor: cursor))
+                return try await advance(
+                    Update(drive: drive, stored: stored, cursor: cursor, began: now))
             } catch let error as DriveError where error.code == .resync || error.code == .rewound {
                 return try await startOver(drive, after: store.cursor(of: drive.rawValue))
             }
@@ -90,13 +93,16 @@ extension SearchIndexer {
             update.cursor.compared = 0
             (update.cursor.hasOrphans, update.cursor.lacksText) = (false, false)
         }
-        try commit(&update)
+        try await commit(&update)
         if let last = update.cursor.compared { try await compare(after: last, &update) }
         if page.hasMore || update.cursor.compared != nil { return .hasMore }
         let gap = "a file's content can't be read; check `cairn admin storage status`"
         setProblem(update.cursor.lacksText ? gap : nil, of: update.drive)
         let erasureDue = try erase(in: update.drive)
-        if let erasureDue, erasureDue <= now { return .hasMore }
+        if let erasureDue, erasureDue <= now {
+            await yieldToUsers(afterWorkSince: update.began)
+            return .hasMore
+        }
         return .current(due: [comparisonDue(of: update), erasureDue].compactMap(\.self).min())
     }
 
@@ -155,7 +161,7 @@ extension SearchIndexer {
             drives[drive]?.gapCount = update.cursor.lacksText ? gapCount + 1 : 0
             drives[drive]?.comparedAt = now
         }
-        try commit(&update)
+        try await commit(&update)
     }
 
     // MARK: Applying
@@ -186,7 +192,7 @@ extension SearchIndexer {
                 embedded.append(entry)
             }
         }
-        var (byteCount, began) = (0, now)
+        var byteCount = 0
         while !unread.isEmpty {
             let batch = Array(unread.prefix(Self.textCountAtOnce))
             unread = unread.dropFirst(batch.count)
@@ -198,9 +204,8 @@ extension SearchIndexer {
                 update.changes.append(.text(item: entry.item, version: entry.stamp ?? 0, text))
                 byteCount += text.count
                 guard byteCount >= Self.commitByteCount else { continue }
-                try commit(&update)
-                await yieldToUsers(afterWorkSince: began)
-                (byteCount, began) = (0, now)
+                try await commit(&update)
+                byteCount = 0
             }
         }
         try await addVectors(of: embedded, to: &update)
@@ -231,7 +236,7 @@ extension SearchIndexer {
                 byteCount += row.values.count
             }
             guard byteCount >= Self.commitByteCount else { continue }
-            try commit(&update)
+            try await commit(&update)
             byteCount = 0
         }
     }
@@ -240,8 +245,7 @@ extension SearchIndexer {
         update.changes.append(change)
         if dropsText { update.droppedCount += 1 }
         guard update.droppedCount >= Self.commitDroppedCount else { return }
-        try commit(&update)
-        await Task.yield()
+        try await commit(&update)
     }
 
     /// Returns nil in place of a text that is skipped (invariant 4).
@@ -263,12 +267,14 @@ extension SearchIndexer {
         }
     }
 
-    private func commit(_ update: inout Update) throws {
+    private func commit(_ update: inout Update) async throws {
         let cursor = encoded(update.cursor)
         guard cursor != update.stored || !update.changes.isEmpty else { return }
         try store?.apply(
             update.changes, cursor: cursor, after: update.stored, to: update.drive.rawValue)
         (update.stored, update.changes, update.droppedCount) = (cursor, [], 0)
+        await yieldToUsers(afterWorkSince: update.began)
+        update.began = now
     }
 }
 

@@ -12,7 +12,7 @@ package import World
 ///    behind, and when the layout changes. So the indexer of an idle cluster does nothing.
 /// 2. Notifications are collected for a moment, so that a stream of uploads is indexed in batches.
 /// 3. Drives take turns, one page of changes at a time. A drive that fails waits, and delays no other.
-/// 4. While users keep the node busy or change files, new texts get a tenth of a worker's time.
+/// 4. While users keep the node busy or change files, a worker rests nine tenths of the time.
 ///
 /// This file schedules the work, `SearchIndexer+Updates` does it, and `SearchIndexer+Requests`
 /// answers. The actor runs on a blocking lane, because the indexes are files.
@@ -244,6 +244,8 @@ package actor SearchIndexer {
     /// Rests after some work, unless a search may be waiting for it (invariant 4).
     func yieldToUsers(afterWorkSince began: Instant) async {
         await Task.yield()
+        // A single save must not delay the next one.
+        guard now - began > .milliseconds(20) else { return }
         let end = now + min((now - began) * 9, .seconds(5))
         while now < end, requestCount == 0,
             files.localStorage.isNodeBusy || lastChange.map({ now - $0 < .seconds(2) }) == true
