@@ -18,12 +18,17 @@ extension Journal {
     var modeOfFiles: OpenMode { OpenMode(.mustExist, isDirect: settings.isDirect) }
 
     /// Creates a preallocated segment file if one may be needed soon, so that a write doesn't have
-    /// to wait for it.
+    /// to wait for it. Repeated calls remove the surplus files that a burst of writes has left.
     package func prepare() throws(JournalError) {
         try checkUsable()
         if spares.count < 2 && segments.count + spares.count < settings.segmentCountMax {
             try makeSpare()
         }
+        idleCount += 1
+        guard idleCount > 20, spares.count > 2 else { return }
+        // The highest ID stays, so that no ID is used twice.
+        spares.sort { $0.fileID < $1.fileID }
+        try remove(spares.removeFirst().name)
     }
 
     /// Switches writing to a new segment file. One spare file is reserved for batches without log
@@ -46,6 +51,7 @@ extension Journal {
         tail = Sector.first
         isTailDirty = false
         needsCheckpoint = true
+        idleCount = 0
     }
 
     /// Whether the journal is writing to its last, reserved segment file, which accepts only

@@ -47,6 +47,8 @@ package final class Journal {
     /// The segments, sorted by number. New batches go to the last segment.
     var segments: [Segment] = []
     var spares: [SpareSegment] = []
+    /// The calls of `prepare` since the last segment began.
+    var idleCount = 0
     var fileIDNext: UInt32 = 1
     var catalog = GroupCatalog()
 

@@ -30,6 +30,23 @@ import World
         #expect(read.entries.map(\.payload) == [Array(repeating: UInt8(400 & 255), count: 1000)])
     }
 
+    @Test func `an idle journal gives back the files of a burst`() throws {
+        let disk = FakeDisk()
+        let journal = try create(on: disk)
+        var index: UInt64 = 0
+        while disk.fileNames.count < 6 {
+            index += 1
+            try journal.write([entry(1, index)])
+        }
+        try journal.write([.release(group: 1, below: index)])
+        try journal.prepare()
+        #expect(disk.fileNames.count == 6)
+        for _ in 0..<30 { try journal.prepare() }
+        #expect(disk.fileNames.count == 3)
+        let group = try #require(try open(disk.crashed { false }).1.groups.first)
+        #expect(group.lastIndex == index && group.lost.isEmpty)
+    }
+
     @Test func `a full journal rejects entries, accepts releases, and then resumes`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
