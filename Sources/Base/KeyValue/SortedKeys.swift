@@ -62,8 +62,9 @@ package struct SortedKeys: Sendable {
                 if keys.precedes(sorted[middle], number) { low = middle + 1 } else { high = middle }
             }
             // Shift the later keys up, to make space for this key and the remaining new ones.
-            for old in stride(from: end - 1, through: low, by: -1) {
-                sorted[old + place + 1] = sorted[old]
+            unsafe sorted.withUnsafeMutableBufferPointer { all in
+                guard let first = unsafe all.baseAddress?.advanced(by: low) else { return }
+                unsafe first.advanced(by: place + 1).update(from: first, count: end - low)
             }
             sorted[low + place] = number
             end = low

@@ -17,6 +17,8 @@ struct WorkState {
     var lostFolders: Set<SyncID> = []
     /// The items that the engine wanted to rename by itself, but may not.
     var immovable: Set<SyncID> = []
+    /// What the checks of the current plan have found, so that they climb each folder's path once.
+    var foldersOutsideVaults: Set<SyncID> = []
     /// What a rejoin has learned about the trash.
     var deletedFiles: [DeletedFile]?
     /// The items that have a transfer running or queued.
@@ -71,6 +73,7 @@ extension SyncEngine {
         if !isReadOnly { undoForbiddenDeletions() }
         serveAwaitedFolders()
         var plan = makePlan()
+        work.foldersOutsideVaults = []
         if feed.listing != nil { plan.operations.removeAll { $0.action != .createLocal } }
         if !isReadOnly, screen(&plan.operations) {
             expectWork(at: now)
@@ -300,6 +303,7 @@ extension SyncEngine {
         feed.isReportDue = true
         storage.advancesPass = true
         noteIfRepositoryChanges(operation)
+        guard let onChange = settings.onChange else { return }
         var change = change(action, of: operation.id)
         if change.path == change.oldPath {
             // Only one side has the item, which gives way to another item of its name.
@@ -307,7 +311,7 @@ extension SyncEngine {
                 String(change.path.dropLast(change.path.reversed().prefix { $0 != "/" }.count))
                 + operation.target.place.name
         }
-        settings.onChange?(change)
+        onChange(change)
     }
 
     func retryFailedItems() {

@@ -56,6 +56,7 @@ extension SyncEngine {
     }
 
     private func isPlaintextInVault(_ place: SyncItem.Place) -> Bool {
+        guard !work.foldersOutsideVaults.contains(place.parent) else { return false }
         var (names, next) = ([place.name], place.parent)
         while !VaultContents.marks.allSatisfy({ name in
             Side.allCases.contains { trees.child(named: name, in: next, on: $0) != nil }
@@ -63,6 +64,7 @@ extension SyncEngine {
             guard let above = trees[next].local?.item.place, names.count < 2048,
                 above.parent != CombinedServer.sharesFolder
             else {
+                work.foldersOutsideVaults.insert(place.parent)
                 return false
             }
             names.append(above.name)
