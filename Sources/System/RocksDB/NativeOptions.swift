@@ -79,6 +79,8 @@ internal import KeyValue
         // journal.
         unsafe rocksdb_options_set_bytes_per_sync(handle, 1 << 20)
         unsafe rocksdb_options_set_wal_bytes_per_sync(handle, 1 << 20)
+        // The small files of a folder lie side by side, so the kernel's read-ahead pays.
+        unsafe rocksdb_options_set_advise_random_on_open(handle, 0)
         // Compaction reads whole files in order.
         unsafe rocksdb_options_compaction_readahead_size(handle, 2 << 20)
         // Deleting large files blocks, so don't do it on the thread that releases an iterator.

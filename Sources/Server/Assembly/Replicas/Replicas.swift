@@ -69,7 +69,7 @@ package final class Replicas: Sendable {
         setup.nodeLast = record.nodeLast
         (setup.settings, setup.journal) = (limits.host, limits.journal)
         setup.settings.idleGroups = [StateMachineFactory.map]
-        setup.settings.queryLaneCount = min(max(4, platform.coreCount), 16)
+        setup.settings.queryLaneCount = min(max(8, platform.coreCount), 16)
         let (cluster, world) = (record.cluster, platform.world)
         setup.peerName = { cluster.peerName(of: $0) }
         let (waiting, watch, changes) = (PendingCalls(), DriveChangeNotifier(), ControlChanges())
