@@ -10,12 +10,17 @@ package enum TextSource: Sendable, Hashable {
     /// Returns nil for files that have no text. The extension decides if the media type says
     /// nothing, as for source code or for a file that was saved under a temporary name.
     package init?(name: String, mediaType: String?) {
-        let type = String(decoding: (mediaType ?? "").utf8.prefix { $0 != 0x3B }, as: UTF8.self)
+        var type = mediaType ?? ""
+        if let end = type.utf8.firstIndex(of: 0x3B) {
+            type = String(decoding: type.utf8[..<end], as: UTF8.self)
+        }
         guard type != "inode/symlink" else { return nil }
         let dot = name.utf8.lastIndex(of: 0x2E)
         let suffix = dot.map { Self.lowercased(name.utf8[$0...].dropFirst()) }
         let byName = suffix.flatMap { Self.extensions[$0] }
-        let byType = Self.source(ofType: Self.lowercased(type.utf8))
+        let byType =
+            type == "application/octet-stream"
+            ? nil : Self.types[type] ?? Self.source(ofType: Self.lowercased(type.utf8))
         // Windows calls CSV files Excel sheets, and some clients call every file plain text.
         if let byName, byName.isDecodedDirectly || byType == nil || byType == .plain {
             self = byType == .html ? .html : byName
