@@ -21,7 +21,8 @@ package struct AdminAction: Sendable {
 
     /// The subcommands of `cairn admin`. Those in `local` work on a node's own folder.
     package static func commands<Action>(
-        _ wrap: (AdminAction) -> Action, local: (nodes: [Command<Action>], standby: Command<Action>, rollback: Command<Action>)
+        _ wrap: (AdminAction) -> Action,
+        local: (nodes: [Command<Action>], standby: Command<Action>, rollback: Command<Action>)
     ) -> [Command<Action>] {
         func section(
             _ heading: String, _ commands: [AdminCLICommand], _ more: [Command<Action>] = []

@@ -21,17 +21,17 @@ struct UpgradeCommands: ConnectedCommands {
     }
 
     private static let commands: [AdminCLICommand] = [
-            Command(
-                "status", summary: "Show the format versions that each node supports.",
-                examples: ["cairn admin upgrade status"],
-                sections: [ClusterConnectionFlags.section],
-                action: perform { try await $0.status() }),
-            Command(
-                "finish", summary: "Raise the format version now.",
-                examples: ["cairn admin upgrade finish"],
-                sections: [AdminCommands.how, ClusterConnectionFlags.section],
-                asksBecauseIt: "keeps the previous release from starting",
-                action: perform { try await $0.finish() }),
+        Command(
+            "status", summary: "Show the format versions that each node supports.",
+            examples: ["cairn admin upgrade status"],
+            sections: [ClusterConnectionFlags.section],
+            action: perform { try await $0.status() }),
+        Command(
+            "finish", summary: "Raise the format version now.",
+            examples: ["cairn admin upgrade finish"],
+            sections: [AdminCommands.how, ClusterConnectionFlags.section],
+            asksBecauseIt: "keeps the previous release from starting",
+            action: perform { try await $0.finish() }),
     ]
 
     let admin: AdminCommands

@@ -360,9 +360,12 @@ actor NodeMaintenance {
     private func hasRecentBackups(_ nodes: [ClusterNodeInfo]) async throws -> Bool {
         let now = UInt64(clamping: platform.clock.wallTime().nanosecondsSince1970)
         var regions: Set<UInt32?> = []
-        for node in nodes where node.row.state != .removed && regions.insert(node.row.region).inserted {
+        for node in nodes
+        where node.row.state != .removed && regions.insert(node.row.region).inserted {
             let query = BackupScheduleQuery(region: node.row.region)
-            guard case .backupSchedule(let schedule) = try await control.queryLocal(.backupSchedule(query)),
+            guard
+                case .backupSchedule(let schedule) = try await control.queryLocal(
+                    .backupSchedule(query)),
                 BackupHealth(schedule, at: now, among: nodes).state == .healthy
             else { return false }
         }

@@ -152,7 +152,8 @@ package struct UpgradeSnapshot: Sendable {
                 let time = UInt64(clamping: now.nanosecondsSince1970)
                 for drive in try RestoredUserDriveReader.all(at: time, in: applier) {
                     try drive.forEachFile(applier) { path, info in
-files[drive.ownerName + path] = [info.entry.item, info.entry.version] }
+                        files[drive.ownerName + path] = [info.entry.item, info.entry.version]
+                    }
                 }
                 return files
             }
