@@ -123,7 +123,7 @@ def test_mentioned_commands_exist(tmp_path):
     pages = {page.stem: page.read_text() for page in tmp_path.glob("*.1")}
     sources = [path for path in (ROOT / "Sources").rglob("*") if path.suffix in (".swift", ".js")]
     unknown = []
-    for path in [path for path in DOCUMENTS if path.name != "CHANGELOG.md"] + sources:
+    for path in DOCUMENTS + sources:
         # The info of a key derivation only looks like a command.
         for words in re.findall(r"(?:(?<!info is )`|^ *\$ )cairn((?: [a-z][a-z-]*)+)(?=[ `\n])", path.read_text(), re.M):
             command = "cairn"
