@@ -4,8 +4,7 @@
 //   load FILE CLIENTS SECONDS once|repeat PORT...
 //
 // CLIENTS requests are in flight at any time. They take turns on the ports of 127.0.0.1, even if
-// there is only one client. The single PORT 0 sends each request to the port in its Host header.
-// No request starts after SECONDS. The output is one JSON object.
+// there is only one client. No request starts after SECONDS. The output is one JSON object.
 // A wrong answer ends the program with status 1.
 //
 // FILE has five fields for each request, and each field ends with a zero byte: a `Kind`, a size,
@@ -252,19 +251,6 @@ static int compare(const void *a, const void *b) {
     return (*(const float *)a > *(const float *)b) - (*(const float *)a < *(const float *)b);
 }
 
-// Takes an idle connection to the port in a request's Host header from the first `*count` ones, or opens one.
-static Connection *connection_to_host(const Request *request, Connection **idle, size_t *count) {
-    int port = atoi(strstr(request->head, "Host: 127.0.0.1:") + 16);
-    for (size_t i = *count; i-- > 0;) {
-        Connection *c = idle[i];
-        if (c->port == port) return idle[i] = idle[--*count], c;
-    }
-    Connection *c = calloc(1, sizeof(Connection));
-    c->port = port;
-    open_connection(c);
-    return c;
-}
-
 int main(int count, char **words) {
     if (count < 6) fail(NULL, "usage: load FILE CLIENTS SECONDS once|repeat PORT...");
     size_t request_count, begun = 0, done = 0, clients = atoi(words[2]), ports = count - 5;
@@ -276,20 +262,16 @@ int main(int count, char **words) {
     // Idle connections wait in a ring, so that each port gets its turn.
     size_t size = (clients + ports - 1) / ports * ports;
     if (size > limit) size = limit;  // Servers close a connection that never sends a request.
-    int is_routed = atoi(words[5]) == 0;
-    size_t idle_count = 0;
-    Connection **idle = malloc((is_routed ? 100 : 1) * size * sizeof *idle);
-    for (size_t i = 0; i < size && !is_routed; i++) {
+    Connection **idle = malloc(size * sizeof *idle);
+    for (size_t i = 0; i < size; i++) {
         idle[i] = calloc(1, sizeof(Connection));
         idle[i]->port = atoi(words[5 + i % ports]);
         open_connection(idle[i]);
     }
     double start = now(), deadline = start + atof(words[3]);
     for (;;) {
-        for (; begun - done < clients && begun < limit && (begun < clients || now() < deadline); begun++) {
-            const Request *request = &requests[begun % request_count];
-            begin(is_routed ? connection_to_host(request, idle, &idle_count) : idle[begun % size], request);
-        }
+        for (; begun - done < clients && begun < limit && (begun < clients || now() < deadline); begun++)
+            begin(idle[begun % size], &requests[begun % request_count]);
         if (begun == done) break;
         struct epoll_event events[64];
         int event_count = epoll_wait(poller, events, 64, PATIENCE_MS);
@@ -302,8 +284,7 @@ int main(int count, char **words) {
             check(c);
             c->request = NULL;
             if (c->will_close) close(c->socket), open_connection(c);
-            idle[is_routed ? idle_count++ : done % size] = c;
-            done++;
+            idle[done++ % size] = c;
         }
     }
     double seconds = now() - start;

@@ -1,7 +1,10 @@
 """Prepares requests for the load generator, `load.c`, and runs it."""
 
+import copy
 import json
+import re
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
@@ -45,3 +48,30 @@ class Generator:
     def run(self, ports, clients, seconds=3600, repeats=False):
         """Sends the prepared requests in their order. Returns their `count`, the `seconds`, `p50` and `p99`."""
         return json.loads(execute(self.program, self.path, clients, seconds, "repeat" if repeats else "once", *ports))
+
+
+class GatewayGenerators:
+    """Runs a generator for each port in the requests' Host headers. Shared clients would all end up at the slowest one."""
+
+    def __init__(self, generator):
+        self.generator = generator
+
+    def prepare(self, requests):
+        requests, self.indexes = list(requests), {}
+        for index, text in enumerate(requests):
+            self.indexes.setdefault(re.search(r"Host: [\d.]+:(\d+)", text)[1], []).append(index)
+        self.count, self.generators = len(requests), {port: copy.copy(self.generator) for port in self.indexes}
+        for port, generator in self.generators.items():
+            generator.path = generator.path.with_suffix(f".{port}")
+            generator.prepare(requests[index] for index in self.indexes[port])
+
+    def run(self, _, clients, *arguments, **options):
+        """`unsent` is the index of the first request that was not sent."""
+        def run(port):
+            share = max(1, round(clients * len(self.indexes[port]) / self.count))
+            figures = self.generators[port].run([port], share, *arguments, **options)
+            return figures["count"], figures["seconds"], min(self.indexes[port][figures["count"]:], default=self.count)
+
+        with ThreadPoolExecutor(len(self.indexes)) as threads:
+            counts, seconds, unsent = zip(*threads.map(run, self.indexes))
+        return {"count": sum(counts), "seconds": max(seconds), "unsent": min(unsent)}

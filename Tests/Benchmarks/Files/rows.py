@@ -10,7 +10,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
-from load import Failure, File, execute, request
+from load import Failure, File, GatewayGenerators, execute, request
 from servers import PORT, Cairn, SeaweedFS
 
 
@@ -58,7 +58,6 @@ class Session:
 
     def __init__(self, server, generator, seconds, scale):
         self.server, self.generator, self.seconds, self.scale = server, generator, seconds, scale
-        self.ports = server.ports
         self.seeds, self.stored, self.large, self.tree = itertools.count(1), {}, None, None
 
     def scaled(self, count, least=1):
@@ -66,7 +65,7 @@ class Session:
 
     def send(self, requests, clients, **options):
         self.generator.prepare(requests)
-        return self.generator.run(self.ports, clients, **options)
+        return self.generator.run(self.server.ports, clients, **options)
 
     def new_file(self, folder, size):
         seed = next(self.seeds)
@@ -118,10 +117,10 @@ class Session:
         count = round(self.seconds * min(15_000, 2e9 / size)) + clients
         files = [self.new_file(folders[number % len(drives)], size) for number in range(count)]
         self.generator.prepare(drive.put(file) for drive, file in zip(itertools.cycle(drives), files))
-        figures = self.measure(lambda: self.generator.run(self.ports, clients, self.seconds), size)
+        figures = self.measure(lambda: self.generator.run(self.server.ports, clients, self.seconds), size)
         checks = []
         for number, drive in enumerate(drives):
-            saved = files[number:figures["count"]:len(drives)]
+            saved = files[number:figures.get("unsent", figures["count"]):len(drives)]
             sample = random.sample(saved, min(len(saved), 5 if size > 1e6 or len(drives) > 1 else 50))
             checks += map(drive.get, drive.identify(sample))
         self.send(checks, 4)
@@ -131,7 +130,7 @@ class Session:
         self.send(random.sample(requests, len(requests)), clients, seconds=min(0.3, self.seconds), repeats=True)
         # The warm-up must not have cached just the files that come first.
         self.generator.prepare(random.sample(requests, len(requests)))
-        figures = self.measure(lambda: self.generator.run(self.ports, clients, self.seconds, repeats=True))
+        figures = self.measure(lambda: self.generator.run(self.server.ports, clients, self.seconds, repeats=True))
         return figures | {"distinct": len(requests)}
 
     def files(self, size):
@@ -241,13 +240,14 @@ def measure_nodes(generator, seconds, scale):
             session.send(map(drive.put, files), 16)
             requests += map(drive.get, drive.identify(files))
         session.settle(session.server.deferral)
+        # Otherwise only the smaller cluster would have read all its files before.
+        session.send(requests, client_count(session))
         return requests
 
-    user_count = max(1, round(21 * min(1, scale)))
+    user_count, generator = max(1, round(21 * min(1, scale))), GatewayGenerators(generator)
     with Cairn(3, user_count, base=PORT + 100) as three, Cairn(9, 3 * user_count) as nine:
         sessions = {"3": Session(three, generator, 3 * seconds, scale), "9": Session(nine, generator, 3 * seconds, scale)}
         for session in sessions.values():
-            session.ports = [0]
             for drive, port in zip(session.server.drives, itertools.cycle(session.server.ports)):
                 drive.choose_gateway(port)
         reads = {name: stored_files(session) for name, session in sessions.items()}
