@@ -26,7 +26,7 @@ struct ServerTrust {
         }
         if let fingerprint { return try authority(with: fingerprint) }
         let entry = try known.entry(for: server)
-        guard try isRejected(by: entry?.authority) else {
+        guard isRejected(by: entry?.authority) else {
             if let entry, entry.server != server {
                 Terminal.say(
                     "Using the certificate authority that you trust for \(entry.server).\n")
@@ -67,18 +67,18 @@ struct ServerTrust {
     /// of a CA's certificate.
     private func trust(_ authority: ServerCertificate) throws -> String {
         let path = try known.save(authority)
-        guard try !isRejected(by: path) else { throw invalidCertificate }
+        guard !isRejected(by: path) else { throw invalidCertificate }
         try known.trust(authority, for: server)
         return path
     }
 
     /// Whether the server's certificate fails verification. An unreachable server doesn't count:
     /// the login request can fail over to another node, and verifies the certificate again.
-    private func isRejected(by authority: String?) throws -> Bool {
+    private func isRejected(by authority: String?) -> Bool {
         do {
             try HTTPConnection.handshake(with: server, trusting: authority)
             return false
-        } catch let failure as HTTPConnection.Failure {
+        } catch let failure {
             return failure.kind == .untrusted
         }
     }

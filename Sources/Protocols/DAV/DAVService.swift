@@ -13,10 +13,16 @@ package final class DAVService: ProtocolService {
     let files: Files
     let admitter: RequestAdmitter
     let thumbnails: Thumbnails
+    /// Tells sync apps that the server has gone back in time, like a new epoch.
+    let rollbackCount: @Sendable () async -> UInt64
 
     var authenticator: Authenticator { admitter.authenticator }
 
-    package init(_ files: Files, _ admitter: RequestAdmitter, _ thumbnails: Thumbnails) {
+    package init(
+        _ files: Files, _ admitter: RequestAdmitter, _ thumbnails: Thumbnails,
+        rollbackCount: @escaping @Sendable () async -> UInt64
+    ) {
+        self.rollbackCount = rollbackCount
         self.files = files
         self.admitter = admitter
         self.thumbnails = thumbnails

@@ -65,6 +65,16 @@ package final class RunningNode: Sendable {
     let settings: Settings
     let native: NativeService
     private let maintenance: NodeMaintenance
+    private let ownRollbackCount: Int
+
+    /// How many upgrades were rolled back. It is 0 once other nodes have joined, so that all agree.
+    package var rollbackCount: UInt64 {
+        get async {
+            guard ownRollbackCount > 0 else { return 0 }
+            let peers = await replicas.tasks.reconciler?.map?.nodes.peers(of: node) ?? []
+            return peers.isEmpty ? UInt64(ownRollbackCount) : 0
+        }
+    }
 
     package var readiness: Readiness { parts.readiness }
     package var replicas: Replicas { parts.replicas }
@@ -84,6 +94,7 @@ package final class RunningNode: Sendable {
     ) async throws {
         var record = stored
         (node, cluster) = (record.node.rawValue, record.cluster)
+        ownRollbackCount = record.rollbackCount
         self.platform = platform
         self.settings = settings
         let events = log.logger(for: "replicas")

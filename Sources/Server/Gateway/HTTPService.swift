@@ -226,7 +226,8 @@ package final class HTTPService: Sendable {
                     try await relay.pass($0, to: $1, for: $2, at: $3)
                 }, backups: NodeBackupSetup(services: services)))
         let table = ServiceTable(
-            rest: rest, dav: DAVService(files, admitter, thumbnails),
+            rest: rest,
+            dav: DAVService(files, admitter, thumbnails) { await node.running.rollbackCount },
             scim: SCIMService(admitter), wopi: WOPIService(files, admitter, office),
             s3: S3Service(
                 files, admitter, prefix: S3Service.pathPrefix),

@@ -126,8 +126,10 @@ package final class NodeServer: Sendable {
         let started = [
             running.supervisor.start { await self.renewCertificate() },
             running.supervisor.start { [running, platform] in
-                await running.supervisor.run("removing old snapshots", every: .seconds(3_600)) {
-                    try UpgradeSnapshot.removeExpired(in: platform.folder)
+                await running.supervisor.run("removing old snapshots", every: .seconds(60)) {
+                    try await UpgradeSnapshot.removeExpired(in: platform.folder) {
+                        await running.storage.unprovenTime
+                    }
                 }
             },
             running.supervisor.start {

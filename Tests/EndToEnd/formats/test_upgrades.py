@@ -1,12 +1,14 @@
 """The format version rises only when there is a way back. A setting makes this build pretend to be the next release."""
 
 import json
+import re
 import shutil
 import time
 
 import pytest
 
 from formats.test_frozen import VERSION
+from harness.stores import cairn_bucket
 from harness.waiting import eventually
 from survival.servers import Server
 
@@ -25,6 +27,12 @@ def upgrade(server):
 
 def roll_back(server, *flags):
     return server.cluster.execute("cairn", "admin", "upgrade", "rollback", "--data", server.data, *flags, **NEXT)
+
+
+def data_fingerprint(user):
+    """Nextcloud's apps keep their newer files only if this changes."""
+    body = '<propfind xmlns="DAV:"><prop><data-fingerprint xmlns="http://owncloud.org/ns"/></prop></propfind>'
+    return re.search(rb"fingerprint>(\d+)<", user.request("PROPFIND", "/remote.php/webdav/", body, {"Depth": "0"}).body)[1]
 
 
 @pytest.fixture
@@ -48,6 +56,7 @@ def test_a_rollback_names_the_later_changes_and_asks_before_it_undoes_them(start
     for name in "added", "changed":
         server.user.put("root", name, b"new")
     server.user.api("DELETE", f"files/{server.ids['deleted']}?permanent=true")
+    fingerprint = data_fingerprint(server.user)
     assert "stop the node first" in roll_back(server, "--yes").stderr
     server.cluster.run("down")
     assert server.start() and "cairn admin upgrade rollback" in server.log()
@@ -60,7 +69,7 @@ def test_a_rollback_names_the_later_changes_and_asks_before_it_undoes_them(start
     assert not server.start()
     server.put("afterwards", 300_000)
     server.wait_for_all_files()
-    assert upgrade_status(server.cluster)["format_version"] == OLD
+    assert upgrade_status(server.cluster)["format_version"] == OLD and data_fingerprint(server.user) != fingerprint
 
 
 @pytest.mark.parametrize("stage", ["clearing", "restoring"])
@@ -104,6 +113,14 @@ def test_a_node_that_has_got_peers_is_not_rolled_back(upgraded):
     server.cluster.run("up", 2, **NEXT)
     server.cluster.run("down")
     assert "only for a single node" in roll_back(server, "--yes").stderr
+
+
+def test_a_node_that_has_got_a_cold_store_is_not_rolled_back(upgraded, start_cluster):
+    (server, _), bucket = upgraded, cairn_bucket(start_cluster())
+    server.cluster.run("restart", 1, **NEXT, **bucket.variables)
+    server.cluster.admin("cold", "add", *bucket.options("cold")[1:], **bucket.variables)
+    server.cluster.run("down")
+    assert "cairn admin cold remove" in roll_back(server, "--yes").stderr
 
 
 def test_a_node_without_a_snapshot_serves_and_keeps_its_format(start_cluster, tmp_path):

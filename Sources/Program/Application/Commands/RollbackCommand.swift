@@ -26,19 +26,24 @@ enum RollbackCommand {
 
     static func run(_ settings: Settings) async throws {
         let folder = try open(settings)
+        _ = try folder.convert { Terminal.say("Converting files to the current data key.\n") }
         var snapshot = try UpgradeSnapshot.find(in: folder)
         var changes = ["An interrupted rollback will be completed."]
         if !snapshot.isBeingRestored {
             switch try await snapshot.laterChanges() {
             case .success(let files):
                 changes = ["Files changed since the upgrade: \(files.count)"] + files
-            case .failure(let error): changes = ["The changed files can't be listed: \(error)"]
+            case .failure(let error):
+                changes = [
+                    "The changed files can't be listed: \(error)",
+                    "If a cold store was added since the upgrade, a rollback loses the files in it.",
+                ]
             }
         }
         changes = changes.map { Terminal.escaped($0) }
         let consequence =
-            "undoes all changes since \(snapshot.time.text), also those to accounts, passwords "
-            + "and shares, so access that was revoked since then returns"
+            "undoes all changes since \(snapshot.time.text), also those to accounts, passwords, "
+            + "shares, legal holds and the audit log, so access that was revoked since then returns"
         guard !settings.isDryRun else { return settings.plan(changes + ["This \(consequence)."]) }
         for line in changes.prefix(1 + shownCountMax) { Terminal.say(line + "\n") }
         if changes.count > 1 + shownCountMax { Terminal.say("…\n--dry-run lists all of them.\n") }

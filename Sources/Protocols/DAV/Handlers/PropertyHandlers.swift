@@ -56,7 +56,8 @@ extension DAVService {
         async throws -> EntryWriter
     {
         var writer = EntryWriter(
-            selection: selection, caller: call.caller, epoch: files.epoch, site: call.origin.url)
+            selection: selection, caller: call.caller, epoch: await files.epoch &+ rollbackCount(),
+            site: call.origin.url)
         if hasFolders, selection.live.contains(where: { $0 == .quotaUsed || $0 == .quotaAvailable })
         {
             writer.usage = try await files.usage(for: call.caller)

@@ -79,7 +79,7 @@ package struct RestoredUserDriveReader {
             isSwitched ? row.to : row.from, encoded(DriveCommand(body: .stepSlot(step))))
     }
 
-    static func control(
+    package static func control(
         _ question: ControlQueryQuestion, _ applier: isolated Applier
     ) throws -> ControlQueryAnswerAnswer {
         let query = ControlQuery(actor: 0, question: question)

@@ -42,6 +42,7 @@ actor NodeMaintenance {
     private let replicas: Replicas
     private let control: LocalControlClient
     private let versions: FormatVersions
+    private let started: Instant
     private var addresses: [Endpoint] = []
     private let environment: Environment
     private var quorums = QuorumMonitor()
@@ -71,6 +72,7 @@ actor NodeMaintenance {
         self.record = record
         self.replicas = replicas
         self.versions = versions
+        started = replicas.now
         control = LocalControlClient(replicas)
         self.environment = environment
         knownPeers = record.peers
@@ -336,6 +338,10 @@ actor NodeMaintenance {
     private func checkVersion() async throws {
         let version = try await control.cluster().formatVersion
         storedVersion = version
+        try await adopt(version)
+    }
+
+    private func adopt(_ version: UInt32) async throws {
         guard version > record.clusterVersion else { return }
         // Persist the cluster's format version first: a release that doesn't support it exits, and
         // must not start again.
@@ -351,7 +357,10 @@ actor NodeMaintenance {
         guard !isUpgradedByHand, let agreed = FormatVersions.agreed(by: speaking),
             let storedVersion, agreed > storedVersion
         else { return }
-        if speaking.count > 1 || !environment.hasUpgradeSnapshot {
+        if speaking.count == 1, environment.hasUpgradeSnapshot, now - started < .seconds(3_600) {
+            // This comes first, so that no start after a crash takes the raised log for the old one.
+            try await adopt(agreed)
+        } else if record.clusterVersion < agreed {
             guard try await hasRecentBackups(nodes) else { return }
         }
         try await control.command(.raiseVersion(RaiseVersion(version: agreed)))

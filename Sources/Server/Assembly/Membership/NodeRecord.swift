@@ -24,6 +24,8 @@ package struct NodeRecord: Equatable, Sendable {
     package var isEncrypted = false
     /// The cluster's format version, as this node last learned it.
     package var clusterVersion = FormatVersions.program.min
+    /// How many upgrades of this node were rolled back.
+    package var rollbackCount = 0
     /// The highest assigned node number; see `ReplicaHost.nodeLast`. Always written together with
     /// the matching `peers`.
     package var nodeLast: NodeID
@@ -113,6 +115,7 @@ package struct NodeRecord: Equatable, Sendable {
             "started": .boolean(hasStarted),
             "removed": .boolean(isRemoved),
             "clusterVersion": number(Int(clusterVersion)),
+            "rollbacks": number(rollbackCount),
             "nodeLast": .string(nodeLast.description),
             "peers": addresses(peers),
             "clientAddresses": addresses(clientAddresses),
@@ -153,6 +156,7 @@ package struct NodeRecord: Equatable, Sendable {
         self.isRemoved = isRemoved
         isEncrypted = version == Self.encryptedVersion
         self.clusterVersion = clusterVersion
+        rollbackCount = value["rollbacks"]?.integer ?? 0
         self.clientAddresses = clientAddresses
         self.nodeLast = NodeID(nodeLast)
         for item in items {

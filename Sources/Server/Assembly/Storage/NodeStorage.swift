@@ -24,6 +24,8 @@ package final class NodeStorage: Sendable {
     private let groups: StorageMaintenance.Groups
     private let node: UInt64
     private let replicas: Replicas
+    /// How far the cluster's date may be ahead, after its clocks have jumped.
+    package var unprovenTime: Duration { get async { await groups.unprovenTime() } }
     private var platform: any NodePlatform { replicas.platform }
     /// The public keys of the cluster's nodes. No other peer may request chunks.
     private let members: MemberPublicKeys

@@ -155,7 +155,7 @@ package struct DataFolder: Sendable {
                     + "admin standby follow` creates a standby"
             case .noSnapshot(let path, let version):
                 "\(path) can't be rolled back: that works only for a single node, within a week "
-                    + "after its format version rose. Start it with any release that supports "
+                    + "of an upgrade that raised its format version. Start it with any release that supports "
                     + "format version \(version), or run `cairn admin backup restore`"
             case .halfRolledBack(let path):
                 "a rollback was interrupted; run `cairn admin upgrade rollback --data \(path)` again"

@@ -25,6 +25,7 @@ package struct UpgradeSnapshot: Sendable {
     }
 
     static let prefix = "upgrade-"
+    private static let byteCountFreeMin = 512 << 20
     private static let lifetime = Duration.seconds(7 * 86_400)
 
     private let folder: DataFolder
@@ -69,12 +70,8 @@ package struct UpgradeSnapshot: Sendable {
     }
 
     static func take(of folder: DataFolder, at version: UInt32) throws {
-        try removeExpired(in: folder)
+        try removePartial(in: folder)
         let earlier = try all(in: folder).filter { $0.version == version }
-        // After a crash, the log may have the new version although `node.json` doesn't.
-        guard !earlier.contains(where: { (.zero ... .seconds(60)).contains($0.age) }) else {
-            return
-        }
         var snapshot = UpgradeSnapshot(
             folder: folder, stage: .partial, version: version, time: SystemClock.shared.wallTime())
         do {
@@ -86,17 +83,29 @@ package struct UpgradeSnapshot: Sendable {
                 try DataFolder.copyTree(name, from: source, to: target)
             }
             try target.syncFolder(".")
+            guard try target.byteCountFree() >= byteCountFreeMin else {
+                throw DiskError("the copy would leave too little space in \(folder.replicas)")
+            }
         } catch {
-            try removeExpired(in: folder)
+            try removePartial(in: folder)
             throw error
         }
         try snapshot.advance(to: .complete)
         for var old in earlier { try old.remove() }
     }
 
-    static func removeExpired(in folder: DataFolder) throws {
-        for var snapshot in try all(in: folder)
-        where snapshot.stage == .partial || snapshot.age > lifetime {
+    /// `unprovenTime` is how far the clock may be ahead.
+    static func removeExpired(in folder: DataFolder, unprovenTime: () async -> Duration)
+        async throws
+    {
+        try removePartial(in: folder)
+        for var snapshot in try all(in: folder) where snapshot.age > lifetime {
+            if await snapshot.age - unprovenTime() > lifetime { try snapshot.remove() }
+        }
+    }
+
+    private static func removePartial(in folder: DataFolder) throws {
+        for var snapshot in try all(in: folder) where snapshot.stage == .partial {
             try snapshot.remove()
         }
     }
@@ -121,13 +130,25 @@ package struct UpgradeSnapshot: Sendable {
         return found
     }
 
-    /// The paths of the files that were added, changed or deleted since the snapshot, each after its
-    /// change. Throws if the snapshot can't be read. The result is a failure if the node's current
-    /// metadata can't, which may be the very reason for the rollback.
+    /// The files that were added, changed or deleted since the snapshot. Throws if the snapshot is
+    /// unusable. The result is a failure if the disk is full, or if the current metadata can't be
+    /// read, which may be the very reason for the rollback.
     package func laterChanges() async throws -> Result<[String], any Error> {
-        let before = try await files(in: path)
-        let after: [String: [UInt64?]]
-        do { after = try await files(in: folder.replicas) } catch { return .failure(error) }
+        try Self.removePartial(in: folder)
+        let old: Contents
+        let new: Contents
+        do { old = try await contents(of: path) } catch let error as FileError
+            where error.kind == .full
+        {
+            return .failure(error)
+        }
+        do { new = try await contents(of: folder.replicas) } catch { return .failure(error) }
+        guard new.coldStore == nil || new.coldStore == old.coldStore else {
+            throw DiskError(
+                "the cold store was added after the upgrade, so a rollback would lose the files in "
+                    + "it; start the node, and run `cairn admin cold remove` first")
+        }
+        let (before, after) = (old.files, new.files)
         let paths = Set(before.keys).union(after.keys).filter { before[$0] != after[$0] }
         return .success(
             paths.sorted().map {
@@ -135,8 +156,14 @@ package struct UpgradeSnapshot: Sendable {
             })
     }
 
-    /// Maps each file's path to its item and version.
-    private func files(in replicas: String) async throws -> [String: [UInt64?]] {
+    private struct Contents {
+        /// The item and the version at each path.
+        var files: [String: [UInt64?]] = [:]
+        /// The number of the cold store.
+        var coldStore: UInt64?
+    }
+
+    private func contents(of replicas: String) async throws -> Contents {
         let lane = try EventLoop(name: "rollback", mayBlock: true)
         defer { lane.stop() }
         let now = SystemClock.shared.wallTime()
@@ -148,14 +175,21 @@ package struct UpgradeSnapshot: Sendable {
             let (applier, gaps) = try folder.openCopy(of: replicas, in: scratch, on: lane)
             if let gap = gaps.first { throw DiskError("\(replicas): \(gap)") }
             return try applier.assumeIsolated { applier in
-                var files: [String: [UInt64?]] = [:]
+                var contents = Contents()
+                if case .placement(let placement) = try RestoredUserDriveReader.control(
+                    .placement(PlacementQuery()), applier)
+                {
+                    contents.coldStore = placement.coldStore?.number
+                }
                 let time = UInt64(clamping: now.nanosecondsSince1970)
                 for drive in try RestoredUserDriveReader.all(at: time, in: applier) {
                     try drive.forEachFile(applier) { path, info in
-                        files[drive.ownerName + path] = [info.entry.item, info.entry.version]
+                        contents.files[drive.ownerName + path] = [
+                            info.entry.item, info.entry.version,
+                        ]
                     }
                 }
-                return files
+                return contents
             }
         }
     }
@@ -170,8 +204,10 @@ package struct UpgradeSnapshot: Sendable {
         for name in try SmallFile.names(in: path) {
             try SmallFile.rename("\(path)/\(name)", to: "\(folder.replicas)/\(name)")
         }
+        try OSFileSystem(root: folder.replicas).syncFolder(".")
         var record = try folder.readRecord()
         record.clusterVersion = version
+        record.rollbackCount += 1
         try folder.write(record)
         try remove()
     }
