@@ -149,7 +149,7 @@ def test_a_cluster_waits_for_a_backup_from_which_the_previous_release_restores_i
     cluster.run("down")
     for node in "2", "3":
         shutil.rmtree(cluster.folder / node)
-    cluster.restore(tmp_path / "archive", "--backup", first)
+    cluster.restore(tmp_path / "archive", "--at", first)
     user = cluster.user(server.user.name)
     assert {name: user.api("GET", f"files/{file}/download") for name, file in user.walk("root")} == server.files
     assert upgrade_status(cluster)["format_version"] == OLD

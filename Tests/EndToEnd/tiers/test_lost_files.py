@@ -54,7 +54,7 @@ def test_an_incomplete_list_says_so(start_cluster):
 def test_a_damaged_chunk_of_a_deleted_file_fails_no_backup_of_a_cluster_with_tiers(start_cluster, tmp_path):
     cluster = start_cluster(3)
     coded = Coded(cluster, 1, warm_after=None)
-    coded.convert("2+1", 3)
+    coded.convert("2+2", 3)
     (file, content), = coded.files.items()
     cluster.run("down")
     for node in 1, 2, 3:

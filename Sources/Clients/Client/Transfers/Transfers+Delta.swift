@@ -52,7 +52,7 @@ extension Transfers {
 
     /// A few consecutive chunks of a file. Comparing them with a base version also hashes them.
     private struct CuttingStep: Sendable {
-        private static let byteCount = 2 << 20
+        private static let byteCount = 8 << 20
 
         var chunker: Chunker
         var chunks: [(bytes: ArraySlice<UInt8>, known: ChunkInfo?)] = []
