@@ -34,7 +34,7 @@ struct LoginCommand {
 
     static let command = Command<CommandAction>(
         "login", summary: "Log in to a server.",
-        discussion: "The session is saved in ~/.config/cairn for the other commands. If the "
+        discussion: "The session is saved in ~/.config/cairn, and ends the previous one. If the "
             + "server's certificate authority is unknown, its fingerprint is shown for you to "
             + "confirm, as in ssh. It is then trusted for all nodes of that cluster, and a "
             + "different one is refused.",
@@ -78,12 +78,29 @@ struct LoginCommand {
         } else {
             try logInWithPassword(&login, client)
         }
+        let replaced = try? Login.read(from: UserConfigFolder())
         try login.write(to: UserConfigFolder())
+        if let replaced { logOut(replaced) }
         try APIClient(login).refreshGateways()
         let user = login.name ?? ""
         settings.say(
             "Logged in as \(Terminal.escaped(user)).",
             object([("name", .string(user)), ("url", .string(url))]))
+    }
+
+    /// Otherwise a running sync client would keep using the old session, even after `cairn logout`.
+    private func logOut(_ replaced: Login) {
+        do {
+            let client = try APIClient(replaced)
+            client.supervision = Supervision(silenceMax: .seconds(5))
+            try client.call(API.LogOut())
+        } catch let refusal as APIClient.Refused where refusal.status == 401 {
+            // The session has ended already.
+        } catch {
+            let warning =
+                "Warning: your previous session at \(replaced.gateway) could not be ended."
+            Terminal.say(Terminal.escaped(warning) + " `cairn token list` shows it there.\n")
+        }
     }
 
     /// With single sign-on most accounts have no password, so the browser is the default.

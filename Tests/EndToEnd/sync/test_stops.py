@@ -123,3 +123,13 @@ def test_a_revoked_login_stops_a_client_until_the_next_login(new_computer, new_u
     laptop.log_in(new_user)
     laptop.settle()
     assert laptop.run("cairn cat $REMOTE/a") == "a"
+
+
+def test_a_logout_stops_a_client_that_began_with_an_earlier_login(new_computer, new_user):
+    laptop = new_computer("laptop", new_user)
+    laptop.log_in(new_user)
+    laptop.watch()
+    laptop.log_in(new_user)
+    laptop.settle()
+    laptop.run("cairn logout")
+    assert "not logged in" in laptop.run("cairn sync status --wait Cairn", check=False)
