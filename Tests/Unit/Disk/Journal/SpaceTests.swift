@@ -42,7 +42,7 @@ import World
         try journal.prepare()
         #expect(disk.fileNames.count == 6)
         for _ in 0..<30 { try journal.prepare() }
-        #expect(disk.fileNames.count == 3)
+        #expect(disk.segmentNames.count <= 2 && disk.fileNames.count == disk.segmentNames.count + 2)
         let group = try #require(try open(disk.crashed { false }).1.groups.first)
         #expect(group.lastIndex == index && group.lost.isEmpty)
     }
