@@ -24,6 +24,8 @@ package final class ForegroundLoad: Sendable {
     init(by clock: any Clock) { self.clock = clock }
 
     package func countRequest() {
+        // Background reads, such as those of the indexer, must not make it yield to itself.
+        guard LastUse.isRecorded else { return }
         let now = clock.now()
         state.withLock { state in
             if now >= state.countedUntil {
