@@ -131,7 +131,8 @@ extension Model {
     }
 
     func usableLink(_ token: FixedBytes<32>) -> LinkRow? {
-        guard let link = links[token], !link.isDisabled, link.expires ?? .max > time,
+        guard let link = links[token], !link.isDisabled, link.isEnded != true,
+            link.expires ?? .max > time,
             link.password == nil || link.password == actor.link?.password
         else { return nil }
         // Until a deleted item is swept, its grants back its links, which open nothing.
@@ -471,7 +472,9 @@ extension Model {
         }
         if update.adopts == true { return try put(new) }
         if new == unchanged { return result(number) }
-        if !stands(old.grantedBy, at: number) || !stands(old.widenedBy, at: number) {
+        if old.isEnded == true || !stands(old.grantedBy, at: number)
+            || !stands(old.widenedBy, at: number)
+        {
             throw Refusal(code: .noGrant)
         }
         let result = try put(new)

@@ -73,7 +73,7 @@ extension Model {
         endDelegations()
     }
 
-    /// Ends or shortens grants, in the order of their keys, until all are backed.
+    /// Ends or shortens grants, in the order of their keys, until all are backed. Links follow.
     mutating func endDelegations() {
         while isDelegationCheckDue {
             isDelegationCheckDue = false
@@ -85,6 +85,19 @@ extension Model {
                 }
                 for principal in order { review(principal, number) }
             }
+        }
+        for (token, link) in links
+        where link.isEnded != true && link.expires ?? .max > time && items[link.item] != nil {
+            var link = link
+            for case let user? in [link.grantedBy, link.widenedBy] where user != owner {
+                guard let standing = delegators[user], standing != Self.nobody else { continue }
+                var creator = self
+                creator.actor = standing
+                let end = creator.backing(isFirm: false, .max, link.item)
+                if end == nil { link.isEnded = true }
+                if let end, end < link.expires ?? .max { link.expires = end }
+            }
+            links[token] = link
         }
     }
 

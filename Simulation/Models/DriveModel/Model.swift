@@ -527,6 +527,7 @@ package struct Model {
         }
         if kind == .restored || kind == .moved && parentBefore != item.parent,
             item.kind == .folder || !item.grants.isEmpty
+                || links.values.contains(where: { $0.item == number })
         {
             isDelegationCheckDue = true
         }

@@ -297,7 +297,7 @@ extension Transaction {
             !isOver(link.expires), link.password == nil || link.password == actor.link?.password,
             rule(blocking: link) == nil, try isBacked(link), try !isWideningEnded(link)
         else { return nil }
-        return link
+        return link.isEnded == true ? nil : link
     }
 
     /// The user whose rights the link depends on, if any. The gateway supplies their groups.

@@ -13,6 +13,7 @@ package import Schema
 // 5. The command that takes access away also ends what depended on it. In a drive with thousands of
 //    grants, sweeps finish that work. No limit refuses the command because of it.
 // 6. The drive stores each creator's groups and status. The control group's leader updates them.
+// 7. Links end like grants. But a disabled account's links are only suspended.
 extension Transaction {
     /// The depth of a grant that the actor makes (invariant 2). The grant that it replaces is gone.
     func depth(of grant: GrantAccess, isFirm: Bool, on walk: AncestorWalk) throws(Failure)
@@ -94,7 +95,8 @@ extension Transaction {
 
     /// Whether a user whom a link depends on has lost the right to it, as far as the drive knows.
     func isEnded(_ link: LinkRow) throws(Failure) -> Bool {
-        try !stands(link.grantedBy, for: link, at: [link.granted, link.changed])
+        guard link.isEnded != true else { return true }
+        return try !stands(link.grantedBy, for: link, at: [link.granted, link.changed])
             ? true : isWideningEnded(link)
     }
 
@@ -120,44 +122,66 @@ extension Transaction {
     // MARK: Ending
 
     func beginDelegationCheck() throws(Failure) {
-        guard drive.grantCount ?? 0 > 0 else { return }
+        guard drive.grantCount != nil else { return }
         let hadBudget = hasBudget
         hasBudget = false
         defer { hasBudget = hadBudget }
         guard try !rows(behind: keys.table(.delegator), countMax: 1).isEmpty else { return }
-        let after = drive.delegationCheck?.after ?? []
-        drive.delegationCheck = DelegationCheck(after: after, isRepeated: !after.isEmpty)
+        var check = drive.delegationCheck ?? DelegationCheck(after: [], isRepeated: false)
+        check.isRepeated = !check.after.isEmpty
+        drive.delegationCheck = check
         try continueDelegationCheck()
     }
 
-    /// Passes over the grants until a whole pass has changed none (invariant 5).
+    /// Passes over the grants until a whole pass has changed none, and then over the links
+    /// (invariant 5).
     func continueDelegationCheck() throws(Failure) {
-        let (table, workEnd) = (keys.table(.grant), workCount + limits.delegationWorkMax)
+        let workEnd = workCount + limits.delegationWorkMax
         var makers: [UInt64: DelegatorRow?] = [:]
         while let check = drive.delegationCheck {
+            let table = keys.table(check.isAtLinks == true ? .link : .grant)
             let batch = try rows(behind: table, after: check.after, countMax: 200)
-            if batch.isEmpty {
-                drive.delegationCheck =
-                    check.isRepeated ? DelegationCheck(after: [], isRepeated: false) : nil
-            }
+            if batch.isEmpty { drive.delegationCheck = check.nextPass }
             for pair in batch {
-                let grant = try decode(GrantRow.self, pair.value, at: table + pair.key)
-                var reader = KeyReader(pair.key[...])
-                guard let number = reader.ordered() else {
-                    throw damaged("a grant", table + pair.key)
-                }
-                if makers[grant.grantedBy] == nil {
-                    makers[grant.grantedBy] = .some(try delegator(grant.grantedBy))
-                }
-                if let maker = makers[grant.grantedBy] ?? nil,
-                    try review(grant, on: number, by: maker)
-                {
-                    drive.delegationCheck?.isRepeated = true
+                let key = table + pair.key
+                if check.isAtLinks == true {
+                    try review(decode(LinkRow.self, pair.value, at: key), at: key)
+                } else {
+                    let grant = try decode(GrantRow.self, pair.value, at: key)
+                    var reader = KeyReader(pair.key[...])
+                    guard let number = reader.ordered() else { throw damaged("a grant", key) }
+                    if makers[grant.grantedBy] == nil {
+                        makers[grant.grantedBy] = .some(try delegator(grant.grantedBy))
+                    }
+                    if let maker = makers[grant.grantedBy] ?? nil,
+                        try review(grant, on: number, by: maker)
+                    {
+                        drive.delegationCheck?.isRepeated = true
+                    }
                 }
                 drive.delegationCheck?.after = pair.key
                 guard workCount < workEnd else { return requestSweep(at: provenTime) }
             }
         }
+    }
+
+    /// Ends a link, or shortens it to the access of the users whom it depends on. Each use of a link
+    /// checks their rights anyway, so this only keeps it from reviving.
+    private func review(_ link: LinkRow, at key: [UInt8]) throws(Failure) {
+        guard link.isEnded != true, !isOver(link.expires) else { return }
+        var changed = link
+        for case let user? in [link.grantedBy, link.widenedBy] where user != drive.owner {
+            guard let maker = try delegator(user), maker.isActive, try item(link.item) != nil,
+                case let walk = try walk(from: link.item), !walk.isDoomed
+            else { continue }
+            let creator = Actor(user: user, groups: maker.groups, domain: maker.domain, policy: nil)
+            let right = try ignoringPolicies(as: creator) { () throws(Failure) in
+                try backing(isFirm: false, at: .max, on: formerWalk(of: walk))
+            }
+            if right == nil { changed.isEnded = true }
+            if let end = right?.expires { changed.expires = min(end, changed.expires ?? .max) }
+        }
+        if changed != link { try put(changed, at: key) }
     }
 
     /// Ends a grant, or shortens it to its creator's access. Returns whether it has changed.
@@ -261,6 +285,13 @@ extension GrantRow {
 
     /// The depth, where an ended grant comes after all others.
     var rank: UInt32 { isEnded == true ? .max : depth ?? 0 }
+}
+
+extension DelegationCheck {
+    fileprivate var nextPass: DelegationCheck? {
+        guard isRepeated || isAtLinks != true else { return nil }
+        return DelegationCheck(after: [], isRepeated: false, isAtLinks: isRepeated ? nil : true)
+    }
 }
 
 extension DelegatorRow {

@@ -119,7 +119,8 @@ extension Transaction {
             try leaveFolder(number, item, entry)
             try enterFolder(number, newItem, newEntry)
             let isRemoved = [WellKnownItem.trash, WellKnownItem.doomed].contains(newItem.parent)
-            if !isRemoved, entry.folder != nil || item.grantCount != nil {
+            if !isRemoved, entry.folder != nil || item.grantCount != nil || entry.hasAccess == true
+            {
                 wantsDelegationCheck = true
             }
         }

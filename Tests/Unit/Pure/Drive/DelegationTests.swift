@@ -58,6 +58,35 @@ import Testing
         ).item ?? 0
     }
 
+    @Test(arguments: [false, true])
+    mutating func `a link stays ended when its creator's access returns`(byExpiry: Bool) throws {
+        let token = FixedBytes<32> { _ in 1 }
+        func opens(_ shard: inout Shard, _ item: UInt64) throws -> Bool {
+            shard.actor = Actor(user: 0, link: ActorLink(token: token))
+            defer { shard.actor.link = nil }
+            return try shard.stat(item) != nil
+        }
+        shard.actor.user = editor
+        _ = try shard.done(
+            .putLink(PutLink(item: .item(folder), token: token, role: .viewer, isDisabled: false)))
+        try share(with: editor, by: owner)
+        #expect(try opens(&shard, folder))
+        if byExpiry {
+            try share(with: editor, by: owner, expires: shard.time + 10 * Shard.second)
+            shard.time += 20 * Shard.second
+        } else {
+            try revoke(editor)
+        }
+        try share(with: editor, by: owner)
+        #expect(try !opens(&shard, folder))
+
+        shard.actor.user = owner
+        var update = UpdateLink(item: .item(folder), token: token)
+        (update.adopts, update.expires) = (true, OptionalNumber())
+        _ = try shard.done(.updateLink(update))
+        #expect(try opens(&shard, folder))
+    }
+
     @Test mutating func `users who share with each other lose their access together`() throws {
         let child = try child()
         try share(with: friend, by: editor, on: child)
