@@ -12,7 +12,8 @@ package import World
 ///    delay.
 /// 2. If no node can be reached, and none ever was, requests fail at once. Otherwise the nodes are
 ///    retried until the request's deadline.
-/// 3. The client switches nodes if an answer is due and the node is silent for `silenceMax`.
+/// 3. The client switches nodes if an answer is due and the node is silent for `silenceMax`. That
+///    time doubles with each such switch, so a request that is slow on every node can finish.
 package actor ClusterClient {
     private struct ConnectAttempts {
         /// How many node addresses were tried, starting at the index `place`.
@@ -51,6 +52,8 @@ package actor ClusterClient {
     /// The reason why there is no connection.
     private var connectError: ClientError?
     private var wasOpen = false
+    /// How many silent nodes the client has left since a request last ended.
+    private var silenceCount = 0
     private var silenceTimer: (any LaneTimer)?
     private var raceTimer: (any LaneTimer)?
     private var isClosed = false
@@ -190,6 +193,7 @@ package actor ClusterClient {
         for answer in effects.answers {
             callers.removeValue(forKey: answer.caller)?.resume(returning: answer.body)
         }
+        if !effects.answers.isEmpty { silenceCount = 0 }
         if !effects.nodesLeft.isEmpty { connection?.abort() }
         if !effects.nodesWanted.isEmpty, race == nil, !isClosed { beginRace() }
         effects.removeAll()
@@ -309,7 +313,11 @@ package actor ClusterClient {
         let now = loop.clock.now()
         if let connection, let owed = requests.owedSince {
             let since = max(Instant(nanoseconds: 0) + owed, connection.heard)
-            if now - since >= silenceMax { connection.abort(because: .timedOut(after: silenceMax)) }
+            let patience = silenceMax * (1 << min(silenceCount, 3))
+            if now - since >= patience {
+                silenceCount += 1
+                connection.abort(because: .timedOut(after: patience))
+            }
         }
         for runner in race?.runners ?? [] where runner.deadline <= now {
             runner.abort(because: .timedOut(after: silenceMax + silenceMax))

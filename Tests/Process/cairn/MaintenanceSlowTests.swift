@@ -400,8 +400,11 @@ import World
             #expect(restored.code == 0, "\(restored.talk)")
 
             // Two thousand slots take a while, a few at a time.
-            #expect(try cluster.cairn("admin", "shard", "split", "1", "--to", "2").code == 0)
-            let kept = try cluster.cairn("admin", "shard", "cancel-move", "4000-4095", "--json")
+            let split = try cluster.cairn(
+                "admin", "shard", "split", "1", "--to", "2", "--timeout", "1m")
+            #expect(split.code == 0, "\(split.talk)")
+            let kept = try cluster.cairn(
+                "admin", "shard", "cancel-move", "4000-4095", "--json", "--timeout", "1m")
             #expect(kept.code == 0 && kept.output.contains(#""cancelled":96"#), "\(kept.output)")
         }
     }

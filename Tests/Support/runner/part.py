@@ -98,7 +98,7 @@ class Part:
         for case in cases:
             name = f"{case.get('classname')}: {case.get('name')}"
             if problems := case.findall("failure") + case.findall("error"):
-                self.add(FAILED, name, problems[0].get("message", "")[:1000])
+                self.add(FAILED, name, "; ".join(problem.get("message", "") for problem in problems)[:1000])
             elif (skip := case.find("skipped")) is not None:
                 self.add(SKIPPED, name, skip.get("message") or skip.text or "")
             else:

@@ -279,7 +279,8 @@ struct ShardCommands: ConnectedCommands {
         try await ToleranceCheck(admin).checkMove(from: sources, to: to)
         let step =
             "move \(what) to shard \(to), a few at a time; writes to each slot pause briefly"
-        guard let answer = try await change(command, step) else { return }
+        if !admin.isDryRun { try await stopAutomation() }
+        guard let answer = try await admin.change(command, step) else { return }
         let count = answer.count ?? 0
         admin.say(
             "Scheduled \(count) moves; `cairn admin shard list` shows their progress.",
