@@ -195,7 +195,9 @@ package final class RunningNode: Sendable {
         }
         var nodes = map.nodes
         if let drive {
-            let members = map.members[await replicas.client.currentShard(of: drive)] ?? []
+            let shard = try? await replicas.client.currentShard(
+                of: drive, until: platform.clock.now() + .seconds(2))
+            let members = shard.flatMap { map.members[$0] } ?? []
             nodes.removeAll {
                 members.contains(reconciler.own) || !members.contains(NodeID($0.node))
             }

@@ -160,13 +160,6 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
 
     func shard(of drive: UInt64) -> UInt64 { requests.slots.shard(of: drive) }
 
-    /// The drive's shard, as far as this node knows. Call it on any lane.
-    package func currentShard(of drive: UInt64) async -> UInt64 {
-        await withCheckedContinuation { continuation in
-            host.enter { [self] _ in continuation.resume(returning: shard(of: drive)) }
-        }
-    }
-
     private var now: Duration { lane.clock.now() - Instant(nanoseconds: 0) }
 
     private func step(_ input: GroupClient.Input) {
