@@ -22,6 +22,8 @@ package final class RequestGate: Sendable {
         var owners = BoundedCache<Int, ClientID>(sizeMax: 16_384)
         /// For each client, when its token bucket for undelayed error responses is full again.
         var refusalsPaidAt = BoundedCache<ClientID, Instant>(sizeMax: 16_384)
+        /// When each client last had many requests open.
+        var busyAt = BoundedCache<ClientID, Instant>(sizeMax: 4_096)
         var latest: (client: ClientID, time: Instant)?
         /// When any client other than the most recently active one was last active.
         var previous: Instant?
@@ -32,6 +34,8 @@ package final class RequestGate: Sendable {
 
     /// The time for which a client counts as active after a request.
     private static let activeTime = Duration.milliseconds(500)
+    /// The time for which a client counts as busy after it had many requests open.
+    private static let lullTime = Duration.seconds(1)
     /// A client with more waiting requests than this counts as flooding the gateway. Cairn's own
     /// clients send far fewer at a time.
     private static let backlogMax = 32
@@ -149,9 +153,11 @@ package final class RequestGate: Sendable {
         let now = lane.clock.now()
         // Only low-traffic clients provide latency samples, because a busy client's requests queue
         // behind each other. Such a client has this request and at most one other, such as a long
-        // poll.
-        let isLight = admission.openRequests.held(by: client) <= 2
+        // poll. A lull doesn't make a busy client light, or equally busy ones would throttle each other.
+        let isBusy = admission.openRequests.held(by: client) > 2
         state.withLock { state in
+            if isBusy { state.busyAt[client] = now }
+            let isLight = state.busyAt[client].map { now - $0 > Self.lullTime } ?? true
             if let latest = state.latest, latest.client != client { state.previous = latest.time }
             state.latest = (client, now)
             if let began, case .account = client, isLight {

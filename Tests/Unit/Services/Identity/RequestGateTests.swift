@@ -123,6 +123,20 @@ import World
         }
     }
 
+    @Test func `equally busy clients don't throttle each other`() {
+        let counts = run { bench in
+            for client in [Self.anna, Self.bob] {
+                bench.repeating(4, as: client) {
+                    try await bench.request(of: client) {
+                        await bench.compute(for: .milliseconds(1))
+                    }
+                    await bench.lane.sleep(.milliseconds(3))
+                }
+            }
+        }
+        #expect(counts.values.reduce(0, +) > 900, "\(counts)")
+    }
+
     @Test func `requests that wait for memory don't block their client's other requests`() {
         let counts = run { bench in
             let memory = bench.admission.memory
