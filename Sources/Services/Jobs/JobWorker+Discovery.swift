@@ -72,8 +72,10 @@ extension JobWorker {
             return changes
         }
         guard !taken.isEmpty else { return }
-        discovery.nextChange = now + settings.changeInterval
-        markStale(taken.drives.map(discovery.slots.shard(of:)))
+        // All gateways hear of all shards, so their queries would grow with the square of the cluster.
+        let shards = Set(taken.drives.map(discovery.slots.shard(of:)))
+        discovery.nextChange = now + settings.changeInterval * max(1, shards.count)
+        markStale(shards.sorted())
         discovery.uncheckedDrives.formUnion(taken.drives.subtracting(discovery.checkedDrives))
         if taken.isAnyDriveChanged || discovery.uncheckedDrives.count > Changes.driveCountMax {
             markStale(discovery.shards)

@@ -19,7 +19,7 @@ package actor JobWorker {
     package struct Settings: Sendable {
         /// The number of slots of each kind, without the further one of invariant 3.
         package var concurrency = 1
-        /// The shortest time between two reactions to changes of drives.
+        /// The shortest time between two reactions to changes of drives, for each changed shard.
         package var changeInterval = Duration.milliseconds(400)
         /// The time after which a failed request to a group is repeated.
         package var retryInterval = Duration.seconds(2)

@@ -148,7 +148,9 @@ package struct GroupReconciler: Sendable {
     /// The groups that this node should have, as of the last check, and whether it votes in each.
     package private(set) var home: [UInt64: Bool] = [:]
     /// The desired voters of each group, as of the last check.
-    private(set) var assignment: VoterAssignment?
+    var assignment: VoterAssignment? { plan?.assignment }
+    /// What follows from the latest view of the cluster, which rarely changes between two checks.
+    private var plan: (view: ClusterView, assignment: VoterAssignment, steps: [MembershipStep])?
     /// The nodes that have only the storage role.
     private(set) var storageNodes: Set<NodeID> = []
     private var reading: ClusterMap?
@@ -235,8 +237,13 @@ package struct GroupReconciler: Sendable {
     private mutating func decide(_ map: ClusterMap, _ view: View, into steps: inout [Step]) {
         guard let row = map.node(own), row.state != .removed else { return home = [:] }
         let cluster = clusterView(map, view)
-        let assignment = VoterAssignment(cluster, controlGroup: StateMachineFactory.control)
-        self.assignment = assignment
+        if plan?.view != cluster {
+            plan = (
+                cluster, VoterAssignment(cluster, controlGroup: StateMachineFactory.control),
+                MembershipPlanner.steps(cluster, controlGroup: StateMachineFactory.control)
+            )
+        }
+        guard let (_, assignment, planned) = plan else { return }
         home = assignment.readers.contains(own) ? [StateMachineFactory.control: false] : [:]
         for group in [StateMachineFactory.control] + settings.unlisted
         where assignment.control.contains(own) {
@@ -251,7 +258,6 @@ package struct GroupReconciler: Sendable {
             steps.append(.create(group, isFirst: isFirst))
         }
         removeUnneeded(map, view, into: &steps)
-        let planned = MembershipPlanner.steps(cluster, controlGroup: StateMachineFactory.control)
         forget(map, planned)
         for step in planned {
             if case .declareDrained(let node) = step, isLeaving(node, cluster, at: view.now) {
