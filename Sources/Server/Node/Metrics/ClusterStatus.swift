@@ -51,13 +51,16 @@ extension NodeServer {
             let heard = await replicas.look {
                 $0.statistics.peers.filter(\.isConnected).map(\.node.rawValue)
             }
+            let leaderless = replicas.client.leaderlessGroups.withLock { $0 }
             let health = ClusterHealth(
                 nodes: nodes.map {
                     .init(
                         $0, problems: problems[$0.node]?.problems,
                         mayBeSlow: heard.contains($0.node))
                 },
-                groups: spareCounts.filter { $0.count < 0 }.map { .noLeader(group: $0.group) },
+                groups: spareCounts.filter { $0.count < 0 || leaderless.contains($0.group) }.map {
+                    .noLeader(group: $0.group)
+                },
                 storage: summary, backupAlarms: alarms.compactMap(\.self),
                 readOnlyReason: readOnlyReason)
             return object([
