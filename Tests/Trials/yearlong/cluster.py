@@ -71,6 +71,7 @@ class Cluster:
     def __init__(self, folder):
         self.folder, self.numbers, self.nodes = folder, itertools.count(1), []
         self.program, self.token = os.environ.get("PREVIOUS", CAIRN), ""
+        self.has_wrong_date = False
         self.environment = {"PATH": os.environ["PATH"], "SSL_CERT_FILE": f"{folder}/services.crt"}
         self.key, self.archive_key = self.new_key("nodes"), self.new_key("archive")
         self.archive = ["--backups", folder / "archive", "--key-file", self.archive_key]

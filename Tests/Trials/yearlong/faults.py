@@ -90,12 +90,15 @@ def damaged_chunks(cluster, dice):
 
 def wrong_clock(cluster, dice):
     node = dice.choice(cluster.nodes)
+    cluster.has_wrong_date = len(cluster.nodes) == 1
     node.clock.write_text(str(dice.choice([-1, 1]) * dice.choice([600, 86_400, 40 * 86_400])))
     last(dice)
     node.clock.write_text("0")
-    if len(cluster.nodes) == 1:
+    if cluster.has_wrong_date:
         time.sleep(3)
         cluster.attempt("clock", "confirm", "--yes")
+        time.sleep(3)
+        cluster.has_wrong_date = False
 
 
 def replaced_node(cluster, dice):
