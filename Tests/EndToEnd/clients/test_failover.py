@@ -158,8 +158,19 @@ def test_restarts_and_moved_slots_change_no_etag(anna, gateway):
     assert hashes(anna.home / "laptop") == anna.stored()
 
 
-def move_slot_of(account):
-    """Moves the account's drive to a new shard. A drive's slot is the upper 12 bits of its id."""
+@pytest.mark.smoke
+def test_a_gateway_that_never_served_a_drive_knows_where_it_has_moved(start_cluster):
+    cluster = start_cluster(3)
+    cluster.admin("settings", "set", "shard.replicas", 1, "--accept-less")
+    cluster.admin("shard", "place", 1, "--on", 1)
+    anna = cluster.user("anna")
+    anna.create_folder("a")
+    cluster.admin("shard", "place", move_slot_of(anna, cluster), "--on", 2)
+    eventually(lambda: anna.api("GET", "gateways", node=3)["nearest"] == [f"https://127.0.0.1:{anna.port + 20}"])
+
+
+def move_slot_of(account, cluster=cluster):
+    """Moves the account's drive to a new shard, and returns that. A drive's slot is the upper 12 bits of its id."""
     def admin(*words):
         return json.loads(cluster.admin("shard", *words, "--json"))
 
@@ -168,3 +179,4 @@ def move_slot_of(account):
     eventually(lambda: f'"shard":{shard},"state":"serving"' in cluster.admin("shard", "list", "--json"))
     admin("move", str(slot), "--to", str(shard))
     eventually(lambda: any(row["shard"] == shard and row["slots"] for row in admin("list")))
+    return shard

@@ -148,6 +148,23 @@ import World
         return (answer, began)
     }
 
+    @Test func `a request that is slow on every node gets its answer`() async throws {
+        let loops = try (0..<4).map { try EventLoop(name: "loop-\($0)", mayBlock: true) }
+        defer { for loop in loops { loop.stop() } }
+        let cluster = try Cluster("a")
+        let nodes = try loops.dropFirst().map { try Node(1, cluster, on: $0) }
+        defer { for node in nodes { node.close() } }
+        let token = AccessToken(
+            .join, authority: cluster.fingerprint, secret: [UInt8](repeating: 0, count: 32))
+        let client = try ClusterClient(
+            nodes.map(\.endpoint), token: token, timeout: .seconds(60), silenceMax: .seconds(1),
+            on: loops[0])
+        var slow = ClientRead(group: 0, query: [])
+        slow.wait = ClientWait(key: [], known: [], milliseconds: 1_500)
+        #expect(try await client.ask(.read(slow)) == .done(ClientDone(answer: [1])))
+        await client.close()
+    }
+
     @Test func `each unresponsive node costs only a fraction of a second`() async throws {
         let loop = try EventLoop(name: "client")
         defer { loop.stop() }
