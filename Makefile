@@ -37,7 +37,7 @@ LINK_BACKTRACER = ln -sf "$$(swiftc -print-target-info | sed -n 's/.*"runtimeRes
 
 cairn: ## Build .build/release/cairn
 	@$(INSTALL) $(PACKAGES)
-	@test -e .build/release/cairn || echo 'The first build takes about ten minutes on two cores.'
+	@test -e .build/release/cairn || echo 'The first build takes 10 to 20 minutes on two cores.'
 	@$(BUILD) --product cairn
 	@$(LINK_BACKTRACER)
 
