@@ -69,6 +69,7 @@ extension Model {
     package mutating func apply(_ set: SetDelegator, time: UInt64) {
         let standing = Actor(user: set.user, groups: set.row.groups, domain: set.row.domain)
         delegators[set.user] = set.row.isActive ? standing : Self.nobody
+        disabledDelegators[set.user] = set.row.isActive ? nil : standing
         (self.time, actor, isDelegationCheckDue) = (time, Actor(user: 0), true)
         endDelegations()
     }
@@ -86,19 +87,37 @@ extension Model {
                 for principal in order { review(principal, number) }
             }
         }
-        for (token, link) in links
-        where link.isEnded != true && link.expires ?? .max > time && items[link.item] != nil {
-            var link = link
-            for case let user? in [link.grantedBy, link.widenedBy] where user != owner {
-                guard let standing = delegators[user], standing != Self.nobody else { continue }
-                var creator = self
-                creator.actor = standing
-                let end = creator.backing(isFirm: false, .max, link.item)
-                if end == nil { link.isEnded = true }
-                if let end, end < link.expires ?? .max { link.expires = end }
-            }
-            links[token] = link
+        for token in links.keys.sorted(by: { $0.array.lexicographicallyPrecedes($1.array) }) {
+            review(link: token)
         }
+    }
+
+    private mutating func review(link token: FixedBytes<32>) {
+        guard var link = links[token], link.isEnded != true, link.expires ?? .max > time,
+            items[link.item] != nil
+        else { return }
+        for case let user? in [link.grantedBy, link.widenedBy] where user != owner {
+            guard
+                let standing = delegators[user] == Self.nobody
+                    ? disabledDelegators[user] : delegators[user]
+            else { continue }
+            var creator = self
+            creator.actor = standing
+            guard creator.backing(isFirm: true, .max, link.item) == nil else { continue }
+            if let end = creator.backing(isFirm: false, .max, link.item) {
+                if end < link.expires ?? .max { link.expires = end }
+            } else {
+                link.isEnded = true
+                notifyOfEndedShares(by: user)
+            }
+        }
+        links[token] = link
+    }
+
+    private mutating func notifyOfEndedShares(by user: UInt64) {
+        guard endedSharesNoticed.map({ time >= $0 + 3_600_000_000_000 }) ?? true else { return }
+        endedSharesNoticed = time
+        notices.append(NoticeRow(kind: .security, time: time, user: user, event: .sharesEnded))
     }
 
     private mutating func review(_ principal: Principal, _ number: UInt64) {
@@ -122,12 +141,7 @@ extension Model {
                 ($0.principal, $0.role) = (principal, grant.role)
             }
             try? tell(grant, nil)
-            if endedSharesNoticed.map({ time >= $0 + 3_600_000_000_000 }) ?? true {
-                endedSharesNoticed = time
-                notices.append(
-                    NoticeRow(
-                        kind: .security, time: time, user: grant.grantedBy, event: .sharesEnded))
-            }
+            notifyOfEndedShares(by: grant.grantedBy)
         }
         _ = accessChanged(number, principal)
         isDelegationCheckDue = true

@@ -147,6 +147,8 @@ package struct Model {
     /// The groups and the domain with which each user has last shared something.
     package internal(set) var delegators: [UInt64: Actor] = [:]
     var isDelegationCheckDue = false
+    /// What disabled accounts would be if they were enabled.
+    var disabledDelegators: [UInt64: Actor] = [:]
     var endedSharesNoticed: UInt64?
     /// Whether the last sweep has left due work to the next.
     var isSweepUnfinished = false

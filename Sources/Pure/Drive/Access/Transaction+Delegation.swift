@@ -171,15 +171,21 @@ extension Transaction {
         guard link.isEnded != true, !isOver(link.expires) else { return }
         var changed = link
         for case let user? in [link.grantedBy, link.widenedBy] where user != drive.owner {
-            guard let maker = try delegator(user), maker.isActive, try item(link.item) != nil,
+            guard let maker = try delegator(user), try item(link.item) != nil,
                 case let walk = try walk(from: link.item), !walk.isDoomed
             else { continue }
             let creator = Actor(user: user, groups: maker.groups, domain: maker.domain, policy: nil)
             let right = try ignoringPolicies(as: creator) { () throws(Failure) in
                 try backing(isFirm: false, at: .max, on: formerWalk(of: walk))
             }
-            if right == nil { changed.isEnded = true }
-            if let end = right?.expires { changed.expires = min(end, changed.expires ?? .max) }
+            if right == nil {
+                changed.isEnded = true
+                try notifyOfEndedShares(by: user)
+            }
+            // The expiry of a promotion to owner doesn't say how long the user may edit.
+            if right?.role == .editor, let end = right?.expires {
+                changed.expires = min(end, changed.expires ?? .max)
+            }
         }
         if changed != link { try put(changed, at: key) }
     }

@@ -58,33 +58,60 @@ import Testing
         ).item ?? 0
     }
 
-    @Test(arguments: [false, true])
-    mutating func `a link stays ended when its creator's access returns`(byExpiry: Bool) throws {
-        let token = FixedBytes<32> { _ in 1 }
-        func opens(_ shard: inout Shard, _ item: UInt64) throws -> Bool {
-            shard.actor = Actor(user: 0, link: ActorLink(token: token))
-            defer { shard.actor.link = nil }
-            return try shard.stat(item) != nil
-        }
+    private let token = FixedBytes<32> { _ in 1 }
+
+    private mutating func link(_ item: UInt64) throws {
         shard.actor.user = editor
         _ = try shard.done(
-            .putLink(PutLink(item: .item(folder), token: token, role: .viewer, isDisabled: false)))
-        try share(with: editor, by: owner)
-        #expect(try opens(&shard, folder))
-        if byExpiry {
+            .putLink(PutLink(item: .item(item), token: token, role: .viewer, isDisabled: false)))
+    }
+
+    private mutating func linkOpens(_ item: UInt64) throws -> Bool {
+        shard.actor = Actor(user: 0, link: ActorLink(token: token))
+        defer { shard.actor.link = nil }
+        return try shard.stat(item) != nil
+    }
+
+    private mutating func setEditor(isActive: Bool) throws {
+        _ = try shard.apply(
+            .setDelegator(
+                SetDelegator(
+                    drive: Shard.drive, user: editor, row: DelegatorRow(isActive: isActive))))
+    }
+
+    enum Loss: CaseIterable { case revoked, expired, revokedWhileDisabled }
+
+    @Test(arguments: Loss.allCases)
+    mutating func `a link stays ended when its creator's access returns`(loss: Loss) throws {
+        try link(folder)
+        try setEditor(isActive: loss != .revokedWhileDisabled)
+        if loss == .expired {
             try share(with: editor, by: owner, expires: shard.time + 10 * Shard.second)
             shard.time += 20 * Shard.second
         } else {
             try revoke(editor)
         }
         try share(with: editor, by: owner)
-        #expect(try !opens(&shard, folder))
+        try setEditor(isActive: true)
+        #expect(try !linkOpens(folder))
 
         shard.actor.user = owner
         var update = UpdateLink(item: .item(folder), token: token)
         (update.adopts, update.expires) = (true, OptionalNumber())
         _ = try shard.done(.updateLink(update))
-        #expect(try opens(&shard, folder))
+        #expect(try linkOpens(folder))
+    }
+
+    @Test mutating func `a link outlasts its creator's promotion and suspension`() throws {
+        let child = try child()
+        try link(child)
+        try share(
+            with: editor, by: owner, on: child, role: .owner,
+            expires: shard.time + 10 * Shard.second)
+        try setEditor(isActive: false)
+        shard.time += 20 * Shard.second
+        try setEditor(isActive: true)
+        #expect(try linkOpens(child))
     }
 
     @Test mutating func `users who share with each other lose their access together`() throws {
