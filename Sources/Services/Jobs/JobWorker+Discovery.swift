@@ -74,7 +74,7 @@ extension JobWorker {
         guard !taken.isEmpty else { return }
         // All gateways hear of all shards, so their queries would grow with the square of the cluster.
         let shards = Set(taken.drives.map(discovery.slots.shard(of:)))
-        discovery.nextChange = now + settings.changeInterval * max(1, shards.count)
+        discovery.nextChange = now + settings.changeInterval * min(max(1, shards.count), 10)
         markStale(shards.sorted())
         discovery.uncheckedDrives.formUnion(taken.drives.subtracting(discovery.checkedDrives))
         if taken.isAnyDriveChanged || discovery.uncheckedDrives.count > Changes.driveCountMax {
