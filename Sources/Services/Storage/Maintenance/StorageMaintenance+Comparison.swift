@@ -79,7 +79,6 @@ extension StorageMaintenance {
             // placement still lack.
             uncopiedCount += (counts.max() ?? 0) - (counts.suffix(next.count).min() ?? 0)
         }
-        backlogs.comparison = differing.isEmpty ? nil : await backlog(in: differing, digests)
         let missingCount = await getMissing(
             in: leastReplicatedFirst(differing, digests), digests, view)
         // A node with a full disk keeps reporting the replicas that it has no space to fetch.
@@ -102,6 +101,8 @@ extension StorageMaintenance {
         let answering = digests.keys
         var belowTargetCount = 0
         var unreadable: Set<Digest> = []
+        // Deletions and conversions make counts differ too, so report no backlog until a chunk is missing.
+        var unreported: Backlog? = await backlog(in: partitions, digests)
         defer { self.unreadable = unreadable }
         // Work in batches of partitions whose lists fit in memory.
         for batch in partitions.batches(countMax: limits.comparedCountMax) {
@@ -144,6 +145,7 @@ extension StorageMaintenance {
                     missing.append(MissingChunk(id: id, byteCount: byteCount, copyCount: copyCount))
                 }
             }
+            if !missing.isEmpty, let backlog = unreported.take() { backlogs.comparison = backlog }
             let left = await fetch(missing, view)
             guard await isCurrent(view) else { break }
             let failed = missing.map(\.id).filter { left[$0] == .lost }.sorted()
@@ -152,6 +154,7 @@ extension StorageMaintenance {
                 ? await lost(among: failed, countMax: StorageNode.lostCountMax, view) : failed
             unreadable.formUnion(lost ?? [])
         }
+        if unreported != nil { backlogs.comparison = nil }
         return belowTargetCount
     }
 

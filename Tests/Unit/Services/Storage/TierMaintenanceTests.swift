@@ -143,6 +143,24 @@ import World
         #expect(try cluster.pieces().holders(of: .replicas).count == (count == 6 ? 1 : 2))
     }
 
+    @Test(arguments: [5, 6])
+    func `a replica that a conversion has removed is never reported as missing`(count: Int) throws {
+        try cluster.store(fragments.prefix(count) + replicas.suffix(1))
+        let wasReported = try cluster.run { maintenance, _ in
+            let compare: @Sendable (isolated StorageMaintenance) async -> Void = {
+                _ = await $0.compareReplicas()
+            }
+            Task(executorPreference: await maintenance.client.lane) { await compare(maintenance) }
+            var wasReported = false
+            for _ in 0..<20_000 {
+                await maintenance.pause(.microseconds(100))
+                if maintenance.backlogs.comparison != nil { wasReported = true }
+            }
+            return wasReported
+        }
+        #expect(wasReported == (count == 5))
+    }
+
     @Test func `a chunk is lost only if all holders answer, and its fragments stay`() throws {
         func search() throws -> [Digest]? {
             try cluster.run { [cluster] in await $0.lost(among: [cluster.id], countMax: 1, $1) }
