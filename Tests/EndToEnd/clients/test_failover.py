@@ -158,15 +158,16 @@ def test_restarts_and_moved_slots_change_no_etag(anna, gateway):
     assert hashes(anna.home / "laptop") == anna.stored()
 
 
-@pytest.mark.smoke
 def test_a_gateway_that_never_served_a_drive_knows_where_it_has_moved(start_cluster):
-    cluster = start_cluster(3)
+    cluster = start_cluster(5)
     cluster.admin("settings", "set", "shard.replicas", 1, "--accept-less")
-    cluster.admin("shard", "place", 1, "--on", 1)
+    cluster.admin("shard", "place", 1, "--on", 1, "--accept-less")
     anna = cluster.user("anna")
     anna.create_folder("a")
     cluster.admin("shard", "place", move_slot_of(anna, cluster), "--on", 2)
-    eventually(lambda: anna.api("GET", "gateways", node=3)["nearest"] == [f"https://127.0.0.1:{anna.port + 20}"])
+    # The nodes that index the drive have followed it anyway.
+    for node in 1, 3, 4, 5:
+        eventually(lambda: anna.api("GET", "gateways", node=node)["nearest"] == [f"https://127.0.0.1:{anna.port + 20}"])
 
 
 def move_slot_of(account, cluster=cluster):
