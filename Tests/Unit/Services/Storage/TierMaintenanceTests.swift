@@ -150,10 +150,11 @@ import World
             let compare: @Sendable (isolated StorageMaintenance) async -> Void = {
                 _ = await $0.compareReplicas()
             }
-            Task(executorPreference: await maintenance.client.lane) { await compare(maintenance) }
+            let lane = await maintenance.client.lane
+            Task(executorPreference: lane) { await compare(maintenance) }
             var wasReported = false
             for _ in 0..<20_000 {
-                await maintenance.pause(.microseconds(100))
+                await lane.sleep(.microseconds(100))
                 if maintenance.backlogs.comparison != nil { wasReported = true }
             }
             return wasReported
