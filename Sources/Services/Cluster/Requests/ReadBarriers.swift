@@ -10,12 +10,15 @@ internal import World
 /// 2. Tasks that arrive together share one crossing to the host's lane, and one barrier per group.
 /// 3. Nothing is retried here. A barrier that is refused, or takes longer than `patience`, yields
 ///    no read point, and the task sends an ordinary request instead.
+/// 4. Raft confirms one round of reads at a time. So tasks that need the control group wait here
+///    for its running barrier, and then also share their shard's barrier.
 ///
 /// `@unchecked Sendable`: all variables outside `shared` belong to the host's lane.
 final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
     private struct Waiter {
         let includesControl: Bool
         let drive: UInt64?
+        let client: LocalClient
         let continuation: CheckedContinuation<ReadPoints, Never>
     }
 
@@ -31,6 +34,8 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
 
     private struct Shared {
         var arrivals: [Waiter] = []
+        var isBeginScheduled = false
+        var isControlBarrierRunning = false
         /// Whether this node served each slot's shard when it last looked.
         var isServedHere = [Bool](repeating: true, count: Int(HashSlots.count))
         var lastTime: (agreed: UInt64, at: Instant)?
@@ -65,13 +70,22 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
     func pass(includingControl: Bool, drive: UInt64?, for client: LocalClient) async -> ReadPoints {
         await withCheckedContinuation { continuation in
             let waiter = Waiter(
-                includesControl: includingControl, drive: drive, continuation: continuation)
-            let isFirst = shared.withLock { shared in
+                includesControl: includingControl, drive: drive, client: client,
+                continuation: continuation)
+            scheduleBegin { shared in
                 shared.arrivals.append(waiter)
-                return shared.arrivals.count == 1
+                return !(includingControl && shared.isControlBarrierRunning)
             }
-            if isFirst { host.enter { [self] in begin(on: $0, client) } }
         }
+    }
+
+    private func scheduleBegin(if update: (inout Shared) -> Bool) {
+        let isDue = shared.withLock { shared in
+            guard update(&shared), !shared.isBeginScheduled else { return false }
+            shared.isBeginScheduled = true
+            return true
+        }
+        if isDue { host.enter { [self] in begin(on: $0) } }
     }
 
     /// Whether a barrier for the drive is worth a try.
@@ -106,15 +120,18 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
         return isServed ? shard : nil
     }
 
-    private func begin(on host: isolated ReplicaHost, _ client: LocalClient) {
+    private func begin(on host: isolated ReplicaHost) {
         let waiters = shared.withLock { shared in
-            defer { shared.arrivals = [] }
+            defer { (shared.arrivals, shared.isBeginScheduled) = ([], false) }
+            if shared.arrivals.contains(where: \.includesControl) {
+                shared.isControlBarrierRunning = true
+            }
             return shared.arrivals
         }
         let deadline = lane.clock.now() + Self.patience
         var new: [Batch] = []
         for waiter in waiters {
-            let shard = waiter.drive.flatMap { localShard(of: $0, on: host, client) }
+            let shard = waiter.drive.flatMap { localShard(of: $0, on: host, waiter.client) }
             let place =
                 new.firstIndex { $0.includesControl == waiter.includesControl && $0.shard == shard }
                 ?? new.count
@@ -143,6 +160,7 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
 
     func answered(_ ticket: UInt64, _ answer: Answer) {
         guard var batch = batches.removeValue(forKey: ticket / 2) else { return }
+        if ticket % 2 == 0 { controlBarrierEnded() }
         if case .done = answer {
             if ticket % 2 == 0 {
                 batch.points.control = point(of: StateMachineFactory.control)
@@ -152,6 +170,13 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
         }
         batch.openCount -= 1
         if batch.openCount > 0 { batches[ticket / 2] = batch } else { finish(batch) }
+    }
+
+    private func controlBarrierEnded() {
+        scheduleBegin { shared in
+            shared.isControlBarrierRunning = false
+            return !shared.arrivals.isEmpty
+        }
     }
 
     private func point(of group: UInt64) -> ReadPoint? {
@@ -185,6 +210,7 @@ final class ReadBarriers: ResponseReceiver, @unchecked Sendable {
             guard let batch = batches[number] else { continue }
             guard batch.deadline <= now else { return armTimer(for: batch.deadline) }
             batches[number] = nil
+            if batch.includesControl { controlBarrierEnded() }
             finish(batch)
         }
     }
