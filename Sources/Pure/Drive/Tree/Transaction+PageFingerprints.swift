@@ -11,7 +11,7 @@ struct PageSummary {
     let digest: [UInt8]
     /// The indexes of the children with rights or stars of their own.
     let personal: [Int]
-    /// Nil if an owner has made the summary, for whom nothing is hidden.
+    /// Nil if an owner has made the summary, for whom nothing is hidden. It then serves only owners.
     let mayHaveHiddenItems: Bool?
 }
 
@@ -79,9 +79,8 @@ extension Transaction {
                 bytes.append(fixed: UInt64(part.count))
                 bytes += part
             }
-            if try item(entry.item)?.inheritsAllRights != true || entry.hasStars == true {
-                personal.append(index)
-            }
+            let mayBeHidden = try isOwner ? false : item(entry.item)?.inheritsAllRights != true
+            if mayBeHidden || entry.hasStars == true { personal.append(index) }
         }
         let summary = PageSummary(
             changeNext: drive.changeNext, grantCount: drive.grantCount,
