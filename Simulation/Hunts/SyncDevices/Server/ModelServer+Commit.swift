@@ -211,11 +211,14 @@ extension ModelServer {
         let content: Content
         switch source {
         case nil: return nil
-        case .bytes(let bytes):
+        case .bytes(let bytes, let checksum):
             guard bytes.count <= SyncLimits.smallByteCountMax else {
                 throw ServerError(.invalid, "the content needs an upload")
             }
             receivedByteCount += bytes.count
+            if let checksum, checksum != SyncItem.Content(of: bytes).digest {
+                throw ServerError(.unavailable, "the content doesn't match its checksum")
+            }
             content = Self.content(of: bytes)
         case .upload(let upload):
             guard let chunks = uploads[upload], chunks.allSatisfy({ $0.bytes != nil }) else {

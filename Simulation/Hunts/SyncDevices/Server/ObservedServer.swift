@@ -97,7 +97,7 @@ extension ServerChange {
             let content =
                 switch source {
                 case nil: ""
-                case .bytes(let bytes): " " + summary(of: bytes)
+                case .bytes(let bytes, _): " " + summary(of: bytes)
                 case .upload: " from an upload"
                 case .version(let id, let number): " from version \(number) of #\(id.rawValue)"
                 }

@@ -161,7 +161,8 @@ package struct ServerChange: Hashable, Sendable {
 }
 
 package enum ContentSource: Hashable, Sendable {
-    case bytes([UInt8])
+    /// The server refuses bytes that don't have this SHA-256. If it is nil, the sender computes it.
+    case bytes([UInt8], checksum: Digest? = nil)
     case upload(String)
     /// A version that the server has, of any file in the synced folder.
     case version(of: SyncID, UInt64)

@@ -11,7 +11,7 @@ struct CommitRequest {
     var byteCount: Int {
         changes.reduce(0) { total, change in
             switch change.action {
-            case .create(_, .bytes(let bytes), _), .update(_, _, _, .bytes(let bytes)):
+            case .create(_, .bytes(let bytes, _), _), .update(_, _, _, .bytes(let bytes, _)):
                 total + bytes.count
             default: total
             }

@@ -60,9 +60,7 @@ extension SyncEngine {
         if let source = placeholderSource(of: id), source.id.drive == drive(of: id) {
             return .version(of: source.id, source.version)
         }
-        guard isLarge(operation.target) else {
-            return .bytes(try readSmall(id, expecting: content))
-        }
+        guard isLarge(operation.target) else { return try smallSource(id, content) }
         if let uploaded = work.uploaded[id], uploaded.content == content,
             uploaded.drive == drive(of: id)
         {
@@ -84,6 +82,18 @@ extension SyncEngine {
             try await engine.uploadFile(id, content, chunks, epoch)
         }
         return nil
+    }
+
+    /// The first attempt doesn't hash a file again if it looks unchanged, since the server does.
+    private func smallSource(_ id: SyncID, _ content: SyncItem.Content) throws -> ContentSource {
+        if work.failures[id] == nil, let local = trees[id].local, local.item.kind == .file {
+            let file = try folder.open(requirePath(of: id))
+            let bytes = try file.read(at: 0, count: content.byteCount)
+            if try file.status().vouches(for: local, on: saved.attributes) {
+                return .bytes(bytes, checksum: content.digest)
+            }
+        }
+        return .bytes(try readSmall(id, expecting: content))
     }
 
     /// Reads a file or a symbolic link whole, and fails unless it has the content that was hashed.

@@ -92,8 +92,9 @@ extension RESTSyncServer {
             described.revision = Int(clamping: revision)
         }
         switch change.source {
-        case .bytes(let bytes):
-            (described.size, described.checksum) = (bytes.count, SyncItem.Content(of: bytes).digest)
+        case .bytes(let bytes, let checksum):
+            described.size = bytes.count
+            described.checksum = checksum ?? SyncItem.Content(of: bytes).digest
         case .upload(let id): described.upload = id
         case .version(let id, let version):
             (described.source, described.sourceVersion) = (folder.text(id), Int(clamping: version))
@@ -121,7 +122,7 @@ extension RESTSyncServer {
             return .applied(try outcome.item.map(folder.converted))
         }
         var reason = ServerError(status: error.status, code: error.code, error.message)
-        // The checksum was computed from the very bytes that were sent, so the network is at fault.
+        // The file or the network has changed the bytes. The next attempt hashes the file again.
         if error.code == "checksum_mismatch" { reason.kind = .unavailable }
         // A storage node may have dropped what it was sent, so the next attempt uses the gateway.
         if error.code == "chunks_missing" { connections.nodes.pause() }
@@ -247,7 +248,7 @@ extension ServerChange {
         }
     }
 
-    fileprivate var bytes: [UInt8]? { if case .bytes(let bytes) = source { bytes } else { nil } }
+    fileprivate var bytes: [UInt8]? { if case .bytes(let bytes, _) = source { bytes } else { nil } }
     fileprivate var upload: String? { if case .upload(let id) = source { id } else { nil } }
 
     /// Whether this change can have left this item.
