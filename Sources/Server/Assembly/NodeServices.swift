@@ -43,7 +43,7 @@ package final class NodeServices: Sendable {
         var options = logins
         options.hashCost = limits.passwordCost
         authenticator = Authenticator(
-            node.replicas.client, admission, clock: world.clock, random: world.random,
+            node.replicas.client, admission, random: world.random,
             on: try world.makeLane("passwords", true), options)
         administration = Administration(authenticator) { node.platform.problem(with: $0, as: $1) }
         relay = AdminRelay(
@@ -54,7 +54,7 @@ package final class NodeServices: Sendable {
         }
         var files = Files(
             node.replicas.client, node.storage.client, ChunkHasher(on: lanes), authenticator,
-            node.replicas.watch, clock: world.clock, epoch: node.cluster.low, limits.files)
+            node.replicas.watch, epoch: node.cluster.low, limits.files)
         files.regions = node.storage.regions
         self.files = files
         backups = BackupScheduler(node, authenticator, log.logger(for: "backups"))

@@ -81,8 +81,7 @@ package final class RunningNode: Sendable {
     package var storage: NodeStorage { parts.storage }
     package var supervisor: Supervisor { parts.supervisor }
     var now: Instant { replicas.now }
-    /// This machine's date, in nanoseconds since 1970.
-    var date: UInt64 { UInt64(clamping: platform.clock.wallTime().nanosecondsSince1970) }
+    var date: UInt64 { replicas.date }
 
     /// `whenReady` is called each time that the node becomes ready; `whenFailed` when the process
     /// has to exit.

@@ -70,7 +70,7 @@ package final class HTTPService: Sendable {
         let mailer = Mailer(authenticator)
         let mailJobs = MailJobs(mailer, files, logger: log.logger(for: "mail"))
         let pushJobs = PushJobs(
-            files, authenticator, clock: SystemClock.shared, logger: log.logger(for: "push"))
+            files, authenticator, clock: files.clock, logger: log.logger(for: "push"))
         try await services.begin(
             with: [scanner] + handlers + [embedding, mailJobs, pushJobs], registry: registry
         ) { queries.follow($0) }

@@ -73,8 +73,7 @@ package struct Files: Sendable {
 
     package init(
         _ groups: LocalClient, _ storage: StorageClient, _ hashing: ChunkHasher,
-        _ authenticator: Authenticator, _ notifier: DriveChangeNotifier, clock: any Clock,
-        epoch: UInt64,
+        _ authenticator: Authenticator, _ notifier: DriveChangeNotifier, epoch: UInt64,
         _ settings: Settings = Settings()
     ) {
         self.groups = groups
@@ -84,7 +83,7 @@ package struct Files: Sendable {
         self.authenticator = authenticator
         self.notifier = notifier
         fanOut = FeedFanOut(groups, authenticator, notifier)
-        self.clock = clock
+        clock = groups.clock
         self.epoch = epoch
         self.settings = settings
     }

@@ -49,13 +49,13 @@ package final class Authenticator: Sendable {
     /// Creates the authenticator. The executor `lane` must allow blocking, because checking a
     /// password takes about 20 ms.
     package init(
-        _ groups: LocalClient, _ admission: Admission, clock: any Clock, random: any RandomSource,
+        _ groups: LocalClient, _ admission: Admission, random: any RandomSource,
         on lane: any Lane, _ options: Options = Options()
     ) {
         self.admission = admission
         self.random = random
         self.groups = groups
-        self.clock = clock
+        clock = groups.clock
         self.options = options
         directory = UserDirectory(groups, clock: clock)
         checker = PasswordChecker(admission.passwordChecks, options.hashCost, random, on: lane)

@@ -75,15 +75,20 @@ class Server:
         """Returns the failure, if the node doesn't start."""
         return self.cluster.execute("restart", 1, LOCAL_HEALTH="ready|degraded").stderr
 
-    def control_clocks(self):
-        """Restarts the nodes, and returns a function that sets by how many seconds their clocks are off."""
+    def control_clocks(self, node=None):
+        """Restarts one node or all, and returns a function that sets by how many seconds their clocks are off."""
         library, offset, draft = (self.user.home / name for name in ("clock.so", "offset", "offset.new"))
         subprocess.run(["gcc", "-shared", "-fPIC", "-o", library, ROOT / "Simulation/Chaos/WrongClock/clock.c"], check=True)
         offset.write_text("0")
-        self.cluster.run("down")
-        # Commands run on the same machine, and so have the same clock.
-        self.cluster.variables |= {"LD_PRELOAD": str(library), "CLOCK_OFF_FILE": str(offset)}
-        self.cluster.run("up", 1)
+        variables = {"LD_PRELOAD": str(library), "CLOCK_OFF_FILE": str(offset)}
+        if node:
+            self.cluster.run("kill", node)
+            self.cluster.run("restart", node, **variables)
+        else:
+            self.cluster.run("down")
+            # Commands run on the same machine, and so have the same clock.
+            self.cluster.variables |= variables
+            self.cluster.run("up", 1)
         return lambda seconds: draft.write_text(str(seconds)) and draft.rename(offset)
 
     def follow(self, heading, replacements={}):

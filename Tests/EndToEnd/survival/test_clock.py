@@ -192,3 +192,13 @@ def test_a_backup_with_the_wrong_year_is_restored_and_then_gets_the_right_date(s
     eventually(lambda: server.status().returncode == 0)
     server.user = cluster.user(server.user.name)
     server.wait_for_all_files()
+
+
+def test_an_outvoted_clock_has_no_effect(start_cluster, tmp_path):
+    server = Server(start_cluster(3), tmp_path / "home")
+    shift_clock = server.control_clocks(node=1)
+    presigned = presign(server, 600)
+    for error in YEAR, -YEAR:
+        shift_clock(error)
+        assert is_valid(server.user, server.user.token) and presigned()
+        assert not presign(server, -600)()

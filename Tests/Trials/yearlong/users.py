@@ -64,11 +64,9 @@ class User:
             raise Unavailable(error) from None
         finally:
             connection.close()
-        # A wrong clock on the node makes an S3 signature seem expired.
-        if status == 429 or status >= 500 or port != 7400 and status == 403 and b"xpired" in content:
-            raise Unavailable(status, content)
-        # No other node outvotes a single node's date, so sessions seem expired. They must work again afterwards.
-        if status == 401 and self.cluster.has_wrong_date:
+        # No other node outvotes a single node's date, so sessions and signatures seem expired. They must work again afterwards.
+        seems_expired = status == 401 or port != 7400 and status == 403 and b"xpired" in content
+        if status == 429 or status >= 500 or seems_expired and self.cluster.has_wrong_date:
             raise Unavailable(status, content)
         assert status < 300 or status in expected, f"{self.name}: {method} {target}: {status} {content[:300]}"
         return status, content

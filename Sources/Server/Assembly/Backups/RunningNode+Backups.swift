@@ -27,9 +27,8 @@ extension RunningNode {
     package func backupHealth() async -> BackupHealth? { await health(of: backupSchedule()) }
 
     package func health(of schedule: BackupScheduleAnswer?) async -> BackupHealth? {
-        let now = UInt64(clamping: platform.clock.wallTime().nanosecondsSince1970)
         let nodes = await replicas.tasks.reconciler?.map?.nodes ?? []
-        return schedule.map { BackupHealth($0, at: now, among: nodes) }
+        return schedule.map { BackupHealth($0, at: date, among: nodes) }
     }
 
     /// The backups of each region that can hold drives. Empty if there is only the default region.

@@ -367,7 +367,6 @@ actor NodeMaintenance {
     }
 
     private func hasRecentBackups(_ nodes: [ClusterNodeInfo]) async throws -> Bool {
-        let now = UInt64(clamping: platform.clock.wallTime().nanosecondsSince1970)
         var regions: Set<UInt32?> = []
         for node in nodes
         where node.row.state != .removed && regions.insert(node.row.region).inserted {
@@ -375,7 +374,7 @@ actor NodeMaintenance {
             guard
                 case .backupSchedule(let schedule) = try await control.queryLocal(
                     .backupSchedule(query)),
-                BackupHealth(schedule, at: now, among: nodes).state == .healthy
+                BackupHealth(schedule, at: replicas.date, among: nodes).state == .healthy
             else { return false }
         }
         return true

@@ -212,9 +212,7 @@ final class NativeService: Sendable {
     }
 
     private func isGood(_ token: AccountTokenRow) -> Bool {
-        let now = replicas.platform.clock.wallTime().nanosecondsSince1970
-        return token.expires.map { $0 > max(UInt64(clamping: now), replicas.client.dateReached) }
-            ?? true
+        token.expires.map { $0 > max(replicas.date, replicas.client.dateReached) } ?? true
     }
 
     /// The reason why this node can't query the control group, even a healthy one. Nil if the node

@@ -73,6 +73,9 @@ extension LocalClient {
         }
     }
 
+    /// The clock by which to judge credentials and schedules.
+    package var clock: any Clock { host.majorityClock }
+
     /// A date that the cluster has reached, even if this machine's clock was set back since.
     package var dateReached: UInt64 { host.dateReached }
 

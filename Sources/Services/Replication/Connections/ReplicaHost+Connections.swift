@@ -267,6 +267,7 @@ extension ReplicaHost {
                     nanosecondsSince1970: unsafe Int64(
                         littleEndian: body.unsafeLoadUnaligned(as: Int64.self)))
                 clusterClock.hear(date, from: node, at: world.clock.now())
+                updateMajorityClock()
                 noteClock(ClockState([UInt8](copying: body), at: 8))
             case .relay:
                 guard let (node, _) = sender(on: link) else { return }

@@ -42,6 +42,14 @@ package struct ClusterClock: Sendable {
         let place = max(0, dates.count - (nodeCount / 2 + 1))
         return WallTime(nanosecondsSince1970: dates[place])
     }
+
+    /// The dates against which no majority stands, as distances to the monotonic clock. Nil if the
+    /// peers whose dates are known aren't a majority.
+    package func plausibleDates(of nodeCount: Int, at now: Instant) -> ClosedRange<Int64>? {
+        let dates = heard.values.filter { now - $0.at < Self.memory }.map(\.ahead).sorted()
+        let majority = max(nodeCount, dates.count) / 2 + 1
+        return dates.count < majority ? nil : dates[dates.count - majority]...dates[majority - 1]
+    }
 }
 
 /// The time of one group, with which its leader stamps commands.

@@ -136,6 +136,11 @@ extension ReplicaHost {
 
     package var clockState: ClockState { clusterTime.clock }
 
+    func updateMajorityClock() {
+        let dates = clusterClock.plausibleDates(of: peers.count + 1, at: world.clock.now())
+        majorityClock.plausibleDates.withLock { $0 = dates }
+    }
+
     func noteClock(_ state: ClockState) {
         let now = world.clock.now()
         provenClock.note(state, at: now)
@@ -166,6 +171,7 @@ extension ReplicaHost {
     }
 
     private func tickClock() {
+        updateMajorityClock()
         noteClock(clockState)
         sendDate()
         guard let date else { return }

@@ -59,6 +59,7 @@ package actor ReplicaHost {
     /// The number of groups that this node led when they were last counted.
     var ledCount = 0
     var clusterClock = ClusterClock()
+    package nonisolated let majorityClock: MajorityClock
     var provenClock = ProvenClock()
     /// Continues `timeSeen` while the clocks are behind it.
     var latestClock = GroupClock()
@@ -203,6 +204,7 @@ package actor ReplicaHost {
         self.versions = versions
         self.clusterVersion = clusterVersion
         self.settings = settings
+        majorityClock = MajorityClock(world.clock, tolerance: settings.clockTolerance)
         self.world = world
         self.lane = lane
         self.logLane = logLane

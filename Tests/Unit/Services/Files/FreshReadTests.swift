@@ -80,6 +80,31 @@ import World
         #expect(zip(Cost.allCases, costs).first { $0.0 == .barriers }?.1 == 4)
     }
 
+    @Test func `requests that arrive during a barrier share the next`() throws {
+        let costs = try cluster.measure(1, at: 3) { [token] gateway, _ in
+            var tasks: [Task<Caller, any Error>] = []
+            for _ in 0..<5 {
+                tasks.append(
+                    Task(executorPreference: gateway.lane) { try await gateway.admit(token) })
+                await gateway.lane.sleep(.microseconds(30))
+            }
+            for task in tasks { _ = try await task.value }
+        }.costs
+        #expect(zip(Cost.allCases, costs).first { $0.0 == .barriers }?.1 == 4)
+    }
+
+    @Test func `it takes a majority of the clocks to end a session`() throws {
+        let year = Duration.seconds(400 * 86_400)
+        cluster.setClock(of: 3, offBy: year)
+        for _ in 1...2 {
+            _ = try admit(at: 3)
+            cluster.rest(for: .seconds(5))
+        }
+        cluster.setClock(of: 2, offBy: year)
+        cluster.rest(for: .seconds(5))
+        for node in 1...3 { #expect(throws: ServiceError.self) { try admit(at: node) } }
+    }
+
     @Test func `a slow request can't keep the barrier of its admission`() throws {
         let caller = try admit(at: 3)
         cluster.isolate(3)

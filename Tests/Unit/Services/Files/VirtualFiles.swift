@@ -93,7 +93,7 @@ final class VirtualFiles: @unchecked Sendable {
         options.hashCost = .negligible
         let authenticator = Authenticator(
             groups, Admission(on: process.makeLane("admission", mayBlock: false)),
-            clock: world.clock, random: world.random, on: blocking, options)
+            random: world.random, on: blocking, options)
         storageClient = storage?.makeClient(forGateway: 1, in: process, on: lane)
         var settings = Files.Settings()
         if storage != nil {
@@ -107,8 +107,8 @@ final class VirtualFiles: @unchecked Sendable {
                 peerName: { _ in nil })
         func files(epoch: UInt64) -> Files {
             Files(
-                groups, client, ChunkHasher(on: [blocking]), authenticator, notifier,
-                clock: world.clock, epoch: epoch, settings)
+                groups, client, ChunkHasher(on: [blocking]), authenticator, notifier, epoch: epoch,
+                settings)
         }
         parts = (files(epoch: 1), groups, lane)
         restored = files(epoch: 2)

@@ -73,7 +73,7 @@ final class VirtualGateway: @unchecked Sendable {
         options.providerTransport = { [provider] url, _, body in try provider.answer(url, body) }
         options.onFailedLogin = { [unowned self] in failures.append($0) }
         let authenticator = Authenticator(
-            groups, Admission(on: lane), clock: world.clock, random: world.random,
+            groups, Admission(on: lane), random: world.random,
             on: process.makeLane("passwords", mayBlock: true), options)
         parts = (authenticator, groups, lane)
     }

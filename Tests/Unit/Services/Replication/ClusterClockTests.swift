@@ -47,6 +47,22 @@ import World
         #expect(agreed(today, today + 1, today + 2, of: 5) == today)
     }
 
+    @Test func `only a majority of all nodes outvotes a clock`() {
+        func plausible(_ others: Int64..., of nodeCount: Int) -> ClosedRange<Int64>? {
+            var clock = ClusterClock()
+            for other in others {
+                clock.hear(date(other), from: NodeID(UInt64(other)), at: instant(0))
+            }
+            #expect(clock.plausibleDates(of: nodeCount, at: instant(Self.hour)) == nil)
+            return clock.plausibleDates(of: nodeCount, at: instant(0))
+        }
+        #expect(plausible(10, of: 2) == nil)
+        #expect(plausible(10, 20, of: 3) == 10...20)
+        #expect(plausible(10, 20, of: 4) == nil)
+        #expect(plausible(10, 20, 30, of: 5) == 10...30)
+        #expect(plausible(10, 20, 30, 40, of: 5) == 20...30)
+    }
+
     @Test func `a correction of the local clock does not move the peers' dates`() {
         var clock = ClusterClock()
         for node in [2, 3] as [NodeID] { clock.hear(date(Self.today), from: node, at: instant(5)) }

@@ -123,13 +123,12 @@ final class MeteredCluster: @unchecked Sendable {
         options.hashCost = .negligible
         let authenticator = Authenticator(
             groups, Admission(on: process.makeLane("admission", mayBlock: false)),
-            clock: world.clock, random: world.random, on: blocking, options)
+            random: world.random, on: blocking, options)
         let storage = StorageClient(
             UInt64(node), local: nil, on: process.makeLane("storage", mayBlock: false),
             over: world.messages, byteCountMax: 1 << 20, peerName: { _ in nil })
         let files = Files(
-            groups, storage, ChunkHasher(on: [blocking]), authenticator, notifier,
-            clock: world.clock, epoch: 1)
+            groups, storage, ChunkHasher(on: [blocking]), authenticator, notifier, epoch: 1)
         return Gateway(
             host: host, groups: groups, authenticator: authenticator, files: files, lane: lane)
     }
@@ -154,6 +153,11 @@ final class MeteredCluster: @unchecked Sendable {
     }
 
     func rest(for duration: Duration) { simulator.run(for: duration) }
+
+    func setClock(of node: Int, offBy error: Duration) {
+        machines[node - 1].clock.wallOffset = error
+    }
+
     /// Cuts a node off from the others.
     func isolate(_ node: Int) {
         for peer in 1...3 where peer != node {
