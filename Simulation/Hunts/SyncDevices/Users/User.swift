@@ -9,7 +9,7 @@ package struct User {
     private var isDurable: Bool { disk.flushesUsersChanges }
 
     /// How a write tries to escape the scanner.
-    package enum Stealth { case none, keepsModificationTime, sendsNoEvent }
+    package enum Stealth { case none, keepsModificationTime, keepsAllTimes, sendsNoEvent }
 
     /// A file that a program holds open for writing. It follows the inode, not the name.
     package final class OpenFile {
@@ -186,6 +186,7 @@ package struct User {
     private func replaceBytes(of inode: Inode, with bytes: [UInt8], _ stealth: Stealth = .none) {
         device.world.ledger.record(bytes, replacing: inode.bytes)
         device.written.insert(bytes)
+        guard stealth != .keepsAllTimes else { return inode.bytes = bytes }
         disk.modify(inode, isDurable: isDurable, isSilent: stealth == .sendsNoEvent) {
             inode.bytes = bytes
             if stealth != .keepsModificationTime { inode.modified = disk.now }

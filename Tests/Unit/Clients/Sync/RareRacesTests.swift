@@ -56,6 +56,18 @@ import World
         story.expect(story.server.snapshot.tree, ["d/f": "f"])
     }
 
+    @Test func aWriteAfterHashingIsFoundEvenIfItChangesNoTime() {
+        let story = Story(["f": "old"])
+        story.a.user.write("f", "1234")
+        story.wait(3)
+        story.before("read f", on: story.a) {
+            story.before("read f", on: story.a) { story.a.user.write("f", "abcd", .keepsAllTimes) }
+        }
+        story.sync(story.a)
+        story.expect(story.server.snapshot.tree, ["f": "abcd"])
+        story.converge(to: ["f": "abcd"])
+    }
+
     @Test func aSaveThatBeginsDuringHashingIsNotPublished() {
         let story = Story(["f": "old"]) { $0.disk.traits.timestampStep = .seconds(60) }
         story.a.user.write("f", "1234")
