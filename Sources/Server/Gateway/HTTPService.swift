@@ -48,7 +48,7 @@ package final class HTTPService: Sendable {
             operations: Mailer.operations + Office.operations,
             log: log)
         let (admission, authenticator) = (services.admission, services.authenticator)
-        let history = ActivityHistory(clock: SystemClock.shared)
+        let history = ActivityHistory(clock: authenticator.clock)
         let admitter = RequestAdmitter(
             authenticator, isDrained: { running.readiness.obstacle == Readiness.drained })
         let monitor = RequestMonitor(

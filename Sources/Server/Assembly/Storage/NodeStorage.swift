@@ -57,9 +57,12 @@ package final class NodeStorage: Sendable {
         )
         let (node, cluster, members) = (record.node.rawValue, record.cluster, MemberPublicKeys())
         let (places, unavailable) = try platform.openDisks(logger)
+        let (shards, clock) = (replicas.client, replicas.client.clock)
+        var settings = replicas.limits.storageNode
+        settings.clock = clock
         let disk = try await StorageNode.start(
             node, places, unavailable: unavailable, on: lane, makeLane: platform.world.makeLane,
-            replicas.limits.storageNode)
+            settings)
         let listening = try await disk.listen(
             at: endpoint, over: network, isMember: members.has, refused: refused)
         @Sendable func peerName(_ node: UInt64) -> PeerName? {
@@ -81,7 +84,6 @@ package final class NodeStorage: Sendable {
                 limits: limits, peerName: peerName)
         }
         let control = LocalControlClient(replicas)
-        let (shards, clock) = (replicas.client, platform.clock)
         @Sendable func areReferenced(_ chunks: [Digest], isOfFiles: Bool) async -> [Bool]? {
             let ids = chunks.map(\.array)
             return await supervisor.attempt("finding references to chunks") {
@@ -109,9 +111,8 @@ package final class NodeStorage: Sendable {
             areInFiles: { await areReferenced($0, isOfFiles: true) })
         asked.unprovenTime = {
             await replicas.look { host in
-                // Chunks are dated by this machine's clock, even if the other nodes outvote it.
-                let date = max(
-                    host.timeAgreed, UInt64(clamping: clock.wallTime().nanosecondsSince1970))
+                // Chunks are dated by this machine's clock while too few peers outvote it.
+                let date = max(host.timeAgreed, replicas.date)
                 let state = host.clockState
                 return .nanoseconds(state.proven == 0 ? date : state.unprovenTime(at: date))
             }

@@ -162,7 +162,8 @@ package actor EdgeCache {
         let numbers = try files.list(".").filter { $0.hasPrefix(Self.prefix) }
             .compactMap { UInt64($0.dropFirst(Self.prefix.count)) }
         for number in numbers.sorted() {
-            guard number <= lane.time, isUsable(Self.name(number)), let file = try? open(number),
+            guard number <= lane.clock.time, isUsable(Self.name(number)),
+                let file = try? open(number),
                 let byteCount = try? file.byteCount()
             else {
                 try remove(number)
@@ -197,7 +198,7 @@ package actor EdgeCache {
                 try remove(last.created)
                 volumes.removeLast()
             }
-            let number = max(lane.time, (volumes.last?.created ?? 0) + 1)
+            let number = max(lane.clock.time, (volumes.last?.created ?? 0) + 1)
             volumes.append(Volume(created: number))
             file = try files.open(Self.name(number), OpenMode(.mustBeNew, isDirect: true))
         }
@@ -216,8 +217,9 @@ package actor EdgeCache {
             || age(of: volume) >= limits.ageMax / Self.volumeCountMin
     }
 
+    /// A volume from the future counts as old, so that a clock that was ahead suspends no limit.
     private func age(of volume: Volume) -> Duration {
-        .nanoseconds(Int64(clamping: lane.time) - Int64(clamping: volume.created))
+        .nanoseconds(abs(Int64(clamping: lane.clock.time) - Int64(clamping: volume.created)))
     }
 
     /// Drops the oldest volumes until the limits allow this many more bytes. Returns whether they do.

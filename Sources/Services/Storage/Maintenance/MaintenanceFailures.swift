@@ -101,7 +101,7 @@ extension StorageMaintenance {
     ) async -> Value? {
         do {
             let value = try await body()
-            failures.recordSuccess(of: step, at: client.lane.clock.wallTime())
+            failures.recordSuccess(of: step, at: node.clock.wallTime())
             return value
         } catch {
             record(error, of: step)

@@ -32,7 +32,7 @@ extension StorageMaintenance {
     /// Compares and repairs this node's partitions. Returns whether all chunks are fully
     /// replicated.
     private func compare(_ view: PlacementView) async -> Bool {
-        let began = client.lane.time
+        let began = node.clock.time
         let own = client.own
         let partitions = (0..<PlacementTable.partitionCount).filter {
             view.current.includes(own, in: $0)

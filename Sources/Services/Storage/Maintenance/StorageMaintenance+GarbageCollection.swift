@@ -234,22 +234,25 @@ extension StorageMaintenance {
     /// Purges old deleted chunks. They are retained for point-in-time restores while there is
     /// space.
     func purgeOldChunks() async -> Next {
+        // The date is read once, so that a jump of the clock during the pass purges nothing.
+        let now = node.clock.time
         let keptTime = await settings.deletedTime + groups.unprovenTime()
         for age in [keptTime, .seconds(86_400), .seconds(3_600), .zero] {
-            for kind in node.kinds { await purge(kind, olderThan: age) }
+            let end = now - min(now, UInt64(age.nanoseconds))
+            for kind in node.kinds { await purge(kind, deletedBefore: end) }
             guard await report().isNearlyFull, statistics.deletedCount > 0 else { break }
         }
         return .after(settings.purgeInterval)
     }
 
-    /// Purges the retained bytes of chunks that were deleted longer ago than `age`. It checks for
+    /// Purges the retained bytes of chunks that were deleted before `end`. It checks for
     /// references first, because after a rollback of the metadata, files may refer to deleted
     /// chunks again.
-    private func purge(_ kind: PieceKind, olderThan age: Duration) async {
+    private func purge(_ kind: PieceKind, deletedBefore end: UInt64) async {
         var last: Digest?
         while !isStopped,
             let deleted = await attempt(
-                .purgeListing, { try await node.deleted(olderThan: age, after: last, kind: kind) })
+                .purgeListing, { try await node.deleted(before: end, after: last, kind: kind) })
         {
             garbage.deleted[kind] = (UInt64(deleted.count), UInt64(deleted.byteCount))
             statistics.deletedCount = garbage.deleted.values.reduce(0) { $0 + $1.count }

@@ -25,7 +25,7 @@ extension StorageMaintenance {
             statistics.belowTargetCount == 0
         else { return .poll }
         isSearchDue = false
-        let began = client.lane.time
+        let began = node.clock.time
         let soon = min(Self.intervalWhileMissing, settings.lossInterval)
         guard let found = await findMissing(view) else { return .retry(within: soon) }
         (missing, searchedTable, statistics.searched) = (found, view.current, began)

@@ -12,14 +12,14 @@ extension StorageMaintenance {
         switch step {
         case .moved(let byteCount):
             guard byteCount > 0 else { return .after(.zero) }
-            failures.recordSuccess(of: .retirement, at: client.lane.clock.wallTime())
+            failures.recordSuccess(of: .retirement, at: node.clock.wallTime())
             await pace(byteCount, isThrottled: await client.isBusy)
             return .after(.zero)
         case .blocked(let chunks):
             record(ChunkError.damaged(chunks[0]), of: .retirement)
             return .after(settings.comparisonInterval)
         case .finished:
-            failures.recordSuccess(of: .retirement, at: client.lane.clock.wallTime())
+            failures.recordSuccess(of: .retirement, at: node.clock.wallTime())
             return .never
         }
     }

@@ -146,7 +146,7 @@ package actor StorageMaintenance {
         self.client = client
         self.groups = groups
         self.settings = settings
-        statistics.started = client.lane.time
+        statistics.started = node.clock.time
     }
 
     package func follow(_ view: PlacementView) async { await client.follow(view) }

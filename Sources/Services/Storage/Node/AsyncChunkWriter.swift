@@ -8,14 +8,16 @@ internal import World
 /// executors (`AsyncChunkReader`).
 actor AsyncChunkWriter {
     let lane: DiskLane
+    private let clock: any Clock
     private var opened: DiskStores?
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.base.asUnownedSerialExecutor()
     }
 
-    init(on lane: DiskLane) {
+    init(on lane: DiskLane, clock: (any Clock)?) {
         self.lane = lane
+        self.clock = clock ?? lane.base.clock
     }
 
     private var stores: DiskStores {
@@ -28,7 +30,7 @@ actor AsyncChunkWriter {
         _ disk: StorageNode.Disk, _ settings: ChunkStore.Settings, _ numbers: DeletionMarkNumbers,
         readers lanes: [DiskLane]
     ) throws(ChunkError) -> (readers: [PieceKind: [AsyncChunkReader]], inventory: ChunkInventory) {
-        opened = try DiskStores(disk, settings, numbers: numbers, at: lane.base.time)
+        opened = try DiskStores(disk, settings, numbers: numbers, at: clock.time)
         var readers: [PieceKind: [AsyncChunkReader]] = [:]
         for (kind, store) in stores.all {
             readers[kind] = lanes.map { AsyncChunkReader(store.reader(), on: $0) }
@@ -58,7 +60,7 @@ actor AsyncChunkWriter {
     }
 
     private func writeSlices(_ chunk: ChunkBuffer, _ kind: PieceKind) async throws -> Bool {
-        guard let store = stores[kind], try store.beginSlices(of: chunk, at: lane.base.time) else {
+        guard let store = stores[kind], try store.beginSlices(of: chunk, at: clock.time) else {
             return false
         }
         while true {
@@ -81,7 +83,7 @@ actor AsyncChunkWriter {
     ) async throws(StorageError) -> Answer {
         do throws(ChunkError) {
             return try await lane.call {
-                try self.assumeIsolated { try body($0.stores, $0.lane.base.time) }
+                try self.assumeIsolated { try body($0.stores, $0.clock.time) }
             }
         } catch { throw StorageError(error) }
     }

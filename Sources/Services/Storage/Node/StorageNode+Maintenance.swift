@@ -155,14 +155,14 @@ extension StorageNode {
     func verification(kind: PieceKind = .replica) async throws(StorageError) -> ChunkScrubProgress {
         let saved = try await withStores(kind) { store, _ in try store.verification() }
         return saved.compactMap(\.self).min { $0.began < $1.began }
-            ?? ChunkScrubProgress(last: nil, began: lane.time)
+            ?? ChunkScrubProgress(last: nil, began: clock.time)
     }
 
     /// Saves the scrub's progress. If `last` is nil, a new scrub begins.
     func verified(
         through last: Digest?, since began: UInt64, kind: PieceKind = .replica
     ) async throws(StorageError) {
-        let progress = ChunkScrubProgress(last: last, began: last == nil ? lane.time : began)
+        let progress = ChunkScrubProgress(last: last, began: last == nil ? clock.time : began)
         try await withStores(kind) { store, _ in try store.put(progress) }
     }
 
@@ -261,10 +261,10 @@ extension StorageNode {
 
     /// Returns a page of deleted pieces, and the totals of all deleted pieces.
     func deleted(
-        olderThan age: Duration, after last: Digest?, kind: PieceKind = .replica
+        before end: UInt64, after last: Digest?, kind: PieceKind = .replica
     ) async throws(StorageError) -> (due: [Digest], count: Int, byteCount: Int) {
-        let pages = try await withStores(kind) {
-            try $0.deleted(before: $1 - min($1, UInt64(age.nanoseconds)), after: last)
+        let pages = try await withStores(kind) { store, _ in
+            try store.deleted(before: end, after: last)
         }
         let due = Set(pages.flatMap(\.due)).sorted().prefix(settings.chunks.deletedCountMax)
         return (

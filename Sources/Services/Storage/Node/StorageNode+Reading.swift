@@ -175,9 +175,9 @@ extension StorageNode {
 
     /// Returns each replica's length, or nil if it is absent, damaged, or marked for deletion.
     package nonisolated func replicaByteCounts(of ids: [Digest]) -> [Int?] {
-        guard disks.count > 1 else { return inventory.byteCounts(of: ids, at: lane.time) }
+        guard disks.count > 1 else { return inventory.byteCounts(of: ids, at: clock.time) }
         let lists = disks.filter { $0.failure == nil }.map {
-            $0.inventory.byteCounts(of: ids, at: lane.time)
+            $0.inventory.byteCounts(of: ids, at: clock.time)
         }
         return Self.merged(lists, count: ids.count)
     }
@@ -189,7 +189,7 @@ extension StorageNode {
     /// Finds a replica for a user's request, without entering the node's lane.
     nonisolated func replica(of id: Digest) -> (reader: AsyncChunkReader, byteCount: Int)? {
         for disk in disks where disk.failure == nil {
-            guard let byteCount = disk.inventory.byteCounts(of: [id], at: lane.time)[0] else {
+            guard let byteCount = disk.inventory.byteCounts(of: [id], at: clock.time)[0] else {
                 continue
             }
             recordUse(of: CollectionOfOne(id), .replica)
@@ -209,7 +209,7 @@ extension StorageNode {
     ) async throws(StorageError) -> [Int?] {
         guard kind != .replica else { return try byteCounts(of: ids, epoch) }
         try check(epoch)
-        let lists = try await query(kind, for: .request) { [time = lane.time] in
+        let lists = try await query(kind, for: .request) { [time = clock.time] in
             try $0.byteCounts(of: ids, at: time)
         }
         try check(epoch)
@@ -265,7 +265,7 @@ extension StorageNode {
         _ kind: PieceKind, after id: Digest?, through last: Digest?, countMax: Int
     ) async throws(StorageError) -> [ListedPiece] {
         let movesBefore = moveCount
-        let lists = try await query(kind, for: .maintenance) { [time = lane.time] in
+        let lists = try await query(kind, for: .maintenance) { [time = clock.time] in
             try $0.listPieces(after: id, through: last, countMax: countMax, at: time)
         }
         try checkMoves(since: movesBefore)

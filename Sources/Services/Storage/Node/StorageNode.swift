@@ -33,6 +33,8 @@ package actor StorageNode {
         package var pieceByteCount = StorageFrame.pieceByteCount
         /// The number of calls of `watchDisks` during which a disk may finish none of its work.
         package var silentCheckCountMax = 30
+        /// The clock that dates chunks, if it isn't the machine's.
+        package var clock: (any Clock)?
 
         package init() {}
     }
@@ -62,6 +64,7 @@ package actor StorageNode {
     let node: UInt64
     let lane: any Lane
     let settings: Settings
+    nonisolated var clock: any Clock { settings.clock ?? lane.clock }
     package nonisolated let pool: BufferPool
     package nonisolated let demand: ForegroundLoad
     /// The new replicas that wait for compression.

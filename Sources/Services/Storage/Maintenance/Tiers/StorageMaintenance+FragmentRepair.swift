@@ -27,7 +27,7 @@ extension StorageMaintenance {
             tiers.converted = []
             return .after(settings.comparisonInterval, until: { !$0.fragmentTables.isEmpty })
         }
-        var count = FragmentCount(view: view, began: client.lane.time)
+        var count = FragmentCount(view: view, began: node.clock.time)
         tiers.converted = tiers.converting
         let summary = await summarize(view)
         var differing: [(holderCount: Int, partition: Int)] = []

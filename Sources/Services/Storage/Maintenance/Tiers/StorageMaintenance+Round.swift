@@ -115,7 +115,7 @@ extension StorageMaintenance {
 
     /// Where the chunk belongs (rule 1), or nil if it is only there.
     private func destination(of chunk: ChunkPieces, _ view: PlacementView) -> Destination? {
-        let idleTime = Duration.seconds(Int(client.lane.time / 1_000_000_000) - Int(chunk.lastUse))
+        let idleTime = Duration.seconds(Int(node.clock.time / 1_000_000_000) - Int(chunk.lastUse))
         func isOlder(than age: Duration?) -> Bool {
             chunk.byteCount >= limits.codedByteCountMin && age.map { idleTime > $0 } == true
         }

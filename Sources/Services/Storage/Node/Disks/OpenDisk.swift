@@ -32,7 +32,7 @@ final class OpenDisk: Sendable {
         makeLane: World.LaneFactory
     ) async throws {
         self.place = place
-        writer = AsyncChunkWriter(on: DiskLane(try makeLane("chunks", true)))
+        writer = AsyncChunkWriter(on: DiskLane(try makeLane("chunks", true)), clock: settings.clock)
         let names = (0..<settings.readerCount).map { "chunk-reader-\($0)" } + ["chunk-repair"]
         lanes = try names.map { DiskLane(try makeLane($0, true)) }
         let opened = try await writer.open(place, settings.chunks, numbers, readers: lanes)

@@ -1,0 +1,6 @@
+internal import World
+
+extension Clock {
+    /// The wall-clock time, in nanoseconds since 1970.
+    var time: UInt64 { UInt64(clamping: wallTime().nanosecondsSince1970) }
+}
