@@ -202,3 +202,6 @@ def test_an_outvoted_clock_has_no_effect(start_cluster, tmp_path):
         shift_clock(error)
         assert is_valid(server.user, server.user.token) and presigned()
         assert not presign(server, -600)()
+        server.cluster.admin("storage", "scrub", "node-1")
+        scrubbed = json.loads(server.cluster.admin("storage", "list", "--json"))[0]["scrubbed_since"]
+        assert date(-48 * HOUR) < scrubbed < date(48 * HOUR)

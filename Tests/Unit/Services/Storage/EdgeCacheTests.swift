@@ -50,6 +50,17 @@ import World
         #expect(!cache.contains(cluster.id))
     }
 
+    @Test func `a chunk leaves in time even if the clock was ahead when it came`() throws {
+        let clock = try #require(cluster.client.lane.clock as? MachineClock)
+        clock.wallOffset = .seconds(86_400)
+        #expect(try isCachedAfterRead())
+        clock.wallOffset = .zero
+        cluster.simulator.run(for: .seconds(100))
+        cache.trim()
+        cluster.simulator.run(for: .seconds(1))
+        #expect(!cache.contains(cluster.id))
+    }
+
     @Test func `the oldest chunks leave a full cache, and all leave in time`() {
         let chunks = (0..<4).map { ReadCluster.chunk(cluster.content + [$0]) }
         for chunk in chunks { offer(chunk) }
