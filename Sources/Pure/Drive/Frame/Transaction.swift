@@ -290,6 +290,10 @@ final class Transaction: TypedRows {
         if let known = ancestors?.item(number, in: keys.id) { return known }
         let item: ItemRow? = try cachedRow(at: keys.item(number))
         if isOnTheWay, let item { ancestors?.put(item, number, in: keys.id) }
+        // A long query has no cache, and its items share most of their ancestors.
+        if ancestors == nil, queryWorkMax != nil, workspace.items.count < 4_096 {
+            workspace.items[number] = .some(item)
+        }
         return item
     }
 

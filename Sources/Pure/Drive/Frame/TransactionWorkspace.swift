@@ -8,7 +8,7 @@ internal import Schema
 final class TransactionWorkspace {
     let rows = ChangedRows()
     let coder = RowCoder()
-    /// Changed items by number; nil for a removed item.
+    /// Changed items by number; nil for a removed item. A long query keeps those it has read here.
     var items: [UInt64: ItemRow?] = [:]
     /// Changed entries by item number; nil for an entry that was taken out of its folder.
     var entries: [UInt64: EntryRow?] = [:]
