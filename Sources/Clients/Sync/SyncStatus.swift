@@ -119,6 +119,8 @@ package enum SyncCommand: Hashable, Sendable {
 package struct SyncSettings: Sendable {
     package var device: SyncDevice
     package var mergesText = true
+    /// Hashes small downloads while the engine's lane writes others.
+    package var hashingLane: (any Lane)?
     /// Whether the remote folder is in another drive than the user's.
     package var isShare = false
     /// A changed file is uploaded after this time without events, and after `uploadDelayMax` at

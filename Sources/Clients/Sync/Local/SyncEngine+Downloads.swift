@@ -135,6 +135,7 @@ extension SyncEngine {
         }
         var mismatches: [(SyncOperation, [UInt8])] = []
         var failureCount = 0
+        let hashingLane = settings.hashingLane ?? lane
         try await runRequests(for: groups) { [server] group in
             let isHopeless = failureCount >= 2 * Self.requestWidth
             let ranges = group.map {
@@ -144,14 +145,18 @@ extension SyncEngine {
             }
             return { @Sendable in
                 if isHopeless { throw ServerError(.unavailable, "the server doesn't answer") }
-                return try await server.fetch(ranges)
+                let files = try await server.fetch(ranges)
+                let hashing = Task.detached(executorPreference: hashingLane) {
+                    files.map { try? SyncItem.Content(of: $0.get()) }
+                }
+                return (files: files, contents: await hashing.value)
             }
         } finish: { group, result in
             if case .failure = result { failureCount += 1 } else { failureCount = 0 }
             for (index, operation) in group.enumerated() {
                 do {
-                    let bytes = try received(result.get(), at: index)
-                    if SyncItem.Content(of: bytes) != operation.target.content {
+                    let bytes = try received(result.get().files, at: index)
+                    if try result.get().contents[index] != operation.target.content {
                         mismatches.append((operation, bytes))
                     } else if let intent = stage(bytes, for: operation) {
                         intents.append(intent)

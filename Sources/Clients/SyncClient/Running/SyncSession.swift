@@ -71,6 +71,7 @@ package final class SyncSession: Sendable {
         engine.isShare = RemotePath(pairing.currentRemote).root != .drive
         if !output.isQuiet { engine.onChange = { output.add($0) } }
         if hasTimers { SyncOptions.setTimers(of: &engine, from: settings) }
+        engine.hashingLane = try EventLoop(name: "hashing", mayBlock: true)
         engineSettings = engine
     }
 
