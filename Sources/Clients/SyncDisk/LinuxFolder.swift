@@ -92,6 +92,12 @@ package final class LinuxFolder: SyncFolder {
         try findWriter(of: path) ?? false
     }
 
+    package func hasWriter(_ file: any FolderFile, at path: FolderPath) throws(FolderError) -> Bool
+    {
+        guard let file = file as? Descriptor else { return try hasWriter(path) }
+        return findWriter(of: file) ?? false
+    }
+
     package func canDetectWriters(of path: FolderPath) -> Bool {
         (try? findWriter(of: path)) != nil
     }
@@ -105,7 +111,11 @@ package final class LinuxFolder: SyncFolder {
             guard error.kind == .denied || error.kind == .wrongKind else { throw error }
             return error.kind == .denied ? nil : false
         }
-        return file.use { file in
+        return findWriter(of: file)
+    }
+
+    private func findWriter(of file: Descriptor) -> Bool? {
+        file.use { file in
             // Only the file's owner gets a lease. NFS and SMB refuse it whenever their server hasn't
             // delegated the file.
             guard set_lease(file, F_RDLCK) == 0 else {

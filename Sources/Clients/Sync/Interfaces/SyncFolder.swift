@@ -20,6 +20,8 @@ package protocol SyncFolder: AnyObject, Sendable {
     func readLink(_ path: FolderPath) throws(FolderError) -> [UInt8]
     /// Whether any program has the file open for writing. False if the file system can't tell.
     func hasWriter(_ path: FolderPath) throws(FolderError) -> Bool
+    /// The same for a file that `open` has returned for this path.
+    func hasWriter(_ file: any FolderFile, at path: FolderPath) throws(FolderError) -> Bool
     /// False if `hasWriter` can't tell, as for another user's file or on a network file system.
     func canDetectWriters(of path: FolderPath) -> Bool
 
@@ -55,6 +57,12 @@ package protocol SyncFolder: AnyObject, Sendable {
     /// Sets the function that is called, on any thread, when `takeEvents` has something new.
     func onEvents(_ handler: @escaping @Sendable () -> Void)
     func takeEvents() -> FolderEvents
+}
+
+extension SyncFolder {
+    package func hasWriter(_: any FolderFile, at path: FolderPath) throws(FolderError) -> Bool {
+        try hasWriter(path)
+    }
 }
 
 /// A folder that fetches content when it is read. The engine gives it placeholders instead of

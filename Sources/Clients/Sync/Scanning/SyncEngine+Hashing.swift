@@ -158,7 +158,7 @@ extension SyncEngine {
         let file = try folder.open(path)
         let status = try file.status()
         guard status.identity == identity else { throw ItemFailure.changedLocally }
-        let hasWriter = try folder.hasWriter(path)
+        let hasWriter = try folder.hasWriter(file, at: path)
         if hasWriter, !isQuiet(status) { throw ItemFailure.openForWriting }
         return (file, status, hasWriter)
     }
