@@ -162,8 +162,11 @@ func failure(_ body: () throws -> Any?) -> FolderError.Kind? {
         let disk = try Disk()
         var writer: (any FolderFile)? = try disk.folder.openForWriting(path("f"))
         #expect(try disk.folder.hasWriter(path("f")))
+        let reader = try disk.folder.open(path("f"))
+        #expect(try disk.folder.hasWriter(reader, at: path("f")))
         withExtendedLifetime(writer) {}
         writer = nil
+        #expect(try !disk.folder.hasWriter(reader, at: path("f")))
         let script = "cd \(disk.scratch("top")); for i in $(seq 20000); do : >> f; done; : > done"
         let child = try Child("/bin/sh", ["-c", script])
         let deadline = ContinuousClock.now + .seconds(30)
