@@ -205,3 +205,11 @@ def test_an_outvoted_clock_has_no_effect(start_cluster, tmp_path):
         server.cluster.admin("storage", "scrub", "node-1")
         scrubbed = json.loads(server.cluster.admin("storage", "list", "--json"))[0]["scrubbed_since"]
         assert date(-48 * HOUR) < scrubbed < date(48 * HOUR)
+
+
+def test_one_clock_of_two_does_not_outvote_the_other(start_cluster, tmp_path):
+    server = Server(start_cluster(2), tmp_path / "home")
+    server.control_clocks(node=2)(YEAR)
+    for _ in range(10):
+        time.sleep(0.5)  # Nodes exchange their dates every few seconds.
+        assert is_valid(server.user, server.user.token)

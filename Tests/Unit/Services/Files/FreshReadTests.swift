@@ -93,6 +93,11 @@ import World
         #expect(zip(Cost.allCases, costs).first { $0.0 == .barriers }?.1 == 4)
     }
 
+    @Test func `a barrier that has timed out holds up no later request`() {
+        cluster.isolate(3)
+        for _ in 1...2 { #expect(throws: (any Error).self) { try admit(at: 3) } }
+    }
+
     @Test func `it takes a majority of the clocks to end a session`() throws {
         let year = Duration.seconds(400 * 86_400)
         cluster.setClock(of: 3, offBy: year)

@@ -71,7 +71,8 @@ final class CodingCluster: @unchecked Sendable {
         for holder in holders {
             try run { [base] maintenance, view in
                 let chunk = ReadCluster.chunk(base.content)
-                chunk.lastUse = await UInt32(maintenance.client.lane.time / 1_000_000_000) - age
+                chunk.lastUse =
+                    await UInt32(maintenance.client.lane.clock.time / 1_000_000_000) - age
                 try await maintenance.client.storePiece(
                     maintenance.pieces(of: chunk, for: [holder])[0].1, holder.kind, at: holder.node,
                     view.epoch)

@@ -51,7 +51,7 @@ import World
     }
 
     @Test func `a chunk leaves in time even if the clock was ahead when it came`() throws {
-        let clock = try #require(cluster.client.lane.clock as? MachineClock)
+        let clock = try #require(cluster.world.clock as? MachineClock)
         clock.wallOffset = .seconds(86_400)
         #expect(try isCachedAfterRead())
         clock.wallOffset = .zero

@@ -65,8 +65,10 @@ final class ReadCluster: @unchecked Sendable {
         lane.run {
             Task(executorPreference: lane) {
                 let disk = StorageNode.Disk(world.files) { MemoryStore(on: InMemoryDisk()) }
+                var settings = StorageNode.Settings.simulated
+                settings.clock = self.world.clock
                 let node = try await StorageNode.start(
-                    number, [disk], on: lane, makeLane: world.makeLane, .simulated)
+                    number, [disk], on: lane, makeLane: world.makeLane, settings)
                 await node.follow(1)
                 await node.setLastUseGranularity(.seconds(1))
                 _ = try await node.listen(
