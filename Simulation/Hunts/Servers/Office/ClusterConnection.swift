@@ -237,7 +237,7 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
 
     private func source(_ content: ContentSource) -> ConditionalChange.Source {
         switch content {
-        case .bytes(let bytes): .bytes(bytes[...], checksum: nil)
+        case .bytes(let bytes, let checksum): .bytes(bytes[...], checksum: checksum)
         case .upload(let upload): .upload(UploadID(upload)!)
         case .version(let id, let number): .version(of: item(id), number)
         }
@@ -280,6 +280,7 @@ extension ServerError {
             case (_, "folder_gone"): .folderGone
             case (_, "rewound"), (_, "cursor_invalid"): .rewound
             case (_, "resync"): .resync
+            case (_, "checksum_mismatch"): .unavailable
             case (.forbidden, _): .forbidden
             case (.quotaExceeded, _), (.storageFull, _): .noSpace
             case (.locked, _): .locked
