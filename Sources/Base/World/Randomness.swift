@@ -3,19 +3,6 @@ package protocol RandomSource: AnyObject, Sendable {
     func next() -> UInt64
 }
 
-/// Adapts a `RandomSource` to the standard library's `RandomNumberGenerator`.
-package struct RandomSourceGenerator: RandomNumberGenerator {
-    private let source: any RandomSource
-
-    package init(_ source: any RandomSource) {
-        self.source = source
-    }
-
-    package mutating func next() -> UInt64 {
-        source.next()
-    }
-}
-
 /// The output function of SplitMix64: a permutation in which each output bit depends on all input
 /// bits. It must never change, because nodes rely on computing the same values.
 package func scrambled(_ number: UInt64) -> UInt64 {

@@ -63,5 +63,5 @@ func identifier(_ id: UInt64) -> JSONValue.Content {
 
 /// Formats a cluster timestamp for text and JSON output.
 func date(_ nanoseconds: UInt64) -> String {
-    WallTime(nanosecondsSince1970: Int64(clamping: nanoseconds)).text
+    WallTime(stored: nanoseconds).text
 }

@@ -127,7 +127,7 @@ package struct UsageReport: Sendable {
                 ("byte_days", number(row.byteDays)), ("cost", .string(cost(of: row))),
             ])
         }
-        let measured = latest.map { WallTime(nanosecondsSince1970: Int64(clamping: $0.measured)) }
+        let measured = latest.map { WallTime(stored: $0.measured) }
         return object([
             ("month", .string("\(month)")), ("by", .string(grouping.rawValue)),
             ("measured_at", measured.map { .string($0.text) } ?? .null),

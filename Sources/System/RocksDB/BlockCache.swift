@@ -26,7 +26,4 @@ internal import CRocksDB
     }
 
     package var byteCountUsed: Int { unsafe rocksdb_cache_get_usage(handle) }
-
-    /// The part of the cache that iterators and reads currently hold.
-    package var byteCountPinned: Int { unsafe rocksdb_cache_get_pinned_usage(handle) }
 }

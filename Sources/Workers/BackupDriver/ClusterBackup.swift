@@ -91,7 +91,7 @@ package struct ClusterBackup: Sendable {
         let groupNext = try await cluster.cluster().shardNext
         let run = try archive.next(
             of: id, try await groups(), groupNext: groupNext, isLogOnly: isLogOnly,
-            made: UInt64(max(0, cluster.lane.clock.wallTime().nanosecondsSince1970)), region: region
+            made: cluster.lane.clock.wallTime().stored, region: region
         )
         return try await carryOut(run, members, isFallback: isFallback)
     }

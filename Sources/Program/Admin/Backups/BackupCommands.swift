@@ -447,7 +447,7 @@ struct BackupCommands {
                 description: "--at \(text): write a time as 12h, 2026-11-21 or 2026-11-21T20:15:03Z"
             )
         }
-        let clock = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
+        let clock = SystemClock.shared.wallTime().stored
         let now = clock + ClockState.tolerance
         return text.contains(".")
             ? (try archive.backup(for: time, now: now), time)

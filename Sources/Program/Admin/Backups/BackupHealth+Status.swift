@@ -6,7 +6,7 @@ internal import World
 extension BackupHealth {
     init(_ schedule: BackupScheduleAnswer, among nodes: [ClusterNodeInfo]) {
         self.init(
-            schedule, at: UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970),
+            schedule, at: SystemClock.shared.wallTime().stored,
             among: nodes)
     }
 

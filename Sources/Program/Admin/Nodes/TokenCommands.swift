@@ -145,7 +145,7 @@ struct TokenCommands: ConnectedCommands {
 
     private func list() async throws {
         let page = try await cluster.ask(TokensQuery(after: 0, countMax: 1000))
-        let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
+        let now = SystemClock.shared.wallTime().stored
         let state = { (token: JoinTokenInfo) in
             token.isRevoked
                 ? "revoked"

@@ -32,7 +32,7 @@ struct ConfirmClockCommand: ConnectedCommands {
 
     func run() async throws {
         let before = try await mark(nil)
-        let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
+        let now = SystemClock.shared.wallTime().stored
         let (isForced, proven) = (admin.settings[Self.force], before.clock?.proven ?? 0)
         guard isForced || proven <= now + ClockState.tolerance else {
             throw AdminCommands.Refused(

@@ -83,7 +83,7 @@ struct StatusCommands: ConnectedCommands {
             text += "\n\nCommits per second: " + shown.joined(separator: ", ")
         }
         redraw(
-            date(UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)) + "  " + text
+            date(SystemClock.shared.wallTime().stored) + "  " + text
                 + "\n")
     }
 

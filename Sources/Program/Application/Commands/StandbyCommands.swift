@@ -81,7 +81,7 @@ struct StandbyCommands {
 
     let settings: Settings
     private var path: String { settings[Self.data] }
-    private var now: UInt64 { UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970) }
+    private var now: UInt64 { SystemClock.shared.wallTime().stored }
 
     private struct Failure: Error, CustomStringConvertible {
         let description: String

@@ -24,7 +24,7 @@ extension DAVService {
 
     /// Answers GET or HEAD with a version of a file.
     func download(_ content: FileContent, _ call: DAVCall) async throws -> Response {
-        let saved = WallTime(nanosecondsSince1970: Int64(clamping: content.saved))
+        let saved = WallTime(stored: content.saved)
         let (tag, modified) = (content.tag.description, content.item?.modified ?? saved)
         var headers = Self.validators(tag, modified)
         if try call.isCached(content.tag, modified: modified, saved: saved) {

@@ -162,7 +162,7 @@ struct ZipArchive {
     /// The extra fields with a modification time: Info-ZIP's in seconds, which `unzip` reads, and
     /// the NTFS field in steps of 100 ns, which is the finest that the format has.
     private static func preciseTimes(_ time: WallTime) -> [UInt8] {
-        let nanoseconds = UInt64(clamping: time.nanosecondsSince1970)
+        let nanoseconds = time.stored
         var bytes: [UInt8] = []
         if let seconds = Int32(exactly: nanoseconds / 1_000_000_000) {
             bytes += [0x55, 0x54, 5, 0, 1]

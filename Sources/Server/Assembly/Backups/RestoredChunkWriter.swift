@@ -63,7 +63,7 @@ struct RestoredChunkWriter {
     }
 
     private mutating func write() throws {
-        let time = UInt64(clamping: clock.wallTime().nanosecondsSince1970)
+        let time = clock.wallTime().stored
         do throws(ChunkError) { try store.write(waiting, at: time) } catch {
             if case .full = error { throw RestoreError.noRoom }
             throw error

@@ -176,7 +176,7 @@ package final class StandbyFollower {
         return true
     }
 
-    private var now: UInt64 { UInt64(clamping: clock.wallTime().nanosecondsSince1970) }
+    private var now: UInt64 { clock.wallTime().stored }
 }
 
 package enum StandbyError: Error, CustomStringConvertible {

@@ -45,7 +45,7 @@ package final class Replicas: Sendable {
 
     var now: Instant { platform.clock.now() }
     /// The date in nanoseconds since 1970, by this machine's clock unless it is outvoted.
-    var date: UInt64 { UInt64(clamping: client.clock.wallTime().nanosecondsSince1970) }
+    var date: UInt64 { client.clock.wallTime().stored }
 
     /// Loads the replicas in the folder, and returns when the host runs. After that, `whenFailed`
     /// is called if the process has to exit. Pending and later requests then fail with the reason.

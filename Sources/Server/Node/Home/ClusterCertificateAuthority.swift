@@ -78,7 +78,7 @@ package struct ClusterCertificateAuthority: Sendable {
             validity: Self.validity(life, from: now))
         return IssuedCertificate(
             pem: try certificate.pem(), fingerprint: certificate.fingerprint.array,
-            expires: UInt64(clamping: certificate.validity.to.nanosecondsSince1970))
+            expires: certificate.validity.to.stored)
     }
 
     private static func validity(_ life: Duration, from now: WallTime) -> ValidityPeriod {

@@ -30,7 +30,7 @@ extension FileExport {
                     readers.append(try ChunkStore(files: volumes, index: index).reader())
                 } catch { gaps.append("the disk \(disk.path) can't be read (\(error))") }
             }
-            let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
+            let now = SystemClock.shared.wallTime().stored
             return Source(
                 applier: applier, time: now,
                 read: { [readers] ids, take in

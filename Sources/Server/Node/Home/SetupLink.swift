@@ -30,7 +30,7 @@ package struct SetupLink: Sendable {
         guard try SmallFile.names(in: folder.path).contains(Self.fileName) else { return nil }
         self.folder = folder
         control = LocalControlClient(node.replicas)
-        let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
+        let now = SystemClock.shared.wallTime().stored
         let password = try TemporaryPassword.draw(at: now)
         self.password = password
         verifier = try PasswordHash.make(password, isTemporary: true)

@@ -181,7 +181,7 @@ package struct UpgradeSnapshot: Sendable {
                 {
                     contents.coldStore = placement.coldStore?.number
                 }
-                let time = UInt64(clamping: now.nanosecondsSince1970)
+                let time = now.stored
                 for drive in try RestoredUserDriveReader.all(at: time, in: applier) {
                     try drive.forEachFile(applier) { path, info in
                         contents.files[drive.ownerName + path] = [

@@ -45,7 +45,7 @@ extension NodeServer {
     }
 
     private static func json(of jobs: JobSummary) -> JSONValue {
-        let due = jobs.due.map { WallTime(nanosecondsSince1970: Int64(clamping: $0)) }
+        let due = jobs.due.map { WallTime(stored: $0) }
         return object([
             ("kind", .string("\(jobs.kind)")), ("running", number(jobs.runningCount)),
             ("waiting", number(jobs.waitingCount)), ("dead", number(jobs.deadCount)),

@@ -132,7 +132,7 @@ extension NodeServer {
     }
 
     private static func json(of summary: StorageSummary) -> JSONValue {
-        let checked = WallTime(nanosecondsSince1970: Int64(clamping: summary.checked))
+        let checked = WallTime(stored: summary.checked)
         return object([
             ("state", .string(summary.state.rawValue)),
             ("needs_operator", .boolean(summary.needsOperator)),

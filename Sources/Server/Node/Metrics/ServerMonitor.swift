@@ -7,6 +7,7 @@ internal import Storage
 internal import Supervisor
 internal import Synchronization
 internal import Telemetry
+internal import World
 
 /// Turns what a node does into its metrics and its health.
 final class ServerMonitor: NodeMonitor {

@@ -136,7 +136,7 @@ extension AuditRow {
         let state: Any? =
             switch kind {
             case .accountLocked:
-                "until " + WallTime(nanosecondsSince1970: Int64(clamping: value)).text
+                "until " + WallTime(stored: value).text
             case .nodeState: NodeState(rawValue: UInt32(clamping: value))
             case .shardState: ShardState(rawValue: UInt32(clamping: value))
             case .accountStatus: AccountStatus(rawValue: UInt32(clamping: value))

@@ -10,8 +10,8 @@ internal import World
 /// 2. Tasks that arrive together share one crossing to the host's lane, and one barrier per group.
 /// 3. Nothing is retried here. A barrier that is refused, or takes longer than `patience`, yields
 ///    no read point, and the task sends an ordinary request instead.
-/// 4. Raft confirms one round of reads at a time. So tasks that need the control group wait here
-///    for its running barrier, and then also share their shard's barrier.
+/// 4. Raft confirms one round of reads at a time. While a barrier of the control group runs, new
+///    tasks that need one queue up. They then share the next barrier of each group.
 ///
 /// `@unchecked Sendable`: all variables outside `shared` belong to the host's lane.
 final class ReadBarriers: ResponseReceiver, @unchecked Sendable {

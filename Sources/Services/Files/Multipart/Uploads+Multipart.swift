@@ -2,6 +2,7 @@ internal import Crypto
 internal import Drive
 package import Identity
 internal import Schema
+internal import World
 
 // Multipart uploads, as S3 and the Nextcloud apps make them.
 //

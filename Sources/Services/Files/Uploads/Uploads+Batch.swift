@@ -1,6 +1,7 @@
 internal import Crypto
 package import Identity
 internal import Schema
+internal import World
 
 /// A whole file or an empty folder, for saving many at once.
 package struct BatchUploadFile: Sendable {

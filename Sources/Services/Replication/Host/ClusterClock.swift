@@ -79,7 +79,7 @@ package struct GroupClock: Sendable {
 
     /// The time that `stamp` would return.
     package func reading(date: WallTime?, at now: Instant) -> UInt64 {
-        max(date.map { UInt64(max(0, $0.nanosecondsSince1970)) } ?? 0, least(at: now))
+        max(date?.stored ?? 0, least(at: now))
     }
 
     private func least(at now: Instant) -> UInt64 {
@@ -96,7 +96,7 @@ struct ProvenClock: Sendable {
     func reading(date: WallTime?, at now: Instant) -> ClockState {
         state.advanced(
             by: UInt64(max(0, (now - at).nanoseconds)),
-            clock: date.map { UInt64(clamping: $0.nanosecondsSince1970) })
+            clock: date?.stored)
     }
 
     mutating func note(_ other: ClockState, at now: Instant) {

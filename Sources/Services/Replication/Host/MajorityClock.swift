@@ -1,7 +1,7 @@
 internal import Synchronization
 package import World
 
-/// This machine's clock, which shows the date of the other nodes while their majority outvotes it.
+/// This machine's clock. If most nodes disagree with it, it shows their date instead.
 ///
 /// Unlike a group's time, it also goes back. So it suits one-time codes and signatures.
 package final class MajorityClock: Clock {

@@ -252,7 +252,7 @@ extension ReplicaHost {
     /// that a follower forwards.
     func stamp(_ commands: inout [[UInt8]], of group: UInt64) {
         let ((least, clock), now) = (clusterTime, world.clock.now())
-        let date = WallTime(nanosecondsSince1970: Int64(clamping: least))
+        let date = WallTime(stored: least)
         guard let time = groups[group]?.clock.stamp(date: date, at: now) else { return }
         for place in commands.indices { Command.stamp(&commands[place], time: time, clock: clock) }
     }

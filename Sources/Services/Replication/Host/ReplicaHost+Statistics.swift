@@ -80,7 +80,7 @@ extension ReplicaHost {
         statistics.disk = disk.reported
         statistics.isClockOff = clockDiffers
         if let date {
-            let now = UInt64(max(0, date.nanosecondsSince1970))
+            let now = date.stored
             statistics.timeAhead = .nanoseconds(max(now, timeAgreed) - now)
             statistics.unprovenTime = .nanoseconds(clockState.unprovenTime(at: now))
         }

@@ -127,7 +127,7 @@ extension ReplicaHost {
     var clusterTime: (time: UInt64, clock: ClockState) {
         let (date, now) = (date, world.clock.now())
         let clock = provenClock.reading(date: date, at: now)
-        let shown = max(clock.proven, UInt64(clamping: date?.nanosecondsSince1970 ?? 0))
+        let shown = max(clock.proven, date?.stored ?? 0)
         let time = min(shown + clock.offset, .max / 2)
         // A clock that was ahead may have reached only some groups, but they must share one date.
         let latest = latestClock.reading(date: nil, at: now)
@@ -152,7 +152,7 @@ extension ReplicaHost {
 
     /// Takes an administrator's word that the clocks are right. Returns false if they show another date.
     package func confirmClock(_ confirmation: ClockConfirmation) -> Bool {
-        guard let shown = date.map({ UInt64(clamping: $0.nanosecondsSince1970) }),
+        guard let shown = date?.stored,
             max(shown, confirmation.date) - min(shown, confirmation.date) < ClockState.tolerance
         else { return false }
         let (time, clock) = clusterTime

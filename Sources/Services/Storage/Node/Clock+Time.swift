@@ -2,5 +2,5 @@ internal import World
 
 extension Clock {
     /// The wall-clock time, in nanoseconds since 1970.
-    var time: UInt64 { UInt64(clamping: wallTime().nanosecondsSince1970) }
+    var time: UInt64 { wallTime().stored }
 }

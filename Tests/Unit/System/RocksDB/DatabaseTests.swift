@@ -244,7 +244,6 @@ import Testing
         #expect(cache.byteCountUsed > 50_000)
         cache.byteCountMax = 1 << 20
         #expect(cache.byteCountMax == 1 << 20)
-        #expect(cache.byteCountPinned <= cache.byteCountUsed)
     }
 
     @Test func `a rate limiter slows only file writes`() throws {

@@ -1,5 +1,6 @@
 internal import Files
 internal import Identity
+internal import World
 
 // Writes the file service's answers as lines of text, for comparison with a `DriveView`.
 

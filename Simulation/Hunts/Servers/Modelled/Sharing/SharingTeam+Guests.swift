@@ -3,6 +3,7 @@ internal import DriveModel
 internal import Files
 internal import Identity
 internal import Schema
+internal import World
 
 // What guests do with a link.
 extension SharingTeam {

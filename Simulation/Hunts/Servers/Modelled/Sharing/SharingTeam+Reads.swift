@@ -7,6 +7,7 @@ internal import DriveModel
 internal import Files
 internal import Identity
 internal import Schema
+internal import World
 
 // Reads of one drive.
 extension SharingTeam {

@@ -103,7 +103,7 @@ extension DataFolder {
         from disk: ChunkDisk, to others: [ChunkDisk],
         _ report: (DiskStores.CopyProgress, Int) -> Void
     ) throws -> DiskStores.CopyProgress {
-        let time = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
+        let time = SystemClock.shared.wallTime().stored
         let source = try DiskStores(open(disk), at: time)
         let targets = try others.map { try DiskStores(open($0, of: others.count), at: time) }
         let progress: DiskStores.CopyProgress

@@ -1,5 +1,3 @@
-package import World
-
 // Rows store times as unsigned nanoseconds since 1970.
 extension WallTime {
     package init(stored nanoseconds: UInt64) {
