@@ -1,4 +1,5 @@
 package import Assembly
+internal import Cluster
 package import Platform
 internal import Raft
 package import Replication
@@ -67,6 +68,7 @@ package final class NodeServer: Sendable {
             record, node, on: platform, lane: loop, log: log, monitor: monitor,
             whenReady: whenReady,
             whenRemoved: { whenFailed(NodeFailure(.device, removal)) }, whenFailed: whenFailed)
+        platform.certificateClock.follow(running.replicas.client.clock)
         spans?.begin(under: running.supervisor)
         renewer = try CertificateRenewer(
             folder, running, folder.readCertificates(),
@@ -116,6 +118,9 @@ package final class NodeServer: Sendable {
 
     /// The fingerprint of the cluster's certificate authority.
     package var authority: [UInt8] { platform.authority }
+
+    /// The date by which the node judges certificates.
+    package var date: WallTime { platform.certificateClock.wallTime() }
 
     /// Starts taking part in the cluster, and announces `endpoint` as the node's HTTP address.
     package func begin(servingHTTPAt endpoint: Endpoint, publicURL: String? = nil) async {

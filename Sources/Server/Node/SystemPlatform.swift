@@ -22,6 +22,7 @@ final class SystemPlatform: NodePlatform {
     let signer: (any CertificateSigner)?
     let folder: DataFolder
     let authority: [UInt8]
+    let certificateClock: CertificateClock
     private let nodeTLS: TLS
     private let adminTLS: TLS
     private let store = Mutex<RocksStore?>(nil)
@@ -30,16 +31,18 @@ final class SystemPlatform: NodePlatform {
         _ folder: DataFolder, of cluster: ClusterID,
         certificateLife: Duration = ClusterCertificateAuthority.nodeLife
     ) throws {
-        self.folder = folder
+        let clock = CertificateClock()
+        (self.folder, certificateClock) = (folder, clock)
         let certificates = try folder.readCertificates()
         var (credentials, forClients) = (
             certificates.credentials, certificates.credentialsForClients
         )
         // An expired certificate is renewed once the node runs.
         let isGood = try CertificateRenewalTimes(certificate: certificates.certificate)
-            .isGood(at: SystemClock.shared.wallTime())
+            .isGood(at: clock.wallTime())
         (credentials.areChecked, forClients.areChecked) = (isGood, isGood)
-        (nodeTLS, adminTLS) = (try TLS(credentials), try TLS(forClients: forClients))
+        nodeTLS = try TLS(credentials, clock: clock)
+        adminTLS = try TLS(forClients: forClients, clock: clock)
         let system = try World.system(folder: folder.replicas, tls: nodeTLS)
         world = World(
             clock: system.clock, files: try folder.files(in: "replicas"), messages: system.messages,
@@ -50,7 +53,7 @@ final class SystemPlatform: NodePlatform {
             try AuthoritySigner(
                 ClusterCertificateAuthority(
                     certificate: certificates.authority, key: key, of: cluster),
-                key: key, nodeKey: certificates.key, life: certificateLife)
+                key: key, nodeKey: certificates.key, life: certificateLife, clock: clock)
         }
     }
 
@@ -108,7 +111,9 @@ final class SystemPlatform: NodePlatform {
 
     func indexFiles() throws -> any FileSystem { try folder.files(in: ".") }
 
-    func dialer(on lane: any Lane) throws -> Dialer { try Dialer(pinning: authority, on: lane) }
+    func dialer(on lane: any Lane) throws -> Dialer {
+        try Dialer(pinning: authority, on: lane, clock: certificateClock)
+    }
 
     func objectStore(_ row: ColdStoreRow, _ secrets: ColdSecrets) throws -> any ObjectStore {
         try S3ObjectStore(row.location, folder: row.folder, secrets.credentials)
@@ -130,11 +135,13 @@ struct AuthoritySigner: CertificateSigner {
     private let authority: ClusterCertificateAuthority
     private let nodeKey: String
     private let life: Duration
+    private let clock: any Clock
 
     init(
         _ authority: ClusterCertificateAuthority, key: String, nodeKey: String,
-        life: Duration = ClusterCertificateAuthority.nodeLife
+        life: Duration = ClusterCertificateAuthority.nodeLife, clock: any Clock = SystemClock.shared
     ) throws {
+        self.clock = clock
         certificate = try authority.certificate
         (self.authority, self.key, self.nodeKey, self.life) = (authority, key, nodeKey, life)
     }
@@ -143,7 +150,7 @@ struct AuthoritySigner: CertificateSigner {
 
     func sign(_ request: [UInt8], for node: NodeID) throws -> NodeRegistry.SignedCertificate {
         let issued = try authority.issue(
-            for: SigningRequest(der: request), to: node, at: SystemClock.shared.wallTime(),
+            for: SigningRequest(der: request), to: node, at: clock.wallTime(),
             life: life)
         return (
             issued.pem,

@@ -14,9 +14,12 @@ package struct Dialer: Sendable {
     }
 
     /// Trusts only the nodes of the certificate authority that has this fingerprint.
-    package init(pinning authority: [UInt8], on lane: any Lane) throws(TLSError) {
+    package init(
+        pinning authority: [UInt8], on lane: any Lane, clock: any Clock = SystemClock.shared
+    ) throws(TLSError) {
         self.init(
-            over: FramedNetwork(over: TCPNetwork(tls: try TLS(pinning: authority))), on: lane,
+            over: FramedNetwork(over: TCPNetwork(tls: try TLS(pinning: authority, clock: clock))),
+            on: lane,
             random: SystemRandom())
     }
 }

@@ -27,7 +27,7 @@ actor HTTPSCertificate {
         guard !settings[ServerConfigKeys.clientPlain] else { return nil }
         (self.settings, self.folder, self.logger) = (settings, folder, logger)
         let own = try Self.readFiles(settings)
-        let pem = try own ?? Self.sign(settings, folder)
+        let pem = try own ?? Self.sign(settings, folder, at: SystemClock.shared.wallTime())
         self.pem = pem
         first = try Certificate(pemChain: Array(pem.chain.utf8), pemKey: Array(pem.key.utf8))
         state = try ServedCertificate(chain: pem.chain, isOperators: own != nil)
@@ -48,8 +48,10 @@ actor HTTPSCertificate {
     {
         defer { node.report(state) }
         do {
-            let isDue = isForced || state.isDue(at: SystemClock.shared.wallTime())
-            let next = try Self.readFiles(settings) ?? (isDue ? Self.sign(settings, folder) : pem)
+            let isDue = isForced || state.isDue(at: node.date)
+            let next =
+                try Self.readFiles(settings)
+                ?? (isDue ? Self.sign(settings, folder, at: node.date) : pem)
             guard isForced || next != pem else {
                 state.failure = nil
                 return nil
@@ -76,13 +78,17 @@ actor HTTPSCertificate {
         return try (SmallFile.text(at: chain), SmallFile.text(at: key))
     }
 
-    private static func sign(_ settings: Settings, _ folder: DataFolder) throws -> PEM {
+    private static func sign(_ settings: Settings, _ folder: DataFolder, at date: WallTime) throws
+        -> PEM
+    {
         let publicHost = settings[ServerConfigKeys.publicURL].flatMap { WebOrigin($0)?.hostName }
         let hosts =
             (settings[ServerConfigKeys.clientListen] + (settings[ServerConfigKeys.s3Listen] ?? []))
             .map(\.host)
             + [settings[ServerConfigKeys.advertise], publicHost].compactMap(\.self)
-        guard let own = try folder.makeClientCertificate(for: hosts) else { throw NoCertificate() }
+        guard let own = try folder.makeClientCertificate(for: hosts, at: date) else {
+            throw NoCertificate()
+        }
         return own
     }
 

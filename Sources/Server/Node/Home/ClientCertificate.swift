@@ -1,21 +1,19 @@
 internal import Assembly
 internal import Crypto
-internal import Platform
-internal import World
+package import World
 
 extension DataFolder {
     /// A certificate for HTTPS and its key, both in PEM. The cluster's CA signs it, so clients that
     /// know the CA trust every gateway. Nil on nodes without the CA's key.
     package func makeClientCertificate(
-        for hosts: [String]
+        for hosts: [String], at date: WallTime
     ) throws -> (chain: String, key: String)? {
         let certificates = try readCertificates()
         guard let authorityKey = certificates.authorityKey else { return nil }
         let authority = try ClusterCertificateAuthority(
             certificate: certificates.authority, key: authorityKey, of: readRecord().cluster)
         let (request, key) = try SigningRequest.make()
-        let issued = try authority.issue(
-            for: request, toHosts: hosts, at: SystemClock.shared.wallTime())
+        let issued = try authority.issue(for: request, toHosts: hosts, at: date)
         return (issued.pem + certificates.authority, key)
     }
 }

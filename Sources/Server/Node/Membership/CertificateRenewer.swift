@@ -2,6 +2,7 @@ internal import Assembly
 internal import Cluster
 internal import Platform
 internal import Raft
+internal import World
 
 /// Keeps a node's certificate valid, with the same key. `CertificateRenewalScheduler` says when to renew it.
 ///
@@ -36,7 +37,7 @@ actor CertificateRenewer {
     /// Renews the node's certificate if it is due, and returns whether there is a new one. Call
     /// this periodically.
     func look() async throws -> Bool {
-        let clock = SystemClock.shared
+        let clock = node.replicas.client.clock
         guard plan.begins(at: clock.now(), clock.wallTime()) else {
             // The cluster refuses the record while its date is wrong, which must not stop renewals.
             if let issued = unknown {
@@ -59,7 +60,7 @@ actor CertificateRenewer {
             certificates.certificate = try await node.requestCertificate(request)
         }
         // Invariant 2: test the new certificate before it replaces the old one.
-        _ = try TLS(certificates.credentials)
+        _ = try TLS(certificates.credentials, clock: clock)
         try folder.write(certificate: certificates.certificate)
         try reload()
         plan.age = try CertificateRenewalTimes(certificate: certificates.certificate)

@@ -76,7 +76,7 @@ final class ServerMonitor: NodeMonitor {
             look.edgeCache = storage.client.edgeCache?.statistics
             look.zoneRoundTrips = await storage.client.zoneRoundTrips
             look.searchProblem = storage.searchIndexes.withLock { $0 }?.problem()
-            let (date, https) = (SystemClock.shared.wallTime(), served.withLock { $0 })
+            let (date, https) = (platform.certificateClock.wallTime(), served.withLock { $0 })
             look.certificateTime = try? folder.readCertificates().timeLeft(at: date)
             look.httpsCertificateTime = https?.timeLeft(at: date)
             look.httpsProblem = https?.problem(at: date)

@@ -15,20 +15,30 @@ package import World
 package final class TLS: Sendable {
     private let context: Mutex<TLSContext>
 
-    package init(_ credentials: TLSCredentials, least: TLSVersion = .v13) throws(TLSError) {
-        context = Mutex(try TLSContext(credentials, least: least, verifiesPeers: true))
+    /// Certificates must be valid at the date of `clock`.
+    package init(
+        _ credentials: TLSCredentials, least: TLSVersion = .v13,
+        clock: any Clock = SystemClock.shared
+    ) throws(TLSError) {
+        context = Mutex(
+            try TLSContext(credentials, least: least, verifiesPeers: true, clock: clock))
     }
 
     /// Configures a listener that doesn't request client certificates. The chain should end with
     /// the authority, so that clients with only its fingerprint can check it.
-    package init(forClients credentials: TLSCredentials) throws(TLSError) {
-        context = Mutex(try TLSContext(credentials, least: .v13, verifiesPeers: false))
+    package init(forClients credentials: TLSCredentials, clock: any Clock = SystemClock.shared)
+        throws(TLSError)
+    {
+        context = Mutex(
+            try TLSContext(credentials, least: .v13, verifiesPeers: false, clock: clock))
     }
 
     /// Configures a client without a certificate. It trusts the authority in the server's chain
     /// whose certificate, in DER, has this SHA-256.
-    package init(pinning fingerprint: [UInt8]) throws(TLSError) {
-        context = Mutex(try TLSContext(pinning: fingerprint))
+    package init(pinning fingerprint: [UInt8], clock: any Clock = SystemClock.shared)
+        throws(TLSError)
+    {
+        context = Mutex(try TLSContext(pinning: fingerprint, clock: clock))
     }
 
     /// New connections use `credentials`; open ones stay as they are. An error leaves everything
@@ -36,7 +46,8 @@ package final class TLS: Sendable {
     package func reload(_ credentials: TLSCredentials) throws(TLSError) {
         let before = current
         let renewed = try TLSContext(
-            credentials, least: before.least, verifiesPeers: before.verifiesPeers)
+            credentials, least: before.least, verifiesPeers: before.verifiesPeers,
+            clock: before.clock)
         context.withLock { $0 = renewed }
     }
 

@@ -8,10 +8,14 @@ internal import World
 @safe final class TLSContext: @unchecked Sendable {
     let least: TLSVersion
     let verifiesPeers: Bool
+    let clock: any Clock
     private let context: OpaquePointer
     private let pin: [UInt8]?
 
-    private init(least: TLSVersion, verifiesPeers: Bool, pin: [UInt8]?) throws(TLSError) {
+    private init(least: TLSVersion, verifiesPeers: Bool, pin: [UInt8]?, clock: any Clock)
+        throws(TLSError)
+    {
+        self.clock = clock
         self.least = least
         self.verifiesPeers = verifiesPeers
         self.pin = pin
@@ -23,14 +27,14 @@ internal import World
         setOptions()
     }
 
-    convenience init(pinning fingerprint: [UInt8]) throws(TLSError) {
-        try self.init(least: .v13, verifiesPeers: true, pin: fingerprint)
+    convenience init(pinning fingerprint: [UInt8], clock: any Clock) throws(TLSError) {
+        try self.init(least: .v13, verifiesPeers: true, pin: fingerprint, clock: clock)
     }
 
     convenience init(
-        _ credentials: TLSCredentials, least: TLSVersion, verifiesPeers: Bool
+        _ credentials: TLSCredentials, least: TLSVersion, verifiesPeers: Bool, clock: any Clock
     ) throws(TLSError) {
-        try self.init(least: least, verifiesPeers: verifiesPeers, pin: nil)
+        try self.init(least: least, verifiesPeers: verifiesPeers, pin: nil, clock: clock)
         try trust(credentials.authority)
         try use(chain: credentials.chain)
         try use(key: credentials.key)
@@ -43,8 +47,11 @@ internal import World
         guard let session = unsafe SSL_new(context) else {
             preconditionFailure("OpenSSL is out of memory")
         }
+        unsafe X509_VERIFY_PARAM_set_time(SSL_get0_param(session), date)
         return unsafe TLSSession(session, on: descriptor, as: role, pin: pin)
     }
+
+    private var date: Int { Int(clock.wallTime().nanosecondsSince1970 / 1_000_000_000) }
 
     private func setOptions() {
         let version = least == .v13 ? TLS1_3_VERSION : TLS1_2_VERSION
@@ -149,6 +156,7 @@ internal import World
         guard unsafe X509_STORE_CTX_init(check, store, own, between) == 1 else {
             throw .other(reason: lastReason())
         }
+        unsafe X509_STORE_CTX_set_time(check, 0, date)
         guard unsafe X509_verify_cert(check) == 1 else {
             let failure = unsafe TrustFailure(code: X509_STORE_CTX_get_error(check))
             ERR_clear_error()
