@@ -103,8 +103,9 @@ extension Model {
             else { continue }
             var creator = self
             creator.actor = standing
-            guard creator.backing(isFirm: true, .max, link.item) == nil else { continue }
-            if let end = creator.backing(isFirm: false, .max, link.item) {
+            if let first = creator.backing(isFirm: false, .max, link.item) {
+                creator.time = first
+                let end = creator.backing(isFirm: false, .max, link.item) ?? first
                 if end < link.expires ?? .max { link.expires = end }
             } else {
                 link.isEnded = true

@@ -294,10 +294,11 @@ extension Transaction {
     /// Returns the link if it is enabled and its password was given.
     func usableLink(_ token: FixedBytes<32>) throws(Failure) -> LinkRow? {
         guard let link = try row(LinkRow.self, at: keys.link(token)), !link.isDisabled,
+            link.isEnded != true,
             !isOver(link.expires), link.password == nil || link.password == actor.link?.password,
             rule(blocking: link) == nil, try isBacked(link), try !isWideningEnded(link)
         else { return nil }
-        return link.isEnded == true ? nil : link
+        return link
     }
 
     /// The user whose rights the link depends on, if any. The gateway supplies their groups.

@@ -113,7 +113,7 @@ extension Transaction {
         guard user != drive.owner else { return true }
         guard maker.isActive else { return false }
         let walk = try walk(from: link.item)
-        return try asked(as: Actor(user: user, groups: maker.groups, domain: maker.domain)) {
+        return try asked(as: maker.actor(user)) {
             () throws(Failure) in
             isOwner ? true : try grantedRight(on: walk)?.role.includes(.editor) == true
         }
@@ -174,20 +174,26 @@ extension Transaction {
             guard let maker = try delegator(user), try item(link.item) != nil,
                 case let walk = try walk(from: link.item), !walk.isDoomed
             else { continue }
-            let creator = Actor(user: user, groups: maker.groups, domain: maker.domain, policy: nil)
-            let right = try ignoringPolicies(as: creator) { () throws(Failure) in
-                try backing(isFirm: false, at: .max, on: formerWalk(of: walk))
+            let right = try ignoringPolicies(as: maker.actor(user)) { () throws(Failure) in
+                try lastRightToEdit(on: formerWalk(of: walk))
             }
             if right == nil {
                 changed.isEnded = true
                 try notifyOfEndedShares(by: user)
             }
-            // The expiry of a promotion to owner doesn't say how long the user may edit.
-            if right?.role == .editor, let end = right?.expires {
-                changed.expires = min(end, changed.expires ?? .max)
-            }
+            if let end = right?.expires { changed.expires = min(end, changed.expires ?? .max) }
         }
         if changed != link { try put(changed, at: key) }
+    }
+
+    /// The actor's right to edit, or the one that remains when it expires, as after a promotion.
+    private func lastRightToEdit(on walk: AncestorWalk) throws(Failure) -> AccessRight? {
+        let right = try backing(isFirm: false, at: .max, on: walk)
+        guard let end = right?.expires else { return right }
+        let remaining = try asked(at: end) { () throws(Failure) in
+            try backing(isFirm: false, at: .max, on: walk)
+        }
+        return remaining ?? right
     }
 
     /// Ends a grant, or shortens it to its creator's access. Returns whether it has changed.
@@ -205,9 +211,7 @@ extension Transaction {
         if !isSuspect, maker.isActive,
             try grant.isForMember != true ? true : isMember(grant.principal)
         {
-            let creator = Actor(
-                user: grant.grantedBy, groups: maker.groups, domain: maker.domain, policy: nil)
-            right = try ignoringPolicies(as: creator) { () throws(Failure) in
+            right = try ignoringPolicies(as: maker.actor(grant.grantedBy)) { () throws(Failure) in
                 guard try !hasRestriction(below: walk) else { return nil }
                 return try backing(
                     isFirm: grant.isFirm == true,
@@ -301,6 +305,10 @@ extension DelegationCheck {
 }
 
 extension DelegatorRow {
+    fileprivate func actor(_ user: UInt64) -> Actor {
+        Actor(user: user, groups: groups, domain: domain)
+    }
+
     fileprivate func wasSuspect(at time: UInt64) -> Bool {
         periods.contains { $0.since <= time && time <= $0.until }
     }

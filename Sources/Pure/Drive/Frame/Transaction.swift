@@ -16,7 +16,7 @@ final class Transaction: TypedRows {
     var actor: Actor { didSet { knownRights = [:] } }
     let limits: Limits
     /// The Raft group's time for this command, in nanoseconds since 1970.
-    let time: UInt64
+    private(set) var time: UInt64
     var drive: DriveRow
     /// The id that each operation has created, if any, for references from later operations.
     var made: [UInt64?] = []
@@ -124,6 +124,16 @@ final class Transaction: TypedRows {
     }
 
     deinit { ancestors?.giveBack(workspace) }
+
+    /// Checks rights as they will be at a later time. `body` must change nothing.
+    func asked<Result>(at later: UInt64, _ body: () throws(Failure) -> Result) throws(Failure)
+        -> Result
+    {
+        let now = time
+        defer { (time, knownRights) = (now, [:]) }
+        (time, knownRights) = (later, [:])
+        return try body()
+    }
 
     /// Returns to the state before the first operation. Reads stay counted, so their budget also
     /// bounds the work that is repeated.

@@ -79,14 +79,16 @@ import Testing
                     drive: Shard.drive, user: editor, row: DelegatorRow(isActive: isActive))))
     }
 
-    enum Loss: CaseIterable { case revoked, expired, revokedWhileDisabled }
+    enum Loss: CaseIterable { case revoked, expired, expiredAsOwner, revokedWhileDisabled }
 
     @Test(arguments: Loss.allCases)
     mutating func `a link stays ended when its creator's access returns`(loss: Loss) throws {
         try link(folder)
         try setEditor(isActive: loss != .revokedWhileDisabled)
-        if loss == .expired {
-            try share(with: editor, by: owner, expires: shard.time + 10 * Shard.second)
+        if loss == .expired || loss == .expiredAsOwner {
+            try share(
+                with: editor, by: owner, role: loss == .expired ? .editor : .owner,
+                expires: shard.time + 10 * Shard.second)
             shard.time += 20 * Shard.second
         } else {
             try revoke(editor)
