@@ -124,6 +124,14 @@ def test_unreadable_items_are_no_deletions(laptop, desktop):
     assert converge(desktop, laptop) == {"d/a": "a", "edited": "new", "created": "new", "other": "new"}
 
 
+def test_a_file_of_another_user_is_not_taken_for_open(laptop, desktop):
+    desktop.drop_privileges()
+    (desktop.folder / "foreign").write_text("new")  # The kernel tells only its owner whether it has a writer.
+    desktop.sync()
+    laptop.sync()
+    assert laptop.files() == {"foreign": "new"}
+
+
 def test_changes_arrive_in_a_read_only_folder(laptop, desktop):
     laptop.drop_privileges()
     desktop.drop_privileges()
