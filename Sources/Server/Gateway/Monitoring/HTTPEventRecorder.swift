@@ -27,6 +27,7 @@ struct HTTPEventRecorder: Sendable {
         case .requestRefused(let code):
             events.child("request_refused").add()
             logger.info("request refused", ["code": .text(code)])
+        case .clientTooSlow(.idle): break
         case .clientTooSlow(let slowness):
             events.child("too_slow").add()
             logger.info("client too slow", ["with": .text("\(slowness)")])
