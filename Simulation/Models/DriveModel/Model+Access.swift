@@ -319,7 +319,7 @@ extension Model {
     }
 
     mutating func revoke(_ revoke: RevokeAccess) throws(Refusal) -> DriveResult {
-        let number = try shareable(revoke.item)
+        let number = try actor.user == owner ? visible(revoke.item) : shareable(revoke.item)
         if isMalformed(revoke.principal) { throw Refusal(code: .principalMalformed) }
         guard
             let grant = items[number]?.grants.first(where: {
@@ -507,7 +507,8 @@ extension Model {
 
     mutating func remove(_ remove: RemoveLink) throws(Refusal) -> DriveResult {
         guard let link = links[remove.token] else { throw Refusal(code: .noLink) }
-        let number = try shareable(.item(link.item))
+        let item = ItemReference.item(link.item)
+        let number = try actor.user == owner ? visible(item) : shareable(item)
         let own = try requireMayGrant(link.role, at: number)
         if own.role != .owner, link.isFirm == true { throw Refusal(code: .roleTooHigh) }
         links[remove.token] = nil

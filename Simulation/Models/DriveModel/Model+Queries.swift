@@ -298,9 +298,15 @@ extension Model {
             }
     }
 
-    /// Checks that a single page lists all shared items that are in the tree.
+    /// Whether the item is in the tree, or was trashed by another user than the owner.
+    package func listsShares(of number: UInt64) -> Bool {
+        let way = way(up: number)
+        return way.contains(1) || way.dropLast().last.flatMap { items[$0]?.trashed?.user } != owner
+    }
+
+    /// Checks that a single page lists all shared items.
     private func isRight(_ told: SharesAnswer) -> Bool {
-        let shared = items.keys.sorted(by: >).filter { way(up: $0).contains(1) }
+        let shared = items.keys.sorted(by: >).filter(listsShares)
             .map { number in
                 (
                     number, live(number).filter { $0.role != .denied },

@@ -395,3 +395,23 @@ def test_a_share_that_would_end_its_creators_right_to_it_is_refused(admin, anna,
     child = anna.create_folder("child", folder)
     share(anna, folder, group, "owner")
     assert ben.refusal("POST", "shares", {"resource_id": child, "share_with": [group], "permission": "read"}) == (403, "role_too_high")
+
+
+def new_link(user, item, **settings):
+    """Returns the link's path in the API, and its code."""
+    link = user.api("POST", "shares/public", {"resource_id": item, **settings})
+    return f"shares/{link['share_id']}", link["short_code"]
+
+
+@pytest.mark.smoke
+def test_the_trash_shelters_no_share(admin, anna, ben):
+    folder = anna.create_folder(unique("a"))
+    file, grant = anna.put(folder, "file", b"text"), share(anna, folder, ben)
+    link, code = new_link(ben, folder)
+    ben.api("DELETE", f"files/{folder}")
+    assert reads(ben, file) and folder in json.dumps(anna.api("GET", "shared-by-me"))
+    admin.api("DELETE", link.replace("shares", "admin/links"))
+    anna.api("DELETE", f"shares/{grant}")
+    assert not reads(ben, file) and ben.refusal("POST", f"files/{folder}/restore", {})[0] == 404
+    anna.api("POST", f"files/{folder}/restore", {})
+    assert not reads(ben, file) and guest_status(anna, f"links/{code}") == 404

@@ -91,8 +91,7 @@ extension Transaction {
     }
 
     func revoke(_ revoke: RevokeAccess) throws(Failure) -> DriveResult {
-        let walk = try visible(revoke.item)
-        try requireInTreeOrRoot(walk)
+        let walk = try revocable(revoke.item)
         guard let principalKey = revoke.principal.keyBytes else {
             throw refusal(.principalMalformed)
         }
@@ -206,12 +205,13 @@ extension Transaction {
 
     func shareable(_ reference: ItemReference) throws(Failure) -> AncestorWalk {
         let walk = try visible(reference)
-        try requireInTreeOrRoot(walk)
+        guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
         return walk
     }
 
-    private func requireInTreeOrRoot(_ walk: AncestorWalk) throws(Failure) {
-        guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
+    /// The owner can also revoke in the trash, where an editor could otherwise shelter their access.
+    private func revocable(_ reference: ItemReference) throws(Failure) -> AncestorWalk {
+        try isOwner ? visible(reference) : shareable(reference)
     }
 
     /// Checks the actor's permission to grant (invariants 1 and 2). Returns the actor's own right
@@ -413,8 +413,7 @@ extension Transaction {
         guard let link = try row(LinkRow.self, at: keys.link(remove.token)) else {
             throw refusal(.noLink)
         }
-        let walk = try visible(link.item)
-        try requireInTreeOrRoot(walk)
+        let walk = try revocable(ItemReference(number: link.item))
         try requireMayChange(link, on: walk, isRemoving: true)
         replaceFee(link.fee, with: nil)
         try self.remove(keys.link(remove.token))

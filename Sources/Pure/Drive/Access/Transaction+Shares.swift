@@ -16,8 +16,10 @@ extension Transaction {
             }
             before = number
             rowCount += 1
-            // Skip deleted items, whose grants may remain for their conflicted copies.
-            guard try item(number) != nil, case let walk = try walk(from: number), walk.isInTree
+            // Skip deleted items, whose grants may remain for their conflicted copies. An item
+            // that another user has trashed is listed, because they can still read and restore it.
+            guard try item(number) != nil, case let walk = try walk(from: number), !walk.isDoomed,
+                walk.isInTree || walk.trashed?.user != drive.owner
             else { continue }
             let shared = ItemShares(
                 info: try listed(walk.item.parent, walk.item.name, try entry(of: walk)),

@@ -156,7 +156,7 @@ extension SharingTeam {
         let visitor = anyUser()
         try await checkPages("the shared items", as: visitor) {
             let view = try ownView(visitor)
-            return try view.numbers.reversed().filter(view.isInTree).compactMap { number in
+            return try view.numbers.reversed().filter(view.model.listsShares).compactMap { number in
                 let shares =
                     view.grants(on: number).filter { $0.role != .denied }
                     .map { view.line(of: $0, on: number, for: number) }
@@ -292,7 +292,7 @@ extension SharingTeam {
         guard let text = maybe(0.4, ["", "user1", ".org"]) else {
             return try await checkPages("all links", as: visitor, isLimited: false) {
                 try ownersViews().compactMap(\.view).flatMap { view in
-                    view.numbers.reversed().filter(view.isInTree)
+                    view.numbers.reversed().filter(view.model.listsShares)
                         .flatMap { view.links(on: $0, withExpired: false) }.map(view.line(ofLink:))
                 }
             } _: {
