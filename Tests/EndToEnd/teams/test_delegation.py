@@ -8,6 +8,7 @@ import urllib.parse
 
 import pytest
 
+from clients.test_locks import lock
 from clients.test_nextcloud import ocs
 from harness.accounts import MIB, Account
 from harness.cluster import create_team
@@ -415,3 +416,12 @@ def test_the_trash_shelters_no_share(admin, anna, ben):
     assert not reads(ben, file) and ben.refusal("POST", f"files/{folder}/restore", {})[0] == 404
     anna.api("POST", f"files/{folder}/restore", {})
     assert not reads(ben, file) and guest_status(anna, f"links/{code}") == 404
+
+
+def test_a_lock_ends_with_its_holder_s_share(anna, app_user):
+    folder = anna.create_folder(name := unique("a"))
+    anna.put(folder, "file", b"text")
+    grant = share(anna, folder, app_user)
+    eventually(lambda: lock(app_user, f"Shared with me/{name}/file").status == 200)
+    anna.api("DELETE", f"shares/{grant}")
+    anna.put(folder, "file", b"other text")
