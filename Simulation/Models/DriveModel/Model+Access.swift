@@ -498,7 +498,12 @@ extension Model {
                 || old.password != nil && link.password != old.password
                 || limits.contains(where: { link[keyPath: $0] ?? .max > old[keyPath: $0] ?? .max })
             {
+                if let other = old.widenedBy, other != actor.user {
+                    throw Refusal(code: .roleTooHigh)
+                }
                 (link.widenedBy, link.widened) = (actor.user, time)
+                links[update.token] = link
+                if hasRestriction(below: number) { throw Refusal(code: .forbidden) }
             }
         }
         links[update.token] = link

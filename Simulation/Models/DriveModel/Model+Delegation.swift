@@ -103,7 +103,9 @@ extension Model {
             else { continue }
             var creator = self
             creator.actor = standing
-            if let first = creator.backing(isFirm: false, .max, link.item) {
+            if user != link.widenedBy || !creator.hasRestriction(below: link.item),
+                let first = creator.backing(isFirm: false, .max, link.item)
+            {
                 creator.time = first
                 let end = creator.backing(isFirm: false, .max, link.item) ?? first
                 if end < link.expires ?? .max { link.expires = end }

@@ -425,3 +425,25 @@ def test_a_lock_ends_with_its_holder_s_share(anna, app_user):
     eventually(lambda: lock(app_user, f"Shared with me/{name}/file").status == 200)
     anna.api("DELETE", f"shares/{grant}")
     anna.put(folder, "file", b"other text")
+
+
+def test_a_co_owner_passes_no_denial_through_the_owner_s_link(anna, ben):
+    folder = anna.create_folder(unique("a"))
+    hidden = anna.create_folder("hidden", folder)
+    (early, code), (late, _) = (new_link(anna, folder, permission="upload") for _ in range(2))
+    share(anna, folder, ben, "owner")
+    ben.api("PATCH", early, {"permission": "write"})
+    assert guest_status(anna, f"files/{hidden}?link={code}") == 200 and ben.api("GET", late)["short_code"]
+    share(anna, hidden, ben, "none")
+    assert guest_status(anna, f"files/{hidden}?link={code}") == 404 and not ben.api("GET", late).get("short_code")
+    assert ben.refusal("PATCH", late, {"permission": "write"}) == (403, "forbidden")
+
+
+def test_a_second_co_owner_doesnt_cover_for_the_first(anna, ben):
+    folder, other = anna.create_folder(unique("a")), Member()
+    link, code = new_link(anna, folder, download_limit=1)
+    grant, _ = (share(anna, folder, user, "owner") for user in (ben, other))
+    ben.api("PATCH", link, {"permission": "write"})
+    assert other.refusal("PATCH", link, {"download_limit": 2}) == (403, "role_too_high")
+    anna.api("DELETE", f"shares/{grant}")
+    assert guest_status(anna, f"files/{folder}?link={code}") == 404

@@ -175,7 +175,9 @@ extension Transaction {
                 case let walk = try walk(from: link.item), !walk.isDoomed
             else { continue }
             let right = try ignoringPolicies(as: maker.actor(user)) { () throws(Failure) in
-                try lastRightToEdit(on: formerWalk(of: walk))
+                // Guests are held to the creator's rights on each item, but not to the widener's.
+                try (user == link.widenedBy ? hasRestriction(below: walk) : false)
+                    ? nil : lastRightToEdit(on: formerWalk(of: walk))
             }
             if right == nil {
                 changed.isEnded = true

@@ -502,8 +502,17 @@ extension Transaction {
         }
     }
 
-    /// Describes a link, without its password. Only its creator and owners get its code. Any other
-    /// editor would keep their access that way, through a link that doesn't end with theirs.
+    /// Only a link's creator and the owners of all that it opens get its code. Anybody else would
+    /// gain access that way, or keep it through a link that doesn't end with theirs.
+    private func maySeeCode(of link: LinkRow) throws(Failure) -> Bool {
+        guard !isOwner else { return true }
+        let walk = try walk(from: link.item)
+        let role = try grantedRight(on: walk)?.role
+        if link.grantedBy == actor.user { return role?.includes(.editor) == true }
+        return try role == .owner ? !hasRestriction(below: walk) : false
+    }
+
+    /// Describes a link, without its password.
     func info(
         ofLink token: FixedBytes<32>, on walk: AncestorWalk
     ) throws(Failure) -> ShareLinkInfo {
@@ -521,8 +530,7 @@ extension Transaction {
             walk.isInTree ? try linkRole(on: walk) : nil
         }
         let isEnded = try isEnded(link)
-        let own = try isOwner ? .owner : grantedRight(on: self.walk(from: link.item))?.role
-        if own?.includes(isOwn ? .editor : .owner) != true { link.sealedCode = nil }
+        if try !maySeeCode(of: link) { link.sealedCode = nil }
         link.password = link.password.map { _ in [] }
         link.expires = expiry(of: link)
         return ShareLinkInfo(

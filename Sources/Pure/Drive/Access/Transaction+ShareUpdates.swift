@@ -75,8 +75,23 @@ extension Transaction {
             || old.password != nil && new.password != old.password
             || limits.contains(where: { $0 ?? .max > $1 ?? .max })
         {
-            (origin.widenedBy, origin.widened) = (actor.user, time)
+            return try widen(old, to: new, on: walk)
         }
         return try putLink(new, origin: origin)
+    }
+
+    /// Lets another user's link open more. It then depends on the actor too, and can name only one
+    /// such user.
+    private func widen(_ old: LinkRow, to new: PutLink, on walk: AncestorWalk) throws(Failure)
+        -> DriveResult
+    {
+        var origin = old
+        (origin.widenedBy, origin.widened) = (actor.user, time)
+        let result = try putLink(new, origin: origin)
+        guard old.widenedBy ?? actor.user == actor.user else {
+            throw refusal(.roleTooHigh, item: walk.number, value: 1)
+        }
+        try requireMayEdit(allBelow: walk)
+        return result
     }
 }

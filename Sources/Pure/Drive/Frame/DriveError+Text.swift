@@ -256,6 +256,8 @@ extension DriveError: CustomStringConvertible {
             "this share has ended; restore it first, or share the item again"
         case .noGrant: "the item has no such share; it may be inherited from a parent folder"
         case .noLink: "the link doesn't exist or has expired; ask its sender for a new one"
+        case .roleTooHigh where self.value == 1:
+            "another user has already extended this link; ask them or its creator, or create a new one"
         case .roleTooHigh:
             "this permission cannot be granted or revoked by an editor or through a link, "
                 + "or your own access depends on it; "
