@@ -255,7 +255,8 @@ extension Model {
     private func isRight(
         _ answer: DriveQueryAnswerAnswer, to query: LinkQuery
     ) throws(Refusal) -> Bool {
-        guard let link = links[query.token], !link.isDisabled, link.expires ?? .max > time,
+        guard let link = links[query.token], !link.isDisabled, link.isEnded != true,
+            link.expires ?? .max > time,
             way(up: link.item).contains(1)
         else { throw Refusal(code: .noLink) }
         guard case .link(let told) = answer else { return false }

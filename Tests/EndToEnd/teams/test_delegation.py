@@ -447,3 +447,11 @@ def test_a_second_co_owner_doesnt_cover_for_the_first(anna, ben):
     assert other.refusal("PATCH", link, {"download_limit": 2}) == (403, "role_too_high")
     anna.api("DELETE", f"shares/{grant}")
     assert guest_status(anna, f"files/{folder}?link={code}") == 404
+
+
+def test_an_ended_link_shows_no_name(anna, ben):
+    folder = anna.create_folder(unique("a"))
+    grant, (_, code) = share(anna, folder, ben), new_link(ben, folder, permission="upload")
+    anna.api("DELETE", f"shares/{grant}")
+    share(anna, folder, ben)
+    assert guest_status(anna, f"links/{code}") == 404

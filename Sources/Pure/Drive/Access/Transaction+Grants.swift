@@ -550,6 +550,7 @@ extension Transaction {
 
     func link(_ query: LinkQuery) throws(Failure) -> LinkAnswer {
         guard var link = try row(LinkRow.self, at: keys.link(query.token)), !link.isDisabled,
+            link.isEnded != true,
             rule(blocking: link) == nil, !isOver(link.expires), drive.team?.isClosed != true,
             try walk(from: link.item).isInTree
         else { throw refusal(.noLink) }

@@ -68,7 +68,8 @@ extension SharingTeam {
 
     /// The code of the error with which a link is refused before its password is checked.
     func refusal(of link: KnownLink) -> String? {
-        guard let row = row(of: link), !row.isDisabled, row.expires ?? .max > now,
+        guard let row = row(of: link), !row.isDisabled, row.isEnded != true,
+            row.expires ?? .max > now,
             shards.model(of: link.drive)?.way(up: row.item).last == 1
         else { return "no_link" }
         let isUsedUp = row.downloadCount >= row.downloadCountMax ?? .max
