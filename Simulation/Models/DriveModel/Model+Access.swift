@@ -418,7 +418,11 @@ extension Model {
             uploadByteCountMax: put.uploadByteCountMax, uploadFileCountMax: put.uploadFileCountMax,
             uploadedByteCount: before?.uploadedByteCount,
             uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount,
-            sealedCode: put.sealedCode ?? before?.sealedCode, changed: before == nil ? nil : time)
+            sealedCode: put.sealedCode ?? before?.sealedCode, changed: before == nil ? nil : time,
+            isMoved: put.isMoved ?? before?.isMoved, isAdopted: before?.isAdopted)
+        if let before, before.grantedBy != actor.user {
+            links[put.token]?.isAdopted = actor.user == owner ? nil : true
+        }
         noteDelegator()
         return accessChanged(number)
     }
@@ -476,7 +480,12 @@ extension Model {
         {
             throw Refusal(code: .roleTooHigh)
         }
-        if update.adopts == true { return try put(new) }
+        if update.adopts == true {
+            if old.isMoved == true, old.grantedBy != actor.user {
+                throw Refusal(code: .roleTooHigh)
+            }
+            return try put(new)
+        }
         if new == unchanged { return result(number) }
         if old.isEnded == true || !stands(old.grantedBy, at: number)
             || !stands(old.widenedBy, at: number)
@@ -489,7 +498,7 @@ extension Model {
             old.grantedBy, old.isFirm, old.widenedBy, old.widened
         )
         if old.grantedBy != actor.user {
-            link.changed = old.changed
+            (link.changed, link.isAdopted) = (old.changed, old.isAdopted)
             let limits: [KeyPath<LinkRow, UInt64?>] = [
                 \.expires, \.downloadCountMax, \.uploadByteCountMax, \.uploadFileCountMax,
             ]

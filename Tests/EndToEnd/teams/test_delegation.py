@@ -455,3 +455,20 @@ def test_an_ended_link_shows_no_name(anna, ben):
     anna.api("DELETE", f"shares/{grant}")
     share(anna, folder, ben)
     assert guest_status(anna, f"links/{code}") == 404
+
+
+def test_nobody_takes_over_the_address_of_another_user_s_link(anna, ben):
+    loot = ben.create_folder(unique("loot"))
+    share(ben, loot, anna)
+    first, second = (anna.create_folder(unique("a")) for _ in range(2))
+
+    link, code = new_link(anna, first, permission="upload")
+    share(anna, first, ben, "owner")
+    ben.api("PATCH", link, {"adopt": True})
+    ben.api("PATCH", f"files/{first}", {"parent_folder_id": loot})
+    assert guest_status(anna, f"links/{code}") == 404
+
+    link, code = new_link(anna, second, permission="upload")
+    moved = anna.api("PATCH", f"files/{second}", {"parent_folder_id": loot})["file_id"]  # as a thief of her token would
+    assert guest_status(anna, f"links/{code}") == 200
+    assert ben.refusal("PATCH", link.replace(second, moved), {"adopt": True}) == (403, "role_too_high")

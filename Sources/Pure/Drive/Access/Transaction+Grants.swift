@@ -377,7 +377,10 @@ extension Transaction {
         }
         let expires = try checkedExpiry(of: put, replacing: before)
         let fee = before == nil ? MetadataFee.row : before?.fee
-
+        var isAdopted = before?.isAdopted
+        if origin == nil, let before, before.grantedBy != actor.user {
+            isAdopted = isOwningAccount ? nil : true
+        }
         replaceFee(before?.fee, with: fee)
         try self.put(
             LinkRow(
@@ -394,7 +397,8 @@ extension Transaction {
                 uploadedFileCount: before?.uploadedFileCount, uploadCount: before?.uploadCount,
                 sealedCode: put.sealedCode ?? before?.sealedCode,
                 changed: origin.map(\.changed) ?? (before == nil ? nil : time),
-                widenedBy: origin?.widenedBy, widened: origin?.widened),
+                widenedBy: origin?.widenedBy, widened: origin?.widened,
+                isMoved: put.isMoved ?? before?.isMoved, isAdopted: isAdopted),
             at: keys.link(put.token))
         try noteDelegator()
         try self.put(bytes: [], at: keys.linked(walk.number, put.token))

@@ -54,7 +54,12 @@ extension Transaction {
             uploadByteCountMax: update.uploadByteCountMax.map(\.value)
                 ?? old.uploadByteCountMax,
             uploadFileCountMax: update.uploadFileCountMax.map(\.value) ?? old.uploadFileCountMax)
-        if update.adopts == true { return try putLink(new) }
+        if update.adopts == true {
+            guard old.isMoved != true || old.grantedBy == actor.user else {
+                throw refusal(.roleTooHigh, item: walk.number, value: 2)
+            }
+            return try putLink(new)
+        }
         let limits = [
             (new.expires, old.expires), (new.downloadCountMax, old.downloadCountMax),
             (new.uploadByteCountMax, old.uploadByteCountMax),

@@ -258,6 +258,8 @@ extension DriveError: CustomStringConvertible {
         case .noLink: "the link doesn't exist or has expired; ask its sender for a new one"
         case .roleTooHigh where self.value == 1:
             "another user has already extended this link; ask them or its creator, or create a new one"
+        case .roleTooHigh where self.value == 2:
+            "this link has come from another drive, so only its creator can restore it; create a new one"
         case .roleTooHigh:
             "this permission cannot be granted or revoked by an editor or through a link, "
                 + "or your own access depends on it; "

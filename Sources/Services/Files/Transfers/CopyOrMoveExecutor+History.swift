@@ -7,7 +7,7 @@ internal import Schema
 // 1. Versions and comments are copied before the source goes to the trash. Only an infected version
 //    stays behind.
 // 2. The caller creates their own links again in the target, so its rights and rules decide which
-//    survive. The links of others end, as shares do.
+//    survive. Links that others have created or widened end, as shares do.
 extension CopyOrMoveExecutor {
     private static let versionCountPerStep: UInt32 = 20
     private static let commentCountPerStep: UInt32 = 16
@@ -159,7 +159,7 @@ extension CopyOrMoveExecutor {
         var links: [PutLink] = []
         for info in access.links
         where info.link.item == item.source && info.link.grantedBy == caller.account.rawValue
-            && info.isEnded != true
+            && info.isEnded != true && info.link.isAdopted != true && info.link.widenedBy == nil
         {
             guard let row = try await files.authenticator.workingLink(info.token, in: sourceDrive)
             else { continue }
@@ -174,7 +174,7 @@ extension CopyOrMoveExecutor {
                     isDisabled: false, isUploadOnly: row.isUploadOnly,
                     uploadByteCountMax: left(row.uploadByteCountMax, row.uploadedByteCount),
                     uploadFileCountMax: left(row.uploadFileCountMax, row.uploadedFileCount),
-                    sealedCode: row.sealedCode))
+                    sealedCode: row.sealedCode, isMoved: true))
         }
         return links
     }
