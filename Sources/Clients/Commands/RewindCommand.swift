@@ -7,6 +7,7 @@ internal import World
 
 /// `cairn rewind`: the command that takes a folder back to an earlier time.
 struct RewindCommand {
+    private static let target = Key(required: "path", .path, help: "A folder in the cluster.")
     private static let time = Key(
         optional: "to", .time, help: "The time to go back to, such as 2h or 2027-01-31T14:02.",
         reach: .flag)
@@ -24,7 +25,7 @@ struct RewindCommand {
             Example("cairn rewind Projects --to 2h --dry-run", "Lists what would change."),
             Example("cairn rewind team:design --to 1d --by bob", "Undoes only Bob's changes."),
         ],
-        arguments: [FileCommands.one],
+        arguments: [target],
         sections: [
             HelpSection("Options", [time, author, cancel, Terminal.dryRun, Terminal.yes]),
             FileCommands.connection,
@@ -42,7 +43,7 @@ struct RewindCommand {
         }
         self.settings = settings
         client = try FileCommands.client(settings)
-        path = settings[FileCommands.one]
+        path = settings[Self.target]
         folder = try client.item(at: path).id
     }
 
@@ -51,7 +52,7 @@ struct RewindCommand {
             try await RewindCommand(settings).run()
         } catch let error as APIClient.Refused where error.code == "no_item" {
             throw FileCommandError(
-                "\(settings[FileCommands.one]): no such folder; if it is in the trash, use "
+                "\(settings[Self.target]): no such folder; if it is in the trash, use "
                     + "`cairn trash restore` first, or rewind the folder that contained it")
         }
     }

@@ -63,3 +63,12 @@ def test_a_service_outlasts_the_session_that_installed_it(new_computer, new_user
     laptop.log_in(new_user)
     laptop.run("cairn sync service remove Cairn")
     assert "sync-" not in laptop.run("cairn token list")
+
+
+def test_a_rewind_finds_a_device_by_the_name_that_it_was_given(new_computer, new_user):
+    laptop = new_computer("laptop", new_user)
+    laptop.sync()
+    before = laptop.run("sleep 1; date -u +%FT%T.%3NZ; sleep 1")
+    laptop.work("echo pay > ransom")
+    laptop.sync()
+    assert "ransom" in laptop.run(f"cairn rewind $REMOTE --to {before} --by laptop --dry-run")

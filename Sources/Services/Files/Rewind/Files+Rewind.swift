@@ -96,14 +96,19 @@ extension Files {
         if case .account(let found) = try await directory.ask(.account(question)) {
             return (found.account.account, nil)
         }
-        let devices = try await feed.deviceRows(of: caller.account).filter { $0.row.name == author }
+        // A sync client registers as "DEVICE: FOLDER".
+        let devices = try await feed.deviceRows(of: caller.account).filter {
+            $0.row.name == author || $0.row.name.hasPrefix(author + ": ")
+        }
         guard let device = devices.first else {
             throw ServiceError(
                 .notFound, "no_account",
                 "there is no user or device named \(author); check the name")
         }
         guard devices.count == 1 else {
-            let ids = devices.prefix(10).map { "device:" + String($0.device, radix: 16) }
+            let ids = devices.prefix(10).map {
+                "device:\(String($0.device, radix: 16)) (\($0.row.name))"
+            }
             throw ServiceError(
                 .invalid, "ambiguous_device",
                 "several devices are named \(author); use " + ids.joined(separator: " or "))
