@@ -41,7 +41,7 @@ struct SharingCommands {
     private static let uploads = Key(
         optional: "max-uploads", .integer(1...1_000_000_000),
         help: "Limit the number of uploaded files. The default is 10,000.", reach: .flag)
-    private static let byMe = Key(flag: "by-me", help: "List what you share with others instead.")
+    private static let byMe = Key(flag: "by-me", help: "List the shares in your own drive instead.")
 
     private enum Permission: String, CaseIterable, Sendable {
         case read, viewer, comment, commenter, write, editor, owner, none, upload
@@ -96,7 +96,9 @@ struct SharingCommands {
         action: CommandAction { try SharingCommands($0).listShares() })
 
     private static let listLinksCommand = Command(
-        "list", summary: "List your links.",
+        "list", summary: "List the links in your drive.",
+        discussion:
+            "`cairn team shares` lists those of a team, and `cairn share PATH` those of any item.",
         examples: ["cairn link list"],
         sections: [FileCommands.connection],
         action: CommandAction { try SharingCommands($0).listLinks() })

@@ -277,10 +277,15 @@ struct TreeCommands {
                         "the trash has only encrypted names for the vault; restore by ID what "
                             + "`cairn ls -l --trash \(vault.path.text)` shows for that time")
                 }
-                let id = try Self.find(path, in: trash).item.id
+                let item = try Self.find(path, in: trash).item
+                let id = item.id
                 let answer = try client.change(
                     API.RestoreItem { ($0.id, $0.parent) = (id, folder) })
                 trash.removeAll { $0.item.id == id }
+                if let name = answer?.name, name != item.name {
+                    Terminal.say(
+                        "Restored as \"\(Terminal.escaped(name))\", because its name is taken.\n")
+                }
                 settings.say("", answer?.json ?? object([]))
             }
         }

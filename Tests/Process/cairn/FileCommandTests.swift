@@ -71,6 +71,8 @@ import Testing
         try expectFailure(shell, "cairn trash restore a", "use one of")
         try expectFailure(shell, "cairn trash restore t/x/b", "the folder /t/x is in the trash")
         #expect(try shell.output("cairn trash restore t/x t/x/a; cairn ls t/x") == "a\nb\n")
+        let clash = "cairn mkdir k; cairn rm -r k; cairn mkdir k; cairn trash restore k 2>&1"
+        #expect(try shell.output(clash).contains("Restored as \"k (1)\""))
     }
 
     private func errorsNamePaths(_ shell: ShellFolder) throws {

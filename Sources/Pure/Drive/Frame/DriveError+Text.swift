@@ -176,7 +176,7 @@ extension DriveError: CustomStringConvertible {
             "\(name) was changed, created or removed in the meantime; read it again and retry"
         case .changed:
             "the item is at revision \(value), no longer at \(limit); read it again and retry"
-        case .root: "the root folder and the trash cannot be changed in this way"
+        case .root: "this doesn't work on a whole drive or its trash; choose the items in it"
         case .copyTooLarge:
             "one copy is limited to \(limit) files and folders; copy the content in smaller parts"
         case .detailsTooLarge:
