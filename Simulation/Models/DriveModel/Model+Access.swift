@@ -333,12 +333,6 @@ extension Model {
             try requireMayChange(grant, at: number)
         }
         items[number]?.grants.removeAll { Self.isSame($0.principal, revoke.principal) }
-        if actor.user == owner, grant.role != .denied, grant.isEnded != true {
-            locks = locks.filter {
-                grant.principal != Principal(kind: .user, number: $0.row.user)
-                    || $0.row.isBearer == true || !way(up: $0.item).contains(number)
-            }
-        }
         try tell(grant, nil)
         isDelegationCheckDue = true
         return accessChanged(number, revoke.principal)

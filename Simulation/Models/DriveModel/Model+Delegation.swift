@@ -90,6 +90,14 @@ extension Model {
         for token in links.keys.sorted(by: { $0.array.lexicographicallyPrecedes($1.array) }) {
             review(link: token)
         }
+        locks = locks.filter { lock in
+            guard lock.row.isBearer != true, lock.row.user != owner,
+                let standing = delegators[lock.row.user]
+            else { return true }
+            var holder = self
+            holder.actor = standing
+            return holder.backing(isFirm: false, .max, lock.item) != nil
+        }
     }
 
     private mutating func review(link token: FixedBytes<32>) {

@@ -84,6 +84,7 @@ extension Model {
             isDeep: request.isDeep, owner: request.owner, isBearer: request.isBearer)
         let lock = Lock(item: number, token: request.token, row: row)
         locks.append(lock)
+        if row.isBearer != true, actor.link == nil { noteDelegator() }
         return DriveResult(item: number, lock: info(lock, on: number))
     }
 

@@ -418,12 +418,14 @@ def test_the_trash_shelters_no_share(admin, anna, ben):
     assert not reads(ben, file) and guest_status(anna, f"links/{code}") == 404
 
 
-def test_a_lock_ends_with_its_holder_s_share(anna, app_user):
+def test_a_lock_ends_with_its_holder_s_right_to_edit(admin, anna, app_user):
     folder = anna.create_folder(name := unique("a"))
     anna.put(folder, "file", b"text")
-    grant = share(anna, folder, app_user)
+    own, of_group = (share(anna, folder, recipient) for recipient in (app_user, group_of(admin, app_user)[0]))
     eventually(lambda: lock(app_user, f"Shared with me/{name}/file").status == 200)
-    anna.api("DELETE", f"shares/{grant}")
+    anna.api("DELETE", f"shares/{own}")
+    assert anna.refusal("DELETE", f"files/{folder}") == (423, "locked")
+    anna.api("PATCH", f"shares/{of_group}", {"permission": "read"})
     anna.put(folder, "file", b"other text")
 
 

@@ -14,6 +14,7 @@ package import Schema
 //    grants, sweeps finish that work. No limit refuses the command because of it.
 // 6. The drive stores each creator's groups and status. The control group's leader updates them.
 // 7. Links end like grants. But a disabled account's links are only suspended.
+// 8. A lock ends when its holder can't edit the item any more.
 extension Transaction {
     /// The depth of a grant that the actor makes (invariant 2). The grant that it replaces is gone.
     func depth(of grant: GrantAccess, isFirm: Bool, on walk: AncestorWalk) throws(Failure)
@@ -142,6 +143,7 @@ extension Transaction {
             let table = keys.table(check.isAtLinks == true ? .link : .grant)
             let batch = try rows(behind: table, after: check.after, countMax: 200)
             if batch.isEmpty { drive.delegationCheck = check.nextPass }
+            if drive.delegationCheck == nil { try reviewLocks() }
             for pair in batch {
                 let key = table + pair.key
                 if check.isAtLinks == true {
@@ -162,6 +164,20 @@ extension Transaction {
                 drive.delegationCheck?.after = pair.key
                 guard workCount < workEnd else { return requestSweep(at: provenTime) }
             }
+        }
+    }
+
+    /// Invariant 8. Locks beyond the limit on work are left to expire.
+    private func reviewLocks() throws(Failure) {
+        let workEnd = workCount + limits.delegationWorkMax
+        for lock in try storedLocks(keys.table(.lock))
+        where lock.row.isBearer != true && lock.row.user != drive.owner && workCount < workEnd {
+            guard let holder = try delegator(lock.row.user) else { continue }
+            let right = try ignoringPolicies(as: holder.actor(lock.row.user)) {
+                () throws(Failure) in
+                try backing(isFirm: false, at: .max, on: walk(from: lock.item))
+            }
+            if right == nil || !holder.isActive { try remove(lock) }
         }
     }
 

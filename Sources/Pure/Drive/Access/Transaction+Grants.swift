@@ -103,13 +103,6 @@ extension Transaction {
         try requireConfirmation(from: grant.isEnded == true ? nil : grant.role, to: nil)
         try removeGrant(grant, on: walk.number)
         wantsDelegationCheck = true
-        // Only owners may break the locks of others.
-        if isOwner, grant.givesAccess {
-            for lock in try storedLocks(keys.locks(within: walk.numbersFromTop))
-            where grant.principal == .user(lock.row.user) && lock.row.isBearer != true {
-                try remove(lock)
-            }
-        }
         try updateManagers(on: walk, revoke.principal, nil)
         try audit(of: walk, .revoked, revoke.principal, grant.role)
         try tell(of: walk, grant, nil)

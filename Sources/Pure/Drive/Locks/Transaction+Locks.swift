@@ -34,6 +34,7 @@ extension Transaction {
         let lock = StoredLock(path: path, token: request.token, row: row)
         guard try bytes(at: keys.lock(lock)) == nil else { throw refusal(.malformed) }
         try put(lock, isNew: true)
+        if row.isBearer != true, actor.link == nil { try noteDelegator() }
         return DriveResult(item: walk.number, lock: try info(lock, on: walk))
     }
 
