@@ -254,7 +254,10 @@ extension Model {
                 || formerWay(up: number).dropFirst().contains {
                     $0 != 1 && live($0).contains { $0.role == .denied }
                 }
-            if item.parent != mark.parent, items[1]?.grants.isEmpty == false, wasHidden {
+            if item.parent != mark.parent,
+                items[1]?.grants.isEmpty == false && wasHidden
+                    || ![.editor, .owner].contains(role(at: 1))
+            {
                 throw Refusal(code: .accessKept)
             }
         }

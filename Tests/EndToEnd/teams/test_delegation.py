@@ -474,3 +474,14 @@ def test_nobody_takes_over_the_address_of_another_user_s_link(anna, ben):
     moved = anna.api("PATCH", f"files/{second}", {"parent_folder_id": loot})["file_id"]  # as a thief of her token would
     assert guest_status(anna, f"links/{code}") == 200
     assert ben.refusal("PATCH", link.replace(second, moved), {"adopt": True}) == (403, "role_too_high")
+
+
+def test_an_editor_restores_nothing_into_the_owner_s_top_folder(anna, ben):
+    shared = anna.create_folder(unique("a"))
+    share(anna, shared, ben)
+    folder = ben.create_folder("b", shared)
+    file = ben.put(folder, ".bashrc", b"text")
+    for item in file, folder:
+        ben.api("DELETE", f"files/{item}")
+    assert ben.refusal("POST", f"files/{file}/restore", {}) == (403, "access_kept")
+    ben.api("POST", f"files/{file}/restore", {"parent_folder_id": shared})

@@ -308,7 +308,7 @@ extension DriveError: CustomStringConvertible {
         case .tooManyBlocked:
             "you have blocked \(limit) users, the most allowed; unblock some"
         case .accessKept where self.value == 1:
-            "the item's folder is deleted too, and may have been hidden from some users; restore that folder, or choose a destination"
+            "the item's folder is deleted too; restore that folder, or choose a destination"
         case .accessKept:
             "the move would change who owns the item or is denied access to it; ask an owner"
         case .fileTooLarge: "the file has \(value) bytes, and the limit is \(limit); split it"

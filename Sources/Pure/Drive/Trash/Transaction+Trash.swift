@@ -36,10 +36,10 @@ extension Transaction {
             } else {
                 try self.walk(from: WellKnownItem.root)
             }
-        if restore.parent == nil, parent.number != mark.parent, parent.item.grantCount != nil,
-            try wasHidden(walk)
-        {
-            throw refusal(.accessKept, item: walk.number, value: 1)
+        if restore.parent == nil, parent.number != mark.parent {
+            guard try role(on: parent)?.includes(.editor) == true,
+                try parent.item.grantCount == nil ? true : !wasHidden(walk)
+            else { throw refusal(.accessKept, item: walk.number, value: 1) }
         }
         try requireMayMove(formerWalk(of: walk), to: parent)
         try checkDepth(below: parent, height: entry.folder?.height ?? 0)
