@@ -168,7 +168,9 @@ extension Model {
         let way = way(up: number)
         if way.contains(2) {
             guard way.count > 1, items[way[way.count - 2]]?.trashed?.user == actor.user,
-                let right = right(along: formerWay(up: number)),
+                case let former = formerWay(up: number), former.contains(1),
+                former.allSatisfy({ items[$0]?.trashed?.user != owner }),
+                let right = right(along: former),
                 right.role == .editor || right.role == .owner
             else { return nil }
             return .editor
@@ -225,8 +227,11 @@ extension Model {
 
     // MARK: Grants
 
-    private func shareable(_ reference: ItemReference) throws(Refusal) -> UInt64 {
+    private func shareable(_ reference: ItemReference, isRevoking: Bool = false) throws(Refusal)
+        -> UInt64
+    {
         let number = try visible(reference)
+        if isRevoking, actor.user == owner, number != 2 { return number }
         if way(up: number).contains(2) { throw Refusal(code: .noItem) }
         return number
     }
@@ -276,7 +281,7 @@ extension Model {
     mutating func grant(_ grant: GrantAccess, narrowing old: GrantRow? = nil) throws(Refusal)
         -> DriveResult
     {
-        let number = try shareable(grant.item)
+        let number = try shareable(grant.item, isRevoking: grant.role == .denied)
         let isOpenLink = grant.principal.kind == .link && grant.role != .denied
         let isToldWrongly = grant.tell != nil && grant.principal.kind == .link
         if isMalformed(grant.principal) || isOpenLink || isToldWrongly {
@@ -319,7 +324,7 @@ extension Model {
     }
 
     mutating func revoke(_ revoke: RevokeAccess) throws(Refusal) -> DriveResult {
-        let number = try actor.user == owner ? visible(revoke.item) : shareable(revoke.item)
+        let number = try shareable(revoke.item, isRevoking: true)
         if isMalformed(revoke.principal) { throw Refusal(code: .principalMalformed) }
         guard
             let grant = items[number]?.grants.first(where: {
@@ -521,8 +526,7 @@ extension Model {
 
     mutating func remove(_ remove: RemoveLink) throws(Refusal) -> DriveResult {
         guard let link = links[remove.token] else { throw Refusal(code: .noLink) }
-        let item = ItemReference.item(link.item)
-        let number = try actor.user == owner ? visible(item) : shareable(item)
+        let number = try shareable(.item(link.item), isRevoking: true)
         let own = try requireMayGrant(link.role, at: number)
         if own.role != .owner, link.isFirm == true { throw Refusal(code: .roleTooHigh) }
         links[remove.token] = nil

@@ -299,10 +299,11 @@ extension Model {
             }
     }
 
-    /// Whether the item is in the tree, or was trashed by another user than the owner.
+    /// Whether the item is in the tree, wasn't trashed by the owner, or has conflicted copies.
     package func listsShares(of number: UInt64) -> Bool {
         let way = way(up: number)
         return way.contains(1) || way.dropLast().last.flatMap { items[$0]?.trashed?.user } != owner
+            || (Array(items.values) + deleted.values).contains { $0.accessOf == number }
     }
 
     /// Checks that a single page lists all shared items.

@@ -42,6 +42,7 @@ extension Model {
         abandonChunks(of: removed)
         // The order of a sweep's removals decides whose abandoned bytes a shared chunk becomes.
         if let stored { takeAbandoned(from: stored) }
+        if isDelegationCheckDue { endDelegations() }
     }
 
     private mutating func sweepIdleUploads(leaving rest: StoredDrive?) {
@@ -85,6 +86,7 @@ extension Model {
             }
             for told in item.grants.compactMap(\.told) { sentCounts[told, default: 0] += 1 }
             leftGrants[number] = item.grants
+            if !item.grants.isEmpty { isDelegationCheckDue = true }
             removed += item.versions
             deleted[number] = nil
         }

@@ -485,3 +485,37 @@ def test_an_editor_restores_nothing_into_the_owner_s_top_folder(anna, ben):
         ben.api("DELETE", f"files/{item}")
     assert ben.refusal("POST", f"files/{file}/restore", {}) == (403, "access_kept")
     ben.api("POST", f"files/{file}/restore", {"parent_folder_id": shared})
+
+
+def test_the_owner_closes_what_an_editor_has_trashed(anna, ben):
+    folder = anna.create_folder(unique("a"))
+    first, second = (anna.put(folder, name, b"text") for name in "12")
+    share(anna, folder, ben)
+    for file in first, second:
+        ben.api("DELETE", f"files/{file}")
+    share(anna, first, ben, "none")
+    assert not reads(ben, first) and reads(ben, second)
+    anna.api("DELETE", f"files/{folder}")
+    assert not reads(ben, second)
+
+
+def test_deleting_a_folder_doesnt_lift_its_denial(admin, anna, ben):
+    outsider, (_, root) = Member(), create_team(admin, anna, write=ben)
+    folder = anna.create_folder("hr", root)
+    file = anna.put(folder, "pay", b"text")
+    share(ben, file, outsider)
+    share(anna, folder, outsider, "none")
+    for path in file, f"{folder}?permanent=true":
+        anna.api("DELETE", f"files/{path}")
+    assert not reads(outsider, file)
+
+
+def test_access_to_a_conflicted_copy_is_listed_and_ends_with_the_original(anna, ben):
+    friend, file = Member(), anna.put("root", unique("a"), b"text")
+    share(anna, file, ben)
+    copy = ben.api("PUT", f"files/{file}/content?on_conflict=copy", b"mine", headers={"If-Match": '"1"'})["file_id"]
+    share(ben, copy, friend)
+    anna.api("DELETE", f"files/{file}")
+    assert reads(friend, copy) and file in json.dumps(anna.api("GET", "shared-by-me"))
+    anna.api("DELETE", f"files/{file}?permanent=true")
+    eventually(lambda: not reads(friend, copy))

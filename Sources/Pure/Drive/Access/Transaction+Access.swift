@@ -18,7 +18,8 @@ package import Schema
 //    item that its creator can't edit. With both a link and an account, the higher role counts.
 // 4. A user who has trashed an item may edit it in the trash, and so restore it. This holds as long
 //    as invariant 2 lets them edit it in its former place. In a team drive, it holds for every
-//    editor of that place.
+//    editor of that place. It ends when a former ancestor is deleted, along with its denials, or
+//    is trashed by the drive's owner.
 // 5. Grants on a file count for its conflicted copies too, as `Transaction+Copies` says.
 // 6. A grant that has ended gives nothing, but still restricts. See `Transaction+Delegation`.
 extension Transaction {
@@ -27,7 +28,9 @@ extension Transaction {
         if isOwner { return .owner }
         guard walk.isInTree else {
             guard let mark = walk.trashed, mark.user == actor.user || drive.team != nil,
-                try grantedRight(on: formerWalk(of: walk))?.role.includes(.editor) == true
+                case let former = try formerWalk(of: walk), former.isInTree,
+                !former.steps.contains(where: { $0.item.trashed?.user == drive.owner }),
+                try grantedRight(on: former)?.role.includes(.editor) == true
             else { return nil }
             return .editor
         }

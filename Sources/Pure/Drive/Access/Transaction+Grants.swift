@@ -20,7 +20,10 @@ extension Transaction {
     func grant(_ grant: GrantAccess, isAppointment: Bool = false, narrowing old: GrantRow? = nil)
         throws(Failure) -> DriveResult
     {
-        let walk = try isAppointment ? walk(from: WellKnownItem.root) : shareable(grant.item)
+        let walk =
+            try isAppointment
+            ? walk(from: WellKnownItem.root)
+            : grant.role == .denied ? revocable(grant.item) : shareable(grant.item)
         guard let principalKey = grant.principal.keyBytes else {
             throw refusal(.principalMalformed)
         }
@@ -211,7 +214,11 @@ extension Transaction {
 
     /// The owner can also revoke in the trash, where an editor could otherwise shelter their access.
     private func revocable(_ reference: ItemReference) throws(Failure) -> AncestorWalk {
-        try isOwner ? visible(reference) : shareable(reference)
+        let walk = try visible(reference)
+        guard walk.isInTree || isOwner && walk.trashed != nil else {
+            throw refusal(.noItem, item: walk.number)
+        }
+        return walk
     }
 
     /// Checks the actor's permission to grant (invariants 1 and 2). Returns the actor's own right
@@ -563,6 +570,8 @@ extension Transaction {
             try remove(keys.linked(number, token))
         }
         guard item.grantCount != nil else { return }
+        // Shares of the item's conflicted copies may rest on these grants.
+        wantsDelegationCheck = true
         if try counter(keys.copied(number)) > 0 {
             try endDeliveries(of: number)
         } else {

@@ -16,10 +16,9 @@ extension Transaction {
             }
             before = number
             rowCount += 1
-            // Skip deleted items, whose grants may remain for their conflicted copies. An item
-            // that another user has trashed is listed, because they can still read and restore it.
-            guard try item(number) != nil, case let walk = try walk(from: number), !walk.isDoomed,
-                walk.isInTree || walk.trashed?.user != drive.owner
+            // Skip deleted items, whose grants may remain for their conflicted copies.
+            guard try item(number) != nil, case let walk = try walk(from: number),
+                try sharesWork(on: walk)
             else { continue }
             let shared = ItemShares(
                 info: try listed(walk.item.parent, walk.item.name, try entry(of: walk)),
@@ -32,6 +31,13 @@ extension Transaction {
             answer.items.append(shared)
         }
         return answer
+    }
+
+    /// In the trash, shares still open an item that the owner hasn't put there, and its conflicted
+    /// copies.
+    private func sharesWork(on walk: AncestorWalk) throws(Failure) -> Bool {
+        guard !walk.isInTree, !walk.isDoomed else { return walk.isInTree }
+        return try walk.trashed?.user != drive.owner ? true : counter(keys.copied(walk.number)) > 0
     }
 
     /// The highest item number that has grants or links.
