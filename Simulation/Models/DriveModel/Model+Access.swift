@@ -483,6 +483,9 @@ extension Model {
             if old.isMoved == true, old.grantedBy != actor.user {
                 throw Refusal(code: .roleTooHigh)
             }
+            if old.grantedBy != actor.user, hasRestriction(below: number) {
+                throw Refusal(code: .forbidden)
+            }
             return try put(new)
         }
         if new == unchanged { return result(number) }

@@ -438,7 +438,8 @@ def test_a_co_owner_passes_no_denial_through_the_owner_s_link(anna, ben):
     assert guest_status(anna, f"files/{hidden}?link={code}") == 200 and ben.api("GET", late)["short_code"]
     share(anna, hidden, ben, "none")
     assert guest_status(anna, f"files/{hidden}?link={code}") == 404 and not ben.api("GET", late).get("short_code")
-    assert ben.refusal("PATCH", late, {"permission": "write"}) == (403, "forbidden")
+    for change in {"permission": "write"}, {"adopt": True}:
+        assert ben.refusal("PATCH", late, change) == (403, "forbidden")
 
 
 def test_a_second_co_owner_doesnt_cover_for_the_first(anna, ben):

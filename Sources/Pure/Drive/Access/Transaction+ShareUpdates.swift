@@ -58,6 +58,7 @@ extension Transaction {
             guard old.isMoved != true || old.grantedBy == actor.user else {
                 throw refusal(.roleTooHigh, item: walk.number, value: 2)
             }
+            if old.grantedBy != actor.user { try requireMayEdit(allBelow: walk) }
             return try putLink(new)
         }
         let limits = [
