@@ -131,18 +131,27 @@ extension Model {
         notices.append(NoticeRow(kind: .security, time: time, user: user, event: .sharesEnded))
     }
 
+    /// The time until which the actor backs a grant of theirs.
+    private func end(of grant: GrantRow, on number: UInt64) -> UInt64? {
+        if let depth = grant.depth {
+            return hasRestriction(below: number)
+                ? nil : backing(isFirm: grant.isFirm == true, depth, number)
+        }
+        let way = way(up: number).contains(1) ? way(up: number) : formerWay(up: number)
+        let inFolder = right(along: Array(way.dropFirst()))
+        return inFolder?.role.rawValue ?? 0 >= grant.role.rawValue ? inFolder?.expires : nil
+    }
+
     private mutating func review(_ principal: Principal, _ number: UInt64) {
         guard let place = items[number]?.grants.firstIndex(where: { $0.principal == principal }),
-            let grant = items[number]?.grants[place], let depth = grant.depth,
+            let grant = items[number]?.grants[place],
+            grant.depth != nil || grant.isForCopier == true,
             grant.isEnded != true,
             let standing = delegators[grant.grantedBy]
         else { return }
         var creator = self
         creator.actor = standing
-        if !creator.hasRestriction(below: number),
-            let end = creator.backing(
-                isFirm: grant.isFirm == true, depth, number)
-        {
+        if let end = creator.end(of: grant, on: number) {
             guard end < grant.expires ?? .max else { return }
             items[number]?.grants[place].expires = end
             try? tell(grant, grant)

@@ -553,6 +553,10 @@ package struct Model {
         if items.count + deleted.count - 2 >= Int(limits.itemCountMax) {
             throw Refusal(code: .driveFull)
         }
+        if item.grants.contains(where: { $0.isForCopier == true }) {
+            noteDelegator()
+            isDelegationCheckDue = true
+        }
         let number = taken ?? takeNumber()
         var item = item
         item.created = time
@@ -660,11 +664,21 @@ package struct Model {
         where !grants.contains(where: { Self.isSame($0.principal, grant.principal) }) {
             grants.append(grant)
         }
-        guard grants.contains(where: { $0.role == .denied }) else { return [] }
-        for place in grants.indices where grants[place].role != .denied { grants[place].told = nil }
-        return grants.filter {
-            $0.role == .denied || $0.principal.kind == .user && $0.principal.number == actor.user
+        var kept = grants.filter { $0.role == .denied }
+        guard actor.user != owner, kept.contains(where: { isActors($0.principal) }) else {
+            return kept
         }
+        for own in grants
+        where own.role != .denied && own.isEnded != true && own.principal.kind == .user
+            && isActors(own.principal)
+        {
+            kept.append(
+                GrantRow(
+                    principal: own.principal, role: own.role == .owner ? .editor : own.role,
+                    expires: own.expires,
+                    grantedBy: actor.user, granted: time, isFirm: own.isFirm, isForCopier: true))
+        }
+        return kept
     }
 
     // MARK: Details

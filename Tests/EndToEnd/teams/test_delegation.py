@@ -520,3 +520,16 @@ def test_access_to_a_conflicted_copy_is_listed_and_ends_with_the_original(anna, 
     assert reads(friend, copy) and file in json.dumps(anna.api("GET", "shared-by-me"))
     anna.api("DELETE", f"files/{file}?permanent=true")
     eventually(lambda: not reads(friend, copy))
+
+
+@pytest.mark.parametrize("is_own_group", [False, True])
+def test_a_copy_gives_its_maker_no_lasting_share(admin, anna, ben, is_own_group):
+    top = anna.create_folder(unique("a"))
+    folder = anna.create_folder("b", top)
+    grants = share(anna, top, ben), share(anna, folder, ben, "owner")
+    share(ben, folder, group_of(admin, *[ben] * is_own_group)[0], "none")
+    copy = ben.api("POST", f"files/{folder}/copy", {"parent_folder_id": top, "name": "c"})["file_id"]
+    assert reads(ben, copy)
+    for grant in grants:
+        anna.api("DELETE", f"shares/{grant}")
+    assert not reads(ben, copy)

@@ -222,7 +222,8 @@ extension Transaction {
         if !isSuspect, number == WellKnownItem.root, drive.team != nil {
             isSuspect = try delegator(0)?.wasSuspect(at: grant.granted) == true
         }
-        guard grant.givesAccess, !isOver(grant.expires), isSuspect || grant.depth != nil,
+        guard grant.givesAccess, !isOver(grant.expires),
+            isSuspect || grant.depth != nil || grant.isForCopier == true,
             try item(number) != nil, case let walk = try walk(from: number), !walk.isDoomed
         else { return false }
         var right: AccessRight?
@@ -230,6 +231,7 @@ extension Transaction {
             try grant.isForMember != true ? true : isMember(grant.principal)
         {
             right = try ignoringPolicies(as: maker.actor(grant.grantedBy)) { () throws(Failure) in
+                if grant.isForCopier == true { return try self.right(grant.role, above: walk) }
                 guard try !hasRestriction(below: walk) else { return nil }
                 return try backing(
                     isFirm: grant.isFirm == true,
@@ -246,6 +248,14 @@ extension Transaction {
         try replace(grant, with: changed, on: walk)
         if right == nil { try notifyOfEndedShares(by: grant.grantedBy) }
         return true
+    }
+
+    /// The actor's right to an item's folder, if it includes `role`.
+    private func right(_ role: AccessRole, above walk: AncestorWalk) throws(Failure) -> AccessRight?
+    {
+        let folder = AncestorWalk(steps: Array(try formerWalk(of: walk).steps.dropFirst()))
+        let right = try grantedRight(on: folder)
+        return right?.role.includes(role) == true ? right : nil
     }
 
     /// A policy only suspends access, so it must end no grant.

@@ -178,10 +178,10 @@ extension Transaction {
         item.grantCount = grants.isEmpty ? nil : UInt32(grants.count)
         entry.hasAccess = grants.isEmpty ? nil : true
         let result = try add(item, entry)
-        for var grant in grants {
-            // A denial tells nobody, but an update may turn it into a share.
-            if grant.role != .denied { grant.told = nil }
-            try putGrant(grant, on: entry.item)
+        for grant in grants { try putGrant(grant, on: entry.item) }
+        if grants.contains(where: { $0.isForCopier == true }) {
+            try noteDelegator()
+            wantsDelegationCheck = true
         }
         if !grants.isEmpty { drive.grantCount = (drive.grantCount ?? 0) + UInt64(grants.count) }
         return result

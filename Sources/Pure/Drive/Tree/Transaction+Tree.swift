@@ -109,7 +109,7 @@ extension Transaction {
     }
 
     /// The grants that a copy takes over. Principals that are denied the original are denied the
-    /// copy too, but the actor keeps their own grant.
+    /// copy too, but the actor stays exempt from the denials of their groups.
     func inheritedDenials(on number: UInt64) throws(Failure) -> [GrantRow] {
         guard let item = try item(number) else { return [] }
         var grants = try liveGrants(on: number, item)
@@ -117,8 +117,15 @@ extension Transaction {
             let own = Set(grants.map(\.principal.keyBytes))
             grants += try liveGrants(on: original).filter { !own.contains($0.principal.keyBytes) }
         }
-        guard grants.contains(where: { $0.role == .denied }) else { return [] }
-        return grants.filter { $0.role == .denied || $0.principal == .user(actor.user) }
+        let denials = grants.filter { $0.role == .denied }
+        guard !isOwner, denials.contains(where: { isActor($0.principal) }),
+            let own = grants.first(where: { $0.givesAccess && $0.principal == .user(actor.user) })
+        else { return denials }
+        let exception = GrantRow(
+            principal: own.principal, role: own.role == .owner ? .editor : own.role,
+            expires: own.expires,
+            grantedBy: actor.user, granted: time, isFirm: own.isFirm, isForCopier: true)
+        return denials + [exception]
     }
 
     func add(_ item: ItemRow, _ entry: EntryRow) throws(Failure) -> DriveResult {
