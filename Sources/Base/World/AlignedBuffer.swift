@@ -151,8 +151,9 @@ internal import Synchronization
                 state.byteCountFree -= capacity
                 return address
             }
-            // Free unused memory of other sizes to stay within the limit.
-            while state.byteCountFree + state.byteCountUsed > byteCountMax,
+            // Free unused memory of other sizes to stay within the limit. Each size would otherwise
+            // also keep as much as it needed at its own peak.
+            while state.byteCountFree > min(byteCountMax - state.byteCountUsed, 8 << 20),
                 let size = state.free.first(where: { !$0.value.isEmpty })?.key,
                 let address = state.free[size]?.popLast()
             {

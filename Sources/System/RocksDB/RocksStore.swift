@@ -107,7 +107,8 @@ package final class RocksStore: Store {
             }
         }
         try database.write(&native)
-        guard batch.byteCount >= 4 << 20 else { return }
+        // A batch keeps its capacity, so an unusually large one isn't reused.
+        guard (4 << 20...12 << 20).contains(batch.byteCount) else { return }
         var spare: Batch? = consume native
         spareBatch.withLock { $0 = spare.take() }
     }
