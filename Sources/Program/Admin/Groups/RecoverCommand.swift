@@ -2,6 +2,7 @@ internal import Cluster
 internal import CommandLine
 internal import struct CommandLine.Settings
 internal import JSON
+internal import NativeClient
 internal import Raft
 internal import Replication
 internal import Schema
@@ -39,7 +40,7 @@ struct RecoverCommand {
                         "Continue without nodes 2 and 3."),
                 ],
                 sections: [HelpSection("Recovery", [accepted]), ClusterConnectionFlags.section],
-                action: AdminAction { settings, _ in try await Self(settings).run() })
+                action: AdminAction { try await Self($0, $1).run() })
         ])
 
     /// The time that an idle leader needs to notice that it has no quorum.
@@ -48,10 +49,17 @@ struct RecoverCommand {
 
     private let settings: Settings
     private let cluster: ClusterConnection
+    /// The data folder whose owner runs the command without an admin token. Only its node admits them.
+    private let ownFolder: String?
 
-    init(_ settings: Settings) throws {
+    init(_ settings: Settings, _ folders: any NodeDataFolders) throws {
         self.settings = settings
-        cluster = try ClusterConnection(settings)
+        // No token can be created without a quorum, and the only one may have been on a lost node.
+        let hasToken = (try? ClusterConnectionFlags.administratorToken(settings)) != nil
+        let folder = hasToken ? nil : settings[ClusterConnectionFlags.data]
+        ownFolder = folder
+        cluster = try ClusterConnection(
+            settings, as: folder.map { try folders.ownersToken(in: $0) })
     }
 
     private struct Refused: Error, CustomStringConvertible {
@@ -64,6 +72,8 @@ struct RecoverCommand {
         var reports: [UInt64: (endpoint: Endpoint, RecoveryReports)] = [:]
         /// All nodes that any surviving node knows of.
         var nodes: [UInt64: RecoveryNode] = [:]
+        /// The nodes that run, but don't accept the token.
+        var refusing: [Endpoint] = []
 
         /// Includes members that the surviving nodes know only by number.
         var lost: NodeSet {
@@ -160,7 +170,13 @@ struct RecoverCommand {
                     }
                     known = reports.nodes.compactMap { $0.address?.endpoint }
                 case .success: break
-                case .failure(let error): reasons.append("\(answer.endpoint): \(error)")
+                case .failure(let error):
+                    reasons.append("\(answer.endpoint): \(error)")
+                    if case ClientError.refused(let failure) = error,
+                        failure.reason == .unauthorized
+                    {
+                        snapshot.refusing.append(answer.endpoint)
+                    }
                 }
             }
         }
@@ -168,6 +184,12 @@ struct RecoverCommand {
             throw Refused(
                 description: "no surviving node is reachable: "
                     + reasons.joined(separator: "; "))
+        }
+        if ownFolder != nil, let other = snapshot.refusing.first {
+            throw Refused(
+                description:
+                    "the node at \(other) has survived too, and needs --admin-token; without "
+                    + "one, stop that node, which then counts as lost")
         }
         return snapshot
     }
@@ -338,7 +360,8 @@ struct RecoverCommand {
                     ? "The groups are recovered. "
                     : "The groups are recovered without nodes \(lost). ")
                     + "Add nodes now (`cairn admin join-token create`): with fewer than three, the cluster "
-                    + "can't tolerate another failure.")
+                    + "can't tolerate another failure. Repeat recent password resets and revocations, which may be lost."
+            )
         } else if recovered.isEmpty {
             lines.append(
                 snapshot.groups.contains(where: snapshot.isGone)
@@ -361,7 +384,8 @@ struct RecoverCommand {
             )
             lines.append("")
             let seedAddress = snapshot.reports.sorted { $0.key < $1.key }.first?.value.endpoint
-            let address = seedAddress.map { " --address \($0)" } ?? ""
+            let address =
+                ownFolder.map { " --data \($0)" } ?? seedAddress.map { " --address \($0)" } ?? ""
             lines.append("    cairn admin quorum recover\(address) --accept-loss-of \(lost)")
         }
         let json = object([

@@ -359,7 +359,7 @@ struct NodeCommands: ConnectedCommands {
         if !others.isEmpty, !leaving.isEmpty {
             Terminal.say(
                 "the removal may wait for the unreachable nodes \(others); if they are permanently lost, "
-                    + "run `cairn admin node remove \(others.map(String.init).joined(separator: ",")) --dead` too\n"
+                    + "run `cairn admin node remove \(others.map(String.init).joined(separator: ",")) --dead` too, in another terminal\n"
             )
         }
         for node in leaving { try await waitUntilDrained(node.node) }

@@ -1,0 +1,25 @@
+"""The commands lead an operator out of situations that nobody has prepared for."""
+
+import subprocess
+
+from harness.machine import CAIRN
+from harness.waiting import eventually
+
+
+def test_the_last_node_is_recovered_without_an_admin_token(start_cluster):
+    cluster = start_cluster(3)
+    user = cluster.user("anna")
+    file = user.put("root", "file", b"text")
+    assert user.api("GET", f"files/{file}/download", node=2) == b"text"
+
+    def recover(*flags):
+        command = [CAIRN, "admin", "quorum", "recover", "--data", cluster.data(2), *flags]
+        return subprocess.run(command, capture_output=True, text=True, env={})
+
+    cluster.run("kill", 1)
+    assert "has survived too" in recover().stderr
+    cluster.run("kill", 3)
+    eventually(lambda: f"--data {cluster.data(2)} --accept-loss-of 1,3" in recover().stdout)
+    result = recover("--accept-loss-of", "1,3")
+    assert result.returncode == 0, result.stderr
+    assert user.api("GET", f"files/{file}/download", node=2) == b"text"
