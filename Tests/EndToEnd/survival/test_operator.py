@@ -23,3 +23,14 @@ def test_the_last_node_is_recovered_without_an_admin_token(start_cluster):
     result = recover("--accept-loss-of", "1,3")
     assert result.returncode == 0, result.stderr
     assert user.api("GET", f"files/{file}/download", node=2) == b"text"
+
+
+def test_an_encrypted_cluster_points_out_what_would_stay_plain(server, tmp_path):
+    cluster, key = server.cluster, tmp_path / "key"
+    server.schedule_backups(tmp_path / "archive")
+    assert "--key-file" not in cluster.admin("node", "add") + server.status().stdout
+    cluster.admin("key", "create", key)
+    cluster.run("down")
+    cluster.run("up", 1, CAIRN_KEY_FILE=str(key))
+    assert "the backups are not encrypted" in server.status().stdout
+    assert "--key-file FILE" in cluster.admin("node", "add")

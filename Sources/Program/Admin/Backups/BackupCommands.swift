@@ -274,16 +274,7 @@ struct BackupCommands {
             throw UsageError(description: "--plain can't be combined with a key")
         }
         guard key == nil, !settings[Self.plain] else { return }
-        let nodes = try await cluster.nodes().filter { $0.row.state != .removed }
-        let isEncrypted = await withTaskGroup(of: Bool.self) { tasks in
-            for node in nodes {
-                tasks.addTask {
-                    await ClusterStatus.look(at: node, cluster).report?.encryption != nil
-                }
-            }
-            return await tasks.contains(true)
-        }
-        guard isEncrypted else { return }
+        guard try await cluster.isEncrypted() else { return }
         throw AdminCommands.Refused(
             description: "this cluster encrypts its disks, and the backup would not be encrypted; "
                 + "add --key-file or --key-command, or allow it with --plain")

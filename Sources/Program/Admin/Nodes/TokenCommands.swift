@@ -88,11 +88,13 @@ struct TokenCommands: ConnectedCommands {
         // Look up the address first: a failure after creating the token would leave a token that
         // nobody has seen.
         let seedAddress = try await seedAddress()
+        let needsKey = try await admin.settings[Terminal.json] ? false : cluster.isEncrypted()
         let step =
             "create a token that lets \(useCount) nodes join until \(date(create.expires))"
         guard let answer = try await admin.change(.createToken(create), step) else { return }
         let token = AccessToken(.join, authority: cluster.authority, secret: secret).text
         var command = "cairn server --data FOLDER --join \(seedAddress) --token \(token)"
+        if needsKey { command += " --key-file FILE" }
         if given != .all { command += " --roles " + given.text }
         command +=
             seedAddress.isLoopback
@@ -102,8 +104,9 @@ struct TokenCommands: ConnectedCommands {
                 + "--storage-listen ADDRESS:7403"
         var packaged = ""
         if !seedAddress.isLoopback, given == .all {
+            let first = needsKey ? "set \"key-file\" in /etc/cairn/cairn.json, and " : ""
             packaged =
-                "On a new machine with the Debian package, run:\n\n"
+                "On a new machine with the Debian package, \(first)run:\n\n"
                 + "    sudo cairn-setup --join \(seedAddress) --token \(token)\n\n"
         }
         admin.say(

@@ -1,3 +1,5 @@
+internal import Backup
+internal import Cluster
 internal import CommandLine
 internal import JSON
 internal import Schema
@@ -29,6 +31,11 @@ extension ClusterStatus {
                 "nodes \(plain) are not encrypted, so their disks reveal the same data: restart "
                     + "them one by one with --key-file or --key-command")
         }
+        if isEncrypted, backups?.row.destination?.isEncrypted == false {
+            advice.append(
+                "the backups are not encrypted, so they reveal the same data: start a new archive "
+                    + "with `cairn admin backup schedule set --new --key-file FILE`")
+        }
         let exposed = nodes.filter { $0.report?.encryption?.isKeyBesideData == true }.map(\.number)
         if !exposed.isEmpty {
             advice.append(
@@ -36,6 +43,19 @@ extension ClusterStatus {
                     + "gets both: move the key to another device")
         }
         return advice
+    }
+}
+
+extension ClusterConnection {
+    /// Whether a reachable node encrypts its data folder.
+    func isEncrypted() async throws -> Bool {
+        let members = try await nodes().filter { $0.row.state != .removed }
+        return await withTaskGroup(of: Bool.self) { tasks in
+            for node in members {
+                tasks.addTask { await ClusterStatus.look(at: node, self).report?.encryption != nil }
+            }
+            return await tasks.contains(true)
+        }
     }
 }
 
