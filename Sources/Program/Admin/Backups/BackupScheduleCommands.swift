@@ -151,6 +151,11 @@ struct BackupScheduleCommands: ConnectedCommands {
     private func candidates(isFolder: Bool) async throws -> [ClusterNodeInfo] {
         if let name = settings[Self.node] {
             let node = try await admin.cluster.node(name)
+            guard node.row.state != .removed else {
+                throw AdminCommands.Refused(
+                    description:
+                        "node \(node.node) was removed; choose one from `cairn admin node list`")
+            }
             guard node.row.region == region else {
                 throw ControlError(
                     code: .otherRegion, name: try await admin.cluster.regions().name(of: region))
