@@ -90,13 +90,18 @@ extension Model {
         for token in links.keys.sorted(by: { $0.array.lexicographicallyPrecedes($1.array) }) {
             review(link: token)
         }
-        locks = locks.filter { lock in
+        locks = locks.compactMap { lock -> Lock? in
             guard lock.row.isBearer != true, lock.row.user != owner,
                 let standing = delegators[lock.row.user]
-            else { return true }
+            else { return lock }
             var holder = self
             holder.actor = standing
-            return holder.backing(isFirm: false, .max, lock.item) != nil
+            guard !lock.row.isDeep || !holder.hasRestriction(below: lock.item),
+                let end = holder.backing(isFirm: false, .max, lock.item)
+            else { return nil }
+            var kept = lock
+            kept.row.expires = min(end, lock.row.expires)
+            return kept
         }
     }
 

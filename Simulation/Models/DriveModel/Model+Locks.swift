@@ -79,8 +79,12 @@ extension Model {
         if locks.contains(where: { $0.item == number && $0.token == request.token }) {
             throw Refusal(code: .malformed)
         }
+        let end =
+            actor.user == owner || request.isBearer == true
+            ? nil : right(along: way(up: number))?.expires
         let row = LockRow(
-            user: actor.user, expires: expiry(request.duration), isShared: request.isShared,
+            user: actor.user, expires: min(expiry(request.duration), end ?? .max),
+            isShared: request.isShared,
             isDeep: request.isDeep, owner: request.owner, isBearer: request.isBearer)
         let lock = Lock(item: number, token: request.token, row: row)
         locks.append(lock)
@@ -96,7 +100,10 @@ extension Model {
         guard [.editor, .owner].contains(role(at: lock.item)) else {
             throw Refusal(code: .forbidden)
         }
-        locks[place].row.expires = expiry(request.duration)
+        let end =
+            actor.user == owner || lock.row.isBearer == true
+            ? nil : right(along: way(up: lock.item))?.expires
+        locks[place].row.expires = min(expiry(request.duration), end ?? .max)
         return DriveResult(item: number, lock: info(locks[place], on: number))
     }
 

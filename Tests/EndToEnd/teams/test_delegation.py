@@ -533,3 +533,31 @@ def test_a_copy_gives_its_maker_no_lasting_share(admin, anna, ben, is_own_group)
     for grant in grants:
         anna.api("DELETE", f"shares/{grant}")
     assert not reads(ben, copy)
+
+
+@pytest.mark.parametrize("end", ["denial below", "earlier expiry", "later expiry"])
+def test_a_folder_s_lock_outlasts_no_limit_of_its_holder(anna, app_user, end):
+    folder = anna.create_folder(name := unique("a"))
+    file, grant = anna.put(folder, "file", b"text"), share(anna, folder, app_user)
+    path = f"Shared with me/{name}"
+    eventually(lambda: lock(app_user, path, Timeout="Second-1").status == 200)
+    time.sleep(1)
+    expiry = {"expiry": time.strftime("%FT%TZ", time.gmtime(time.time() + 8))}
+    if end == "earlier expiry":
+        anna.api("PATCH", f"shares/{grant}", expiry)
+    eventually(lambda: lock(app_user, path, Depth="infinity", Timeout="Second-3600").status == 200)
+    if end == "later expiry":
+        anna.api("PATCH", f"shares/{grant}", expiry)
+    if end == "denial below":
+        share(anna, file, app_user, "none")
+    eventually(lambda: anna.refusal("PUT", f"files/{file}/content", b"other text") is None)
+
+
+def test_editors_restore_what_the_former_owner_of_a_team_s_drive_has_trashed(anna, ben):
+    leaver = Member()
+    folder = leaver.create_folder("a")
+    file = leaver.put(folder, "file", b"text")
+    leaver.api("DELETE", f"files/{file}")
+    admin_command("user", "delete", leaver.name, "--to-team", unique("team"), "--manager", anna.name, "--yes")
+    share(anna, folder, ben)
+    ben.api("POST", f"files/{file}/restore", {})

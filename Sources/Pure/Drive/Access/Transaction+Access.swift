@@ -19,7 +19,7 @@ package import Schema
 // 4. A user who has trashed an item may edit it in the trash, and so restore it. This holds as long
 //    as invariant 2 lets them edit it in its former place. In a team drive, it holds for every
 //    editor of that place. It ends when a former ancestor is deleted, along with its denials, or
-//    is trashed by the drive's owner.
+//    is trashed by the owner of a personal drive.
 // 5. Grants on a file count for its conflicted copies too, as `Transaction+Copies` says.
 // 6. A grant that has ended gives nothing, but still restricts. See `Transaction+Delegation`.
 extension Transaction {
@@ -29,7 +29,8 @@ extension Transaction {
         guard walk.isInTree else {
             guard let mark = walk.trashed, mark.user == actor.user || drive.team != nil,
                 case let former = try formerWalk(of: walk), former.isInTree,
-                !former.steps.contains(where: { $0.item.trashed?.user == drive.owner }),
+                drive.team != nil
+                    || !former.steps.contains(where: { $0.item.trashed?.user == drive.owner }),
                 try grantedRight(on: former)?.role.includes(.editor) == true
             else { return nil }
             return .editor

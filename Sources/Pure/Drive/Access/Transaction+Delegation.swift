@@ -170,14 +170,21 @@ extension Transaction {
     /// Invariant 8. Locks beyond the limit on work are left to expire.
     private func reviewLocks() throws(Failure) {
         let workEnd = workCount + limits.delegationWorkMax
-        for lock in try storedLocks(keys.table(.lock))
+        for var lock in try storedLocks(keys.table(.lock))
         where lock.row.isBearer != true && lock.row.user != drive.owner && workCount < workEnd {
             guard let holder = try delegator(lock.row.user) else { continue }
+            let walk = try walk(from: lock.item)
             let right = try ignoringPolicies(as: holder.actor(lock.row.user)) {
                 () throws(Failure) in
-                try backing(isFirm: false, at: .max, on: walk(from: lock.item))
+                try (lock.row.isDeep ? hasRestriction(below: walk, withTrash: false) : false)
+                    ? nil : backing(isFirm: false, at: .max, on: walk)
             }
-            if right == nil || !holder.isActive { try remove(lock) }
+            if right == nil || !holder.isActive {
+                try remove(lock)
+            } else if let end = right?.expires, end < lock.row.expires {
+                lock.row.expires = end
+                try put(lock, isNew: false)
+            }
         }
     }
 

@@ -37,7 +37,8 @@ extension Transaction {
     /// copies.
     private func sharesWork(on walk: AncestorWalk) throws(Failure) -> Bool {
         guard !walk.isInTree, !walk.isDoomed else { return walk.isInTree }
-        return try walk.trashed?.user != drive.owner ? true : counter(keys.copied(walk.number)) > 0
+        return try drive.team != nil || walk.trashed?.user != drive.owner
+            ? true : counter(keys.copied(walk.number)) > 0
     }
 
     /// The highest item number that has grants or links.

@@ -27,8 +27,11 @@ extension Transaction {
         guard drive.lockCount ?? 0 < countMax else {
             throw refusal(.tooManyLocks, limit: UInt64(countMax))
         }
+        // A user's lock lasts no longer than their share.
+        let end = try isOwner || request.isBearer == true ? nil : grantedRight(on: walk)?.expires
         let row = LockRow(
-            user: actor.user, expires: expiry(after: request.duration), isShared: request.isShared,
+            user: actor.user, expires: min(expiry(after: request.duration), end ?? .max),
+            isShared: request.isShared,
             isDeep: request.isDeep, owner: request.owner, isBearer: request.isBearer,
             lastSaved: earlier?.row.lastSaved, replacesUntil: earlier?.row.replacesUntil)
         let lock = StoredLock(path: path, token: request.token, row: row)
@@ -44,10 +47,12 @@ extension Transaction {
             throw refusal(.noLock, item: walk.number)
         }
         // An editor of only one file must not prolong a lock on the folder around it.
-        guard try role(on: self.walk(from: lock.item))?.includes(.editor) == true else {
+        let top = try self.walk(from: lock.item)
+        guard try role(on: top)?.includes(.editor) == true else {
             throw refusal(.forbidden, item: walk.number)
         }
-        lock.row.expires = expiry(after: request.duration)
+        let end = try isOwner || lock.row.isBearer == true ? nil : grantedRight(on: top)?.expires
+        lock.row.expires = min(expiry(after: request.duration), end ?? .max)
         try put(lock, isNew: false)
         return DriveResult(item: walk.number, lock: try info(lock, on: walk))
     }
