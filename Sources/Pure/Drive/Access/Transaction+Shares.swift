@@ -20,13 +20,14 @@ extension Transaction {
             guard try item(number) != nil, case let walk = try walk(from: number),
                 try sharesWork(on: walk)
             else { continue }
-            let shared = ItemShares(
+            var shared = ItemShares(
                 info: try listed(walk.item.parent, walk.item.name, try entry(of: walk)),
                 grants: try sharingGrants(on: walk),
                 links: try linkTokens(of: number).map { (token) throws(Failure) in
                     try info(ofLink: token, on: walk)
                 }.filter { !isOver($0.link.expires) })
             guard !shared.grants.isEmpty || !shared.links.isEmpty else { continue }
+            shared.info.trashed = walk.item.trashed
             rowCount += shared.grants.count + shared.links.count - 1
             answer.items.append(shared)
         }
