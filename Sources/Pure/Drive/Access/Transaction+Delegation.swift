@@ -206,7 +206,7 @@ extension Transaction {
                 changed.isEnded = true
                 try notifyOfEndedShares(by: user)
             }
-            if let end = right?.expires { changed.expires = min(end, changed.expires ?? .max) }
+            if let end = right?.expires, end < changed.expires ?? .max { changed.expires = end }
         }
         if changed != link { try put(changed, at: key) }
     }

@@ -163,7 +163,10 @@ extension Transaction {
         }
         if page.children.count == shape.childCount {
             answer.visibleCount = UInt32(answer.items.count)
-        } else if try !mayHaveHiddenItems() {
+        } else if try !mayHaveHiddenItems(),
+            try actor.link == nil ? true : !hasRestriction(below: walk)
+        {
+            // An editor's link also hides what the editor can only read.
             answer.visibleCount = shape.childCount
         }
         return answer

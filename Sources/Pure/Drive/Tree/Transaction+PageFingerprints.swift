@@ -58,7 +58,10 @@ extension Transaction {
         if page.hasMore, let (name, entry) = page.children.last {
             answer.cursor = query.order.place(name, entry)
         }
-        if isOwner || page.children.count == shape.childCount || summary.mayHaveHiddenItems == false
+        if isOwner || page.children.count == shape.childCount {
+            answer.visibleCount = visibleCount
+        } else if summary.mayHaveHiddenItems == false,
+            try actor.link == nil ? true : !hasRestriction(below: walk)
         {
             answer.visibleCount = visibleCount
         }
