@@ -535,7 +535,9 @@ package struct Model {
         }
         let sequence = UInt64(changes.count)
         for start in [item.parent, parentBefore ?? 0] {
-            for folder in way(up: start) { items[folder]?.changeLast = sequence }
+            for folder in way(up: start) where folder != 2 || kind != .access {
+                items[folder]?.changeLast = sequence
+            }
         }
         return sequence
     }

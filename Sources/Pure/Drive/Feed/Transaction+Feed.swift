@@ -73,6 +73,8 @@ extension Transaction {
                 // Stop at a folder that was already visited: it and its ancestors have a later
                 // change.
                 while next != 0, latest[next] == nil, let item = try item(next) {
+                    // An item leaves the trash without a change there, which would lose this one.
+                    if next == WellKnownItem.trash, change.kind == .access { break }
                     latest[next] = sequence
                     next = item.parent
                 }
