@@ -16,7 +16,7 @@ def notified(user, kind, about):
 
 
 def listed():
-    return [(alert["kind"], alert["user"]) for alert in json.loads(admin_command("alert", "list", "--json"))]
+    return [(alert["kind"], alert.get("user")) for alert in json.loads(admin_command("alert", "list", "--json"))]
 
 
 def new_link(user):

@@ -243,7 +243,7 @@ def test_an_administrator_unlinks_what_an_owner_has_linked(provider, anna):
     assert log_in(provider, anna).api("GET", "me")["name"] == anna.name
     admin_command("sso", "unlink", anna.name)
     assert log_in(provider, anna).api("GET", "me")["name"] != anna.name
-    assert "linked to single sign-on" in str(anna.api("GET", "notifications"))
+    eventually(lambda: "linked to single sign-on" in str(anna.api("GET", "notifications")))
 
 
 def test_the_secret_stays_hidden_and_a_retry_changes_nothing(provider):
