@@ -561,3 +561,14 @@ def test_editors_restore_what_the_former_owner_of_a_team_s_drive_has_trashed(ann
     admin_command("user", "delete", leaver.name, "--to-team", unique("team"), "--manager", anna.name, "--yes")
     share(anna, folder, ben)
     ben.api("POST", f"files/{file}/restore", {})
+
+
+def test_the_feed_reports_a_share_behind_a_page_of_expired_ones():
+    owner, reader = Member(), Member()
+    owner.put_many(folder := owner.create_folder("a"), {str(number): b"" for number in range(500)})
+    for item in owner.items(folder):
+        expiry = time.strftime("%FT%TZ", time.gmtime(time.time() + 10))
+        owner.api("POST", "shares", {"resource_id": item["file_id"], "share_with": [reader.name], "expiry": expiry})
+    share(owner, file := owner.put("root", "new", b"text"), reader)
+    time.sleep(10)
+    eventually(lambda: file in json.dumps(reader.api("GET", "sync/changes?cursor=0")))

@@ -24,7 +24,7 @@ extension Files {
         func end(of drive: DriveID) -> [UInt8] { [UInt8](fixed: drive.rawValue) + [0xFF] }
         var found = SharedDrives()
         var position = start.map(end)
-        for _ in 0..<Self.sharePageCountMax where !found.isComplete {
+        for pageNumber in 0..<Self.sharePageCountMax where !found.isComplete {
             let page = try await sharing.incomingShares(after: position, countMax: 500, for: caller)
             for share in page.shares
             where found[share.item.drive].count < Self.shareCountPerDriveMax {
@@ -35,9 +35,10 @@ extension Files {
             position = page.next
             var reader = KeyReader((page.next ?? [])[...])
             guard let last = reader.fixed().map({ DriveID(rawValue: $0) }) else { continue }
-            // Skip the rest of a drive's shares if it has reached the limit, or if a whole page had
-            // only expired shares. The lists of the caller's groups also have the caller's own items.
-            if found[last].count == Self.shareCountPerDriveMax || page.shares.isEmpty {
+            // Skip the rest of a drive's shares if it has reached the limit. Pages of expired shares
+            // may take half of the budget. The lists of groups also have the caller's own items.
+            let maySkip = last == caller.drive || pageNumber >= Self.sharePageCountMax / 2
+            if found[last].count == Self.shareCountPerDriveMax || page.shares.isEmpty && maySkip {
                 if last != caller.drive, found.drives.last != last { found.drives.append(last) }
                 position = end(of: last)
             }
