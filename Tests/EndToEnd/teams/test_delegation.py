@@ -563,12 +563,18 @@ def test_editors_restore_what_the_former_owner_of_a_team_s_drive_has_trashed(ann
     ben.api("POST", f"files/{file}/restore", {})
 
 
-def test_the_feed_reports_a_share_behind_a_page_of_expired_ones():
+@pytest.mark.parametrize("has_drive", [False, True])
+def test_expired_shares_crowd_out_no_new_one(has_drive):
     owner, reader = Member(), Member()
-    owner.put_many(folder := owner.create_folder("a"), {str(number): b"" for number in range(500)})
+    if has_drive:
+        reader.create_folder("own")
+    # These fill the part of the reader's list that one drive may take.
+    owner.put_many(folder := owner.create_folder("a"), {str(number): b"" for number in range(1000 if has_drive else 500)})
     for item in owner.items(folder):
         expiry = time.strftime("%FT%TZ", time.gmtime(time.time() + 10))
         owner.api("POST", "shares", {"resource_id": item["file_id"], "share_with": [reader.name], "expiry": expiry})
+    time.sleep(11)
     share(owner, file := owner.put("root", "new", b"text"), reader)
-    time.sleep(10)
-    eventually(lambda: file in json.dumps(reader.api("GET", "sync/changes?cursor=0")))
+    if not has_drive:
+        time.sleep(2)  # The reader's first request creates the drive, and must follow the delivery.
+    eventually(lambda: file in json.dumps(reader.api("GET", "sync/changes?cursor=0")), seconds=60)

@@ -76,9 +76,24 @@ extension Transaction {
         guard let shared = delivery.delivery.shared, shared.isTeam != true else { return true }
         var item: [UInt8] = []
         item.append(ordered: delivery.delivery.item)
-        let listed = try rows(
-            behind: keys.table(table) + [UInt8](fixed: delivery.source), countMax: countMax)
-        return listed.count < countMax || listed.contains { $0.key == item }
+        let prefix = keys.table(table) + [UInt8](fixed: delivery.source)
+        let listed = try rows(behind: prefix, countMax: countMax)
+        if listed.count < countMax || listed.contains(where: { $0.key == item }) { return true }
+        // Nothing else removes an expired share, so it makes room here.
+        for pair in listed {
+            let key = prefix + pair.key
+            let old: SharedRow? =
+                try drive.isCreated
+                ? decode(SharedRow.self, pair.value, at: key)
+                : decode(DeliveryRow.self, pair.value, at: key).shared
+            guard isOver(old?.expires) else { continue }
+            try remove(key)
+            if drive.isCreated {
+                drive.sharedCount = drive.sharedCount.flatMap { $0 > 1 ? $0 - 1 : nil }
+            }
+            return true
+        }
+        return false
     }
 
     private func take(_ delivery: DeliveryRow, from source: UInt64) throws(Failure) {
