@@ -506,8 +506,8 @@ extension Transaction {
         }
     }
 
-    /// Only a link's creator and the owners of all that it opens get its code. Anybody else would
-    /// gain access that way, or keep it through a link that doesn't end with theirs.
+    /// The code is shown to the link's creator, and to owners who have no restriction below its item.
+    /// Other users could use it to pass a denial, or to keep access after a revocation.
     private func maySeeCode(of link: LinkRow) throws(Failure) -> Bool {
         guard !isOwner else { return true }
         let walk = try walk(from: link.item)

@@ -86,8 +86,8 @@ extension Transaction {
         return try putLink(new, origin: origin)
     }
 
-    /// Lets another user's link open more. It then depends on the actor too, and can name only one
-    /// such user.
+    /// Widens another user's link, which then also ends with the actor's access. The row stores only
+    /// one such user, so a second one is refused.
     private func widen(_ old: LinkRow, to new: PutLink, on walk: AncestorWalk) throws(Failure)
         -> DriveResult
     {

@@ -79,7 +79,7 @@ extension Transaction {
         let prefix = keys.table(table) + [UInt8](fixed: delivery.source)
         let listed = try rows(behind: prefix, countMax: countMax)
         if listed.count < countMax || listed.contains(where: { $0.key == item }) { return true }
-        // Nothing else removes an expired share, so it makes room here.
+        // The sender has reached its limit. Replace one of its expired shares, if there is one.
         for pair in listed {
             let key = prefix + pair.key
             let old: SharedRow? =
