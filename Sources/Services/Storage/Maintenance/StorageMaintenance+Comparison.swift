@@ -23,8 +23,6 @@ extension StorageMaintenance {
         guard let view = await client.view, await node.diskFailure == nil else { return .poll }
         let isNew = countedView?.hasSameTables(as: view) != true
         let isQuiet = await compare(view) && !isNew && view.next == nil
-        // Readers get a moment to learn of a new placement before former owners drop chunks.
-        if !isNew { await handOff(view) }
         let interval = isQuiet ? settings.comparisonInterval : settings.comparisonIntervalShort
         return .after(interval, until: { !$0.hasSameTables(as: view) })
     }

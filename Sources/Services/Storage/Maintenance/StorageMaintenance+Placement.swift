@@ -166,6 +166,15 @@ extension StorageMaintenance {
 
     // MARK: Handoff
 
+    /// This is a task of its own, because a handoff may take days, and repairs can't wait for it.
+    func runHandoff() async -> Next {
+        guard let view = latestView else { return .every(Self.interval) }
+        // Readers get a moment to learn of a new placement before former owners drop chunks.
+        await pause(settings.comparisonIntervalShort)
+        if isUnchanged(view), await node.diskFailure == nil { await handOff(latestView ?? view) }
+        return .after(settings.comparisonInterval, until: { !$0.hasSameTables(as: view) })
+    }
+
     /// Hands chunks that this node no longer owns to their owners, and drops them (rule 3).
     func handOff(_ view: PlacementView) async {
         if view.hasTiers { return await handOffPieces(view) }
@@ -189,9 +198,7 @@ extension StorageMaintenance {
                     dropped = []
                 }
                 await attempt(.dropping) { try await node.drop(dropped, view.epoch) }
-                if await client.isBusy {
-                    await pace(page.chunks.count * Self.byteCountChargedMin, isThrottled: true)
-                }
+                for _ in page.chunks where await client.isBusy { await pace(0, isThrottled: true) }
                 last = page.chunks.last?.0
                 guard page.hasMore else { break }
             }

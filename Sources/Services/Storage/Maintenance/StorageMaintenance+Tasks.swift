@@ -34,6 +34,7 @@ extension StorageMaintenance {
         let tasks = [
             start { await $0.compareReplicas() },
             start { await $0.compareFragments() },
+            start { await $0.runHandoff() },
             start { await $0.runTierRound() },
             start(every: Self.interval) { await $0.takeOver($1) },
             start(every: Self.interval) { await $0.sendOwedReplicas($1) },

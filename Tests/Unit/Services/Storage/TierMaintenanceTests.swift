@@ -229,6 +229,22 @@ import World
         #expect(try cluster.has(isReferenced ? [stray, fragments[0]] : []))
     }
 
+    @Test func `replicas are compared during a slow handoff`() throws {
+        try cluster.store(replicas + [PieceHolder(kind: .replica, node: CodingCluster.outsider)])
+        (cluster.settings.repairRate, cluster.settings.warmAfter) = (1, nil)
+        let age = try cluster.run(on: CodingCluster.outsider) { maintenance, _ in
+            let tasks = Task(executorPreference: maintenance.client.lane) {
+                await maintenance.run()
+            }
+            await maintenance.pause(.seconds(60))
+            let age = maintenance.node.clock.time - maintenance.statistics.checked
+            maintenance.end()
+            await tasks.value
+            return Duration.nanoseconds(age)
+        }
+        #expect(try age < .seconds(20) && cluster.has(replicas))
+    }
+
     // MARK: Garbage
 
     @Test(arguments: [false, true])

@@ -37,8 +37,9 @@ extension StorageMaintenance {
                     guard !ready.isEmpty else { continue }
                     _ = await convert(ready, to: form, view, removing: isStray)
                     // Confirmations read from the holders' disks.
-                    let byteCount = ready.reduce(0) { $0 + $1.byteCount / form.neededCount }
-                    await pace(byteCount, isThrottled: client.isBusy)
+                    for chunk in ready {
+                        await pace(chunk.byteCount / form.neededCount, isThrottled: client.isBusy)
+                    }
                 }
             }
         }

@@ -54,7 +54,9 @@ extension StorageMaintenance {
                         isThrottled ? transfer.throttledByteCount : transfer.byteCount,
                         isThrottled: isThrottled)
                 } catch {
-                    if isUnchanged(view) { record(error, of: step) }
+                    // A conversion or a deletion may leave too few pieces of one form. That is no damage.
+                    let isRemainder = error.isLoss && transfer.source != nil
+                    if isUnchanged(view), !isRemainder { record(error, of: step) }
                     errors[transfer.chunk.id] = error
                 }
             }
