@@ -128,6 +128,8 @@ final class ClusterConnection: ControlCommandClient {
     private let addresses: [Endpoint]
     /// Nil if a gateway vouches for the administrator.
     private let secret: AccountSecret?
+    /// The only node that may see the secret, if it is that of a data folder's owner.
+    private let ownNode: PeerName?
     private let trace: RequestTrace?
     let timeout: Duration
     /// Whether each node answers from its local data, because there may be no quorum.
@@ -157,7 +159,7 @@ final class ClusterConnection: ControlCommandClient {
             throw UsageError(description: "--traceparent: \(error)")
         }
         timeout = settings[ClusterConnectionFlags.timeout]
-        (isAlone, idle) = (false, IdleClientPool())
+        (isAlone, idle, ownNode) = (false, IdleClientPool(), owner?.node)
         client = ClusterClient(
             addresses, secret: secret, expecting: owner?.node, timeout: timeout, via: dialer)
     }
@@ -168,9 +170,10 @@ final class ClusterConnection: ControlCommandClient {
         (authority, secret, dialer) = (other.authority, other.secret, other.dialer)
         (trace, timeout, idle) = (other.trace, other.timeout, other.idle)
         self.addresses = addresses
-        self.isAlone = isAlone
+        (self.isAlone, ownNode) = (isAlone, other.ownNode)
         client = ClusterClient(
-            addresses, secret: secret, timeout: timeout, isRecovering: isAlone, via: dialer)
+            addresses, secret: secret, expecting: ownNode, timeout: timeout, isRecovering: isAlone,
+            via: dialer)
     }
 
     /// A connection that also tries `others`, in case none of the given nodes answers.
@@ -271,7 +274,8 @@ final class ClusterConnection: ControlCommandClient {
         let client =
             known
             ?? ClusterClient(
-                [route.endpoint], secret: secret, timeout: route.timeout, silenceMax: route.timeout,
+                [route.endpoint], secret: secret, expecting: ownNode, timeout: route.timeout,
+                silenceMax: route.timeout,
                 isRecovering: route.isAlone, via: dialer)
         do {
             let answer = try await client.ask(body)
@@ -290,12 +294,29 @@ final class ClusterConnection: ControlCommandClient {
         try await ask([endpoint], body, isAlone: true, timeout: .seconds(5))
     }
 
+    /// Whether a node of this cluster runs there. It is sent no valid secret.
+    func isRunning(_ endpoint: Endpoint) async -> Bool {
+        let blank = AccountSecret(
+            account: 0, secret: FixedBytes(array: [UInt8](repeating: 0, count: 32)))
+        do {
+            _ = try await ClusterClient(
+                [endpoint], secret: blank, timeout: .seconds(5), isRecovering: true, via: dialer
+            ).closing { try await $0.ask(.recoveryReports(ClientRecoveryReports())) }
+            return true
+        } catch ClientError.refused {
+            return true
+        } catch {
+            return false
+        }
+    }
+
     func ask(
         _ addresses: [Endpoint], _ body: ClientRequestBody, isAlone: Bool, timeout: Duration,
         silenceMax: Duration = .seconds(3)
     ) async throws -> ClientAnswerBody {
         try await ClusterClient(
-            addresses, secret: secret, timeout: timeout, silenceMax: min(timeout, silenceMax),
+            addresses, secret: secret, expecting: ownNode, timeout: timeout,
+            silenceMax: min(timeout, silenceMax),
             isRecovering: isAlone, via: dialer
         ).closing { try await $0.ask(body) }
     }

@@ -16,6 +16,7 @@ def test_the_last_node_is_recovered_without_an_admin_token(start_cluster):
         command = [CAIRN, "admin", "quorum", "recover", "--data", cluster.data(2), *flags]
         return subprocess.run(command, capture_output=True, text=True, env={})
 
+    assert "--admin-token:" in recover("--admin-token", "typo").stderr
     cluster.run("kill", 1)
     assert "has survived too" in recover().stderr
     cluster.run("kill", 3)

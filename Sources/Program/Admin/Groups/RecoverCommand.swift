@@ -55,7 +55,9 @@ struct RecoverCommand {
     init(_ settings: Settings, _ folders: any NodeDataFolders) throws {
         self.settings = settings
         // No token can be created without a quorum, and the only one may have been on a lost node.
-        let hasToken = (try? ClusterConnectionFlags.administratorToken(settings)) != nil
+        let hasToken =
+            settings[ClusterConnectionFlags.token] != nil
+            || (try? ClusterConnectionFlags.administratorToken(settings)) != nil
         let folder = hasToken ? nil : settings[ClusterConnectionFlags.data]
         ownFolder = folder
         cluster = try ClusterConnection(
@@ -72,8 +74,8 @@ struct RecoverCommand {
         var reports: [UInt64: (endpoint: Endpoint, RecoveryReports)] = [:]
         /// All nodes that any surviving node knows of.
         var nodes: [UInt64: RecoveryNode] = [:]
-        /// The nodes that run, but don't accept the token.
-        var refusing: [Endpoint] = []
+        /// The addresses that gave no report.
+        var silent: [Endpoint] = []
 
         /// Includes members that the surviving nodes know only by number.
         var lost: NodeSet {
@@ -172,11 +174,7 @@ struct RecoverCommand {
                 case .success: break
                 case .failure(let error):
                     reasons.append("\(answer.endpoint): \(error)")
-                    if case ClientError.refused(let failure) = error,
-                        failure.reason == .unauthorized
-                    {
-                        snapshot.refusing.append(answer.endpoint)
-                    }
+                    snapshot.silent.append(answer.endpoint)
                 }
             }
         }
@@ -185,7 +183,8 @@ struct RecoverCommand {
                 description: "no surviving node is reachable: "
                     + reasons.joined(separator: "; "))
         }
-        if ownFolder != nil, let other = snapshot.refusing.first {
+        for other in snapshot.silent where ownFolder != nil {
+            guard await cluster.isRunning(other) else { continue }
             throw Refused(
                 description:
                     "the node at \(other) has survived too, and needs --admin-token; without "

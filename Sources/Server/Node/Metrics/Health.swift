@@ -179,7 +179,7 @@ package struct Health: Sendable {
         if !distrusted.isEmpty {
             add(
                 "replicas", .high,
-                "the log of groups \(distrusted.prefix(8).map(\.group)) is damaged, so this node waits "
+                "the log of groups \(distrusted.prefix(8).map(\.group)) is damaged or was erased, so this node waits "
                     + "for a leader. If no other node can lead, `cairn admin quorum recover` shows "
                     + "how to continue, and what may be lost")
         }
