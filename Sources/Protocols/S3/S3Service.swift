@@ -43,7 +43,8 @@ package final class S3Service: ProtocolService {
         let operation = try S3Operation(head)
         record.operation = operation.rawValue
         record.kind = operation.isUpload ? .upload : .interactive
-        let (credentials, payload, lifetime) = try await verify(head, from: origin.address)
+        let (credentials, payload, lifetime) = try await verify(
+            head, for: operation, from: origin.address)
         guard !reservedBuckets.contains(head.bucket) else {
             throw S3Error(
                 .invalidBucketName,
@@ -87,7 +88,8 @@ package final class S3Service: ProtocolService {
             code: error.code.rawValue)
     }
 
-    private func verify(_ head: RequestHead, from address: String) async throws
+    private func verify(_ head: RequestHead, for operation: S3Operation, from address: String)
+        async throws
         -> (Credentials, Payload, lifetime: Int64?)
     {
         do {
@@ -101,6 +103,14 @@ package final class S3Service: ProtocolService {
                     throw S3Error.unknownKey
                 }
                 return secret
+            }
+            if case .version2 = signature,
+                [.listObjects, .listObjectVersions, .listMultipartUploads].contains(operation)
+            {
+                throw S3Error(
+                    .accessDenied,
+                    "sign listings with Signature Version 4, because version 2 doesn't cover their prefix"
+                )
             }
             return (Credentials(verifiedAccessKey: id, from: address), payload, signature.lifetime)
         } catch let error as S3Error {

@@ -138,7 +138,9 @@ def test_a_presigned_url_allows_one_request_until_it_expires(anna, s3, version, 
     s3.put_object(Bucket="box", Key="private", Body=b"secret")
     assert fetch(anna, sign("put_object"), "PUT", b"", {"x-amz-copy-source": "box/private"}).status == 403
     assert fetch(anna, sign("put_object"), "PUT", b"text").status == 200
-    assert b"private" in fetch(anna, client.generate_presigned_url("list_objects", {"Bucket": "box"})).body
+    listing = client.generate_presigned_url("list_objects", {"Bucket": "box", "Prefix": "priv"})
+    assert (b"private" if version == "s3v4" else b"Version 4") in fetch(anna, listing).body
+    assert fetch(anna, listing.replace("prefix=priv", "prefix=")).status == 403
     url = sign("get_object")
     assert fetch(anna, url).body == b"text"
     assert "filename=a" in fetch(anna, sign("get_object", ResponseContentDisposition="attachment; filename=a")).headers["Content-Disposition"]

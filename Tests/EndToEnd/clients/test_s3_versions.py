@@ -84,7 +84,8 @@ def test_a_presigned_url_opens_no_other_version(anna, s3, version):
     client = anna.s3(f"https://127.0.0.1:{anna.port + 10}/s3", signature_version=version)
     for operation, more, query in ("get_object", {"Key": "k"}, f"versionId={old}"), ("list_objects", {}, "versions"):
         target = "/" + client.generate_presigned_url(operation, {"Bucket": "b"} | more).split("/", 3)[3]
-        assert [anna.request("GET", each, signs_in=False).status for each in (target, f"{target}&{query}")] == [200, 403]
+        status = 403 if (version, operation) == ("s3", "list_objects") else 200
+        assert [anna.request("GET", each, signs_in=False).status for each in (target, f"{target}&{query}")] == [status, 403]
 
 
 def test_a_bucket_has_versions_and_no_other_configuration(anna, s3):

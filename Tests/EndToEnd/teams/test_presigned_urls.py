@@ -18,7 +18,8 @@ def anna(tmp_path):
 def use(request):
     """Presigns an operation, and returns the reply that a guest gets."""
     def use(signer, operation, seconds=60, key=None, **parameters):
-        url = signer.s3(URL, key, signature_version=request.param).generate_presigned_url(operation, parameters, seconds)
+        version = "s3v4" if operation == "list_objects" else request.param
+        url = signer.s3(URL, key, signature_version=version).generate_presigned_url(operation, parameters, seconds)
         method, body = ("PUT", b"target") if operation == "put_object" else ("GET", None)
         headers = {"Content-Type": parameters["ContentType"]} if "ContentType" in parameters else {}
         return signer.request(method, url.removeprefix(URL), body, headers, signs_in=False)

@@ -5,10 +5,11 @@ internal import Identity
 internal import JSON
 
 // The addresses from which the apps play videos and music: `/remote.php/direct/ID/SIGNATURE`. An app
-// passes one to a player, which sends no credentials.
+// passes one to a player, which sends no credentials. So the policies for links apply.
 extension DAVService {
     func signDirectURL(_ call: DAVCall) async throws -> JSONValue.Content {
         let file = try await item(withFileID: try await readFields(call).required("fileId"), call)
+        try await files.checkLinkPolicies(on: file.id, for: URLSigner.longLifetime, call.caller)
         var credentials = Credentials(from: call.origin.address)
         credentials.token = call.request.authorizationToken
         let signature = try await authenticator.signer(
@@ -28,6 +29,7 @@ extension DAVService {
 
     func getDirect(_ call: DAVCall) async throws -> Response {
         guard let id = ItemID(call.names[2]) else { throw DAVError.methodUnsupported }
+        try await files.checkLinkPolicies(on: id, for: URLSigner.longLifetime, call.caller)
         return try await download(try await files.content(of: id, for: call.caller), call)
     }
 }

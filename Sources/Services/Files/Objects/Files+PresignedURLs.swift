@@ -16,9 +16,7 @@ extension Files {
         let root = ItemID.root(of: signer.drive)
         let object = try await objectMetadata(
             shown ?? ObjectKey(bucket: bucket, key: ""), for: signer)
-        let policy = try await sharing.policies(of: root, for: signer).effective
-        if policy.isMembersOnly == true { throw ServiceError(presignedAgainst: .membersOnly) }
-        try policy.checkPresigned(for: lifetime)
+        try await checkLinkPolicies(on: root, for: lifetime, signer)
         guard shown != nil else { return }
         let role = try await item(object.content?.id ?? root, for: signer).details?.role ?? .denied
         guard role >= (object.content == nil ? .owner : .editor) else {
@@ -27,6 +25,15 @@ extension Files {
                 "a presigned URL is a public link, which needs an editor for a team's file, and a "
                     + "manager for its bucket; ask one of them to sign it")
         }
+    }
+
+    /// Refuses a URL that needs no credentials, if the policies of the item's drive forbid such a link.
+    package func checkLinkPolicies(on id: ItemID, for lifetime: Duration, _ signer: Caller)
+        async throws
+    {
+        let policy = try await sharing.policies(of: id, for: signer).effective
+        if policy.isMembersOnly == true { throw ServiceError(presignedAgainst: .membersOnly) }
+        try policy.checkPresigned(for: lifetime)
     }
 }
 
