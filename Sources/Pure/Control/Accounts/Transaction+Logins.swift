@@ -34,6 +34,7 @@ extension Transaction {
         try put(login, of: set.account)
         try removeTokens(of: set.account, but: set.session) { $0.kind == .session }
         try replace(before, with: account, set.account)
+        try endClaims(of: set.account, ifUnlinkedSince: before)
         return try record(.passwordSet, set.account, name: before.name)
     }
 

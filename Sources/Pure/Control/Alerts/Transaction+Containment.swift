@@ -24,6 +24,7 @@ extension Transaction {
         account.containment = Containment(isActive: true, periods: periods + [period])
         try recover(&account, contain.account)
         try replace(before, with: account, contain.account)
+        try endClaims(of: contain.account, ifUnlinkedSince: before)
         try notify(contain.account, of: .contained)
         return try record(.accountContained, contain.account, name: account.name)
     }

@@ -8,6 +8,8 @@ internal import Schema
 // 2. An identity belongs to at most one account.
 // 3. A login removes an account only from groups that an earlier login has claimed.
 // 4. The provider demotes neither the local administrator nor the last one.
+// 5. What the provider has granted ends when a user unlinks it, or a recovery does. The provider
+//    could never take it back, and the identity could pass it to one account after another.
 extension Transaction {
     func identityProvider() throws(Failure) -> IdentityProviderRow? {
         try row(at: ControlKeys.table(.identityProvider))
@@ -105,7 +107,19 @@ extension Transaction {
         let account = try account(step.account)
         guard account.identity != nil else { return ControlAnswer(number: step.account) }
         try link(step.account, toSubject: nil)
+        if isSelfService { try endClaims(of: step.account, ifUnlinkedSince: account) }
         return try record(.identityUnlinked, step.account, name: account.name)
+    }
+
+    /// Enforces invariant 5.
+    func endClaims(of number: UInt64, ifUnlinkedSince before: AccountRow) throws(Failure) {
+        guard let issuer = before.identity?.issuer, try account(number).identity == nil,
+            let provider = try identityProvider(), provider.issuer == issuer,
+            try !credentials(of: number).claimedGroups.isEmpty
+        else { return }
+        try follow([], for: number)
+        if provider.administratorGroup != nil { try follow(isAdministrator: false, for: number) }
+        beginPart()
     }
 
     /// Refuses a token that a gateway has verified before the provider was replaced.
@@ -180,7 +194,7 @@ extension Transaction {
     private func follow(isAdministrator: Bool, for number: UInt64) throws(Failure) {
         let account = try account(number)
         guard account.isAdministrator != isAdministrator, try !isLocalAdministrator(account),
-            isAdministrator || cluster.administratorCount > 1
+            !account.isActingAdministrator || cluster.administratorCount > 1
         else { return }
         beginPart()
         _ = try updateAccount(UpdateAccount(account: number, isAdministrator: isAdministrator))

@@ -146,6 +146,16 @@ import World
         #expect(errorCode { try logIn(["_claim_names": "{'groups':'src'}"]) } == "provider_failed")
     }
 
+    @Test func `a user who unlinks keeps nothing that the provider has granted`() throws {
+        let (anna, root) = try (gateway.logIn().caller, gateway.logIn("root").caller)
+        try logIn(in: link(anna))
+        #expect(try logIn(["groups": "['staff','admins']"])?.account.isAdministrator == true)
+        try gateway.run { try await $0.unlinkIdentity(for: anna) }
+        #expect(try !gateway.logIn().caller.isAdministrator)
+        #expect(
+            try gateway.perform(API.ListGroups(), for: root).items.map(\.memberCount) == [0, 0])
+    }
+
     @Test func `the provider demotes neither the last nor the local administrator`() throws {
         try logIn(in: link(gateway.logIn("root").caller))
         #expect(try logIn()?.account.isAdministrator == true)
