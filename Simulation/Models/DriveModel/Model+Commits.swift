@@ -200,7 +200,9 @@ extension Model {
             parent: parent, name: name, kind: state.kind, created: time, modified: time,
             user: actor.user, mode: state.mode % 512)
         if state.kind == .file {
-            guard let version = try version(of: change, state.modified, after: [], root) else {
+            guard
+                let version = try version(of: change, state.modified, for: number, after: [], root)
+            else {
                 throw Refusal(code: .noVersion)
             }
             item.type = state.isSymbolicLink == true ? "inode/symlink" : state.defaultType
@@ -238,7 +240,9 @@ extension Model {
         guard var item = items[number] else { return }
         let isFile = item.kind == .file
         let type = isRenamed && isFile && item.type == nil ? state.defaultType : nil
-        guard let version = try version(of: change, state.modified, after: item.versions, root)
+        guard
+            let version = try version(
+                of: change, state.modified, for: number, after: item.versions, root)
         else {
             _ = try setDetails(
                 SetDetails(
@@ -258,7 +262,8 @@ extension Model {
     }
 
     private mutating func version(
-        of change: CommitChange, _ modified: UInt64, after earlier: [ModelFileVersion],
+        of change: CommitChange, _ modified: UInt64, for file: UInt64,
+        after earlier: [ModelFileVersion],
         _ root: UInt64
     ) throws(Refusal) -> ModelFileVersion? {
         var existing: ModelFileVersion?
@@ -279,7 +284,7 @@ extension Model {
             existing?.headers = []
             if existing == nil {
                 var version = try take(content, modified: modified, after: earlier)
-                version.committedUpload = [upload.number, actor.user]
+                version.committedUpload = [upload.number, actor.user, file]
                 return version
             }
         }
@@ -291,7 +296,10 @@ extension Model {
 
     func committedUpload(_ number: UInt64) -> ModelFileVersion? {
         (Array(items.values) + deleted.values).flatMap(\.versions)
-            .first { $0.committedUpload == [number, actor.user] }
+            .first {
+                $0.committedUpload.starts(with: [number, actor.user])
+                    && (actor.user == owner || isEditor(role(at: $0.committedUpload[2])))
+            }
     }
 
     /// Whether the item is closed to the actor where it is, or where it was before it was trashed.

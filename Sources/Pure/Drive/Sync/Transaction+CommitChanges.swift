@@ -58,7 +58,10 @@ extension Transaction {
         entry.setMode(state.mode)
         if state.kind == .file {
             entry.type = state.isSymbolicLink == true ? EntryRow.symlinkType : state.defaultType
-            guard let version = try version(of: change, state.modified, for: nil, in: folder) else {
+            guard
+                let version = try version(
+                    of: change, state.modified, for: nil, numbered: entry.item, in: folder)
+            else {
                 throw refusal(.noVersion)
             }
             try setCurrent(version, in: &entry)
@@ -101,7 +104,10 @@ extension Transaction {
     ) throws(Failure) {
         let entry = try entry(of: walk)
         var type = isRenamed && entry.kind == .file && entry.type == nil ? state.defaultType : nil
-        guard let version = try version(of: change, state.modified, for: entry, in: folder) else {
+        guard
+            let version = try version(
+                of: change, state.modified, for: entry, numbered: entry.item, in: folder)
+        else {
             _ = try setDetails(
                 SetDetails(
                     item: ItemReference(number: walk.number),
@@ -183,7 +189,8 @@ extension Transaction {
 
     /// Makes a version of the change's content, if it has any, and charges it to the quota.
     private func version(
-        of change: CommitChange, _ modified: UInt64, for file: EntryRow?, in folder: UInt64
+        of change: CommitChange, _ modified: UInt64, for file: EntryRow?, numbered number: UInt64,
+        in folder: UInt64
     ) throws(Failure) -> VersionRow? {
         if let source = change.version {
             let original = try readableVersion(source, digest: change.sourceDigest, in: folder)
@@ -203,7 +210,7 @@ extension Transaction {
         }
         let version = try version(of: content, modified: modified, for: file)
         var manifest = try manifest(upload.number)
-        manifest.committedBy = actor.user
+        (manifest.committedBy, manifest.committedItem) = (actor.user, number)
         try put(manifest, at: keys.manifest(upload.number))
         return version
     }
@@ -213,6 +220,11 @@ extension Transaction {
     func committedUpload(_ number: UInt64) throws(Failure) -> ManifestRow? {
         guard let manifest = try row(ManifestRow.self, at: keys.manifest(number)),
             manifest.committedBy == actor.user, manifest.versionCount > manifest.retainedCount ?? 0
+        else { return nil }
+        if isOwner { return manifest }
+        // The upload must not outlast the actor's access to the file's versions.
+        guard let file = manifest.committedItem, try item(file) != nil,
+            try role(on: walk(from: file))?.includes(.editor) == true
         else { return nil }
         return manifest
     }
