@@ -87,7 +87,7 @@ def test_the_export_of_a_hold_has_deleted_files_and_lists_unsearched_ones(anna, 
     anna.put(folder, "memo.txt", b"nothing here")
     anna.put("root", "lunch.txt", b"acme soup")
     anna.put("root", "scan.bin", binary, "application/octet-stream")
-    anna.put(team["root_folder_id"], "acme.txt", b"mergers")
+    anna.put(team["root_folder_id"], "acme.html", b"<mergers@example.org>Hello")
     for name in (anna.name, f"team:{team['name']}"):
         auditor.api("POST", "holds", {"case": case, "name": name})
     anna.api("DELETE", f"files/{folder}?permanent=true")
@@ -95,7 +95,7 @@ def test_the_export_of_a_hold_has_deleted_files_and_lists_unsearched_ones(anna, 
     own = f"drives/{anna.name}"
     matches = {
         f"{own}/deleted/Deals/memo.txt": b"nothing here", f"{own}/versions/{memo} v1 memo.txt": b"The ACME merger",
-        f"drives/team {team['name']}/files/acme.txt": b"mergers"}
+        f"drives/team {team['name']}/files/acme.html": b"<mergers@example.org>Hello"}
     auditor.cairn("admin", "hold", "export", case, "--to", tmp_path / "all")
     assert contents(validated(tmp_path / "all")) == matches | {
         f"{own}/files/lunch.txt": b"acme soup", f"{own}/files/scan.bin": binary}

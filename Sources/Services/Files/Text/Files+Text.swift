@@ -47,6 +47,11 @@ extension Files {
             }
         } else if let source = content.textSource, source.isDecodedDirectly {
             text = try await decodedText(of: content, isHTML: source == .html, for: caller) ?? ""
+            // A user on hold could otherwise hide words from an auditor by calling the file HTML.
+            if source == .html, case .download = purpose {
+                text +=
+                    try await "\n" + (decodedText(of: content, isHTML: false, for: caller) ?? "")
+            }
         }
         return FileText(
             version: content.version, saved: content.saved, stamp: page.text?.extracted ?? 0,
