@@ -248,7 +248,7 @@ extension Replica {
     mutating func lead(with first: Payload, _ effects: inout Effects) {
         role = .leader
         fastElectionRounds = nil
-        leaderMoved(&effects)
+        refuseReads(&effects)
         leader = id
         termLeader = id
         ballots.removeAll(keepingCapacity: true)

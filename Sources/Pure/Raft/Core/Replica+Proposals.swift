@@ -33,9 +33,7 @@ extension Replica {
     ) {
         if role != .leader { return forward(id, commands, &effects) }
         let outcome = admit(commands, &effects)
-        if case .appended = outcome {
-            proposals.appended.append(PendingProposals.AppendedProposal(id: id, last: log.last))
-        }
+        if case .appended = outcome { noteAppended(id) }
         effects.answers.append(ProposalAnswer(id: id, outcome: outcome))
     }
 

@@ -248,6 +248,4 @@ extension Replica {
         readers.asked.removeAll(keepingCapacity: true)
         readers.unapplied.removeAll(keepingCapacity: true)
     }
-
-    mutating func leaderMoved(_ effects: inout Effects) { refuseReads(&effects) }
 }

@@ -510,7 +510,7 @@ extension Replica {
         }
         role = .follower
         ballots.removeAll(keepingCapacity: true)
-        if newLeader != leader { leaderMoved(&effects) }
+        if newLeader != leader { refuseReads(&effects) }
         leader = newLeader
         isQuiescent = false
         noteSuccessor(&effects)

@@ -27,10 +27,8 @@ struct LogExport: Sendable {
         whenDone(
             .success(
                 ExportedLog(
-                    entries: found.entries.map { entry in
-                        let (kind, payload) = entry.payload.stored
-                        return LogEntry(term: entry.term.rawValue, kind: kind, payload: payload)
-                    }, isReleased: found.entries.isEmpty)))
+                    entries: found.entries.map { LogEntry($0) }, isReleased: found.entries.isEmpty))
+        )
     }
 }
 

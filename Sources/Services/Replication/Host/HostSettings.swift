@@ -13,6 +13,7 @@ package struct HostSettings: Sendable {
     package var link = {
         var settings = ConnectionSettings()
         settings.stream.unacknowledgedMax = .milliseconds(1500)
+        settings.stream.keepsBuffers = true
         return settings
     }()
     package var tick: Duration = .milliseconds(50)
@@ -92,11 +93,7 @@ package struct HostSettings: Sendable {
     /// Ticks between saves of the peers' journal positions. Unchanged positions aren't saved again.
     package var markTicks = 1200
 
-    package init() {
-        // Five seconds, with the default tick length.
-        raft.quiescenceTicks = 100
-        link.stream.keepsBuffers = true
-    }
+    package init() {}
 
     /// The limits of one group, chosen so that the sum over all groups stays constant. Awake groups
     /// share the memory for entries, since quiet ones have none there. All groups share a quarter

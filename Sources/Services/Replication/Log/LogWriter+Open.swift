@@ -277,7 +277,7 @@ extension LogWriter {
         try batch.set(
             StoredHardState(
                 group: group, term: restart.hardState.term.rawValue,
-                vote: restart.hardState.vote.map { $0.rawValue + 1 } ?? 0,
+                vote: restart.hardState.storedVote,
                 incarnation: restart.incarnation.rawValue,
                 opaque: encoded(
                     GroupHardState(commit: restart.hardState.commit, base, restart.loss))))

@@ -311,5 +311,5 @@ package actor LogWriter {
 
 extension Raft.HardState {
     /// The vote as the journal stores it: the node's number plus one, or 0 for no vote.
-    fileprivate var storedVote: UInt64 { vote.map { $0.rawValue + 1 } ?? 0 }
+    var storedVote: UInt64 { vote.map { $0.rawValue + 1 } ?? 0 }
 }

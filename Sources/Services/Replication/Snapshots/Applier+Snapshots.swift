@@ -58,7 +58,8 @@ extension Applier {
         let end = step.offset + byteCountMax
         var batch = WriteBatch()
         while step.offset < end {
-            guard let body = try body(of: step) else {
+            guard let body = try SnapshotFile.body(at: step.offset, of: step.path, in: folder.files)
+            else {
                 try finishInstalling(number, step)
                 return true
             }
@@ -81,17 +82,6 @@ extension Applier {
             installing[number] = step
         }
         return false
-    }
-
-    /// The snapshot's next block, or nil at the end.
-    private func body(of step: SnapshotInstallation) throws -> [UInt8]? {
-        do throws(FileError) {
-            return try SnapshotFile.body(at: step.offset, of: step.path, in: folder.files)
-        } catch {
-            // A disk that loses durable writes may also lose the file's name.
-            guard error.kind == .notFound else { throw error }
-            throw corruptSnapshotError(step)
-        }
     }
 
     private func finishInstalling(_ number: UInt64, _ step: SnapshotInstallation) throws(StoreError)

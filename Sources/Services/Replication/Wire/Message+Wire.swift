@@ -149,7 +149,7 @@ extension SnapshotID {
 // MARK: - Entries
 
 extension LogEntry {
-    fileprivate init(_ entry: Raft.Entry) {
+    init(_ entry: Raft.Entry) {
         let (kind, payload) = entry.payload.stored
         self.init(term: entry.term.rawValue, kind: kind, payload: payload)
     }

@@ -31,8 +31,7 @@ extension StorageClient {
         let bytes = try await read(call, at: node, forDownload: isDownload, deadline, kind: kind)
         let capacity = ChunkBuffer.capacity(for: byteCount)
         // Callers hold several pieces at once, which must not exhaust the pool that reads need.
-        let piece = ChunkBuffer(
-            id, in: downloadPool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity))
+        let piece = ChunkBuffer(id, in: downloadBuffer(capacity))
         _ = bytes.buffer.withBytes { piece.append($0.extracting(bytes.range)) }
         piece.lastUse = bytes.lastUse
         guard piece.byteCount == byteCount else { throw .malformed }

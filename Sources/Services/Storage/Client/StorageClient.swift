@@ -188,10 +188,7 @@ package actor StorageClient {
         var buffer: AlignedBuffer?
         if byteCount > 0 {
             let capacity = ChunkBuffer.capacity(for: byteCount)
-            buffer =
-                forDownload
-                ? downloadPool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)
-                : pool.buffer(capacity: capacity)
+            buffer = forDownload ? downloadBuffer(capacity) : pool.buffer(capacity: capacity)
             guard buffer != nil else { throw Self.noMemory }
         }
         ticketLast += 1

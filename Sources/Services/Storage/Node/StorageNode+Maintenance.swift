@@ -152,18 +152,16 @@ extension StorageNode {
     }
 
     /// The scrub's progress. A disk that has returned may know an older one.
-    func verification(kind: PieceKind = .replica) async throws(StorageError) -> ChunkScrubProgress {
-        let saved = try await withStores(kind) { store, _ in try store.verification() }
+    func verification() async throws(StorageError) -> ChunkScrubProgress {
+        let saved = try await withStores(.replica) { store, _ in try store.verification() }
         return saved.compactMap(\.self).min { $0.began < $1.began }
             ?? ChunkScrubProgress(last: nil, began: clock.time)
     }
 
     /// Saves the scrub's progress. If `last` is nil, a new scrub begins.
-    func verified(
-        through last: Digest?, since began: UInt64, kind: PieceKind = .replica
-    ) async throws(StorageError) {
+    func verified(through last: Digest?, since began: UInt64) async throws(StorageError) {
         let progress = ChunkScrubProgress(last: last, began: last == nil ? clock.time : began)
-        try await withStores(kind) { store, _ in try store.put(progress) }
+        try await withStores(.replica) { store, _ in try store.put(progress) }
     }
 
     // MARK: Retiring volumes

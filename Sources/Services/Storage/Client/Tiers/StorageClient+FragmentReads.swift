@@ -166,7 +166,7 @@ extension StorageClient {
         return joined
     }
 
-    private nonisolated func downloadBuffer(_ capacity: Int) -> AlignedBuffer {
+    nonisolated func downloadBuffer(_ capacity: Int) -> AlignedBuffer {
         downloadPool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)
     }
 }
