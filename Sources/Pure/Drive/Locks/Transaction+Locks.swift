@@ -27,11 +27,9 @@ extension Transaction {
         guard drive.lockCount ?? 0 < countMax else {
             throw refusal(.tooManyLocks, limit: UInt64(countMax))
         }
-        // A user's lock lasts no longer than their share.
-        let end = try isOwner || request.isBearer == true ? nil : grantedRight(on: walk)?.expires
+        let expires = try expiry(after: request.duration, on: walk, isBearer: request.isBearer)
         let row = LockRow(
-            user: actor.user, expires: min(expiry(after: request.duration), end ?? .max),
-            isShared: request.isShared,
+            user: actor.user, expires: expires, isShared: request.isShared,
             isDeep: request.isDeep, owner: request.owner, isBearer: request.isBearer,
             lastSaved: earlier?.row.lastSaved, replacesUntil: earlier?.row.replacesUntil)
         let lock = StoredLock(path: path, token: request.token, row: row)
@@ -51,8 +49,7 @@ extension Transaction {
         guard try role(on: top)?.includes(.editor) == true else {
             throw refusal(.forbidden, item: walk.number)
         }
-        let end = try isOwner || lock.row.isBearer == true ? nil : grantedRight(on: top)?.expires
-        lock.row.expires = min(expiry(after: request.duration), end ?? .max)
+        lock.row.expires = try expiry(after: request.duration, on: top, isBearer: lock.row.isBearer)
         try put(lock, isNew: false)
         return DriveResult(item: walk.number, lock: try info(lock, on: walk))
     }
@@ -108,8 +105,13 @@ extension Transaction {
         return role == .owner || lock.row.user == actor.user
     }
 
-    private func expiry(after duration: UInt64) -> UInt64 {
-        time + min(max(duration, 1), limits.lockTimeMax)
+    /// A user's lock lasts no longer than their share.
+    private func expiry(
+        after duration: UInt64, on walk: AncestorWalk, isBearer: Bool?
+    ) throws(Failure) -> UInt64 {
+        let latest = time + min(max(duration, 1), limits.lockTimeMax)
+        let end = try isOwner || isBearer == true ? nil : grantedRight(on: walk)?.expires
+        return min(latest, end ?? .max)
     }
 
     /// Describes a lock that covers an item.
