@@ -57,20 +57,20 @@ extension Transaction {
         }
         try put(next, at: key)
         if drive.isCreated {
-            guard try hasPlace(for: delivery, in: .shared, limits.sharedCountPerDriveMax) else {
+            guard try makeSpace(for: delivery, in: .shared, limits.sharedCountPerDriveMax) else {
                 return
             }
             try take(delivery.delivery, from: delivery.source)
         } else {
-            guard try hasPlace(for: delivery, in: .early, limits.sharedCountPerDriveMax / 2) else {
+            guard try makeSpace(for: delivery, in: .early, limits.sharedCountPerDriveMax / 2) else {
                 return
             }
             try keep(delivery.delivery, from: delivery.source)
         }
     }
 
-    /// Whether the sender's part of a list has room. A share that is left out can still be opened.
-    private func hasPlace(for delivery: DeliverToDrive, in table: DriveKeys.Table, _ countMax: Int)
+    /// Returns false if the sender's part of the list stays full. The share can still be opened.
+    private func makeSpace(for delivery: DeliverToDrive, in table: DriveKeys.Table, _ countMax: Int)
         throws(Failure) -> Bool
     {
         guard let shared = delivery.delivery.shared, shared.isTeam != true else { return true }
