@@ -154,10 +154,9 @@ extension Transaction {
     }
 
     func placementTable(_ epoch: UInt64) throws(Failure) -> PlacementTable {
-        let row = try placement(epoch)
-        guard
-            let table = PlacementTable(members: row.members.map(\.member), encoded: row.table)
-        else { throw damaged("a placement", placementKey(epoch)) }
+        guard let table = try placement(epoch).replicaTable else {
+            throw damaged("a placement", placementKey(epoch))
+        }
         return table
     }
 

@@ -49,14 +49,7 @@ extension Drive {
     private func hasReference(
         to chunk: ArraySlice<UInt8>, in state: some StoreReader
     ) throws(Failure) -> Bool {
-        var isFound = false
-        try Failure.rethrowing { () throws(StoreError) in
-            try state.scan(KeyRange(prefix: DriveKeys.references(to: chunk))) { _, _ in
-                isFound = true
-                return false
-            }
-        }
-        return isFound
+        try firstKey(in: KeyRange(prefix: DriveKeys.references(to: chunk)), state) != nil
     }
 
     /// Whether a saved file version contains the chunk. Uploads in progress don't count, because
@@ -69,13 +62,7 @@ extension Drive {
         let references = KeyRange(prefix: DriveKeys.references(to: chunk))
         var start = references.lower
         while rowCountLeft > 0 {
-            var next: [UInt8]?
-            try Failure.rethrowing { () throws(StoreError) in
-                try state.scan(KeyRange(from: start, to: references.upper)) { key, _ in
-                    next = [UInt8](copying: key)
-                    return false
-                }
-            }
+            let next = try firstKey(in: KeyRange(from: start, to: references.upper), state)
             guard let key = next else { return false }
             rowCountLeft -= 2
             start = key + [0]

@@ -124,12 +124,7 @@ extension Transaction {
     }
 
     private func hasVersion(withChecksum checksum: ArraySlice<UInt8>) throws(Failure) -> Bool {
-        var isFound = false
-        try scan(keys.table(.checksum) + checksum) { (_, _) throws(Failure) in
-            isFound = true
-            return false
-        }
-        return isFound
+        try !rows(behind: keys.table(.checksum) + checksum, countMax: 1).isEmpty
     }
 
     /// Whether a saved file has the chunk. Incomplete uploads don't count, because a client can

@@ -87,10 +87,8 @@ extension Transaction {
 
     /// The version that a file's unsaved edits are based on, if it has any (invariant 4).
     func baseOfUnsavedEdits(of file: UInt64) throws(Failure) -> UInt64? {
-        guard queue(of: .edit).count > 0, let session = try editingSession(of: file) else {
-            return nil
-        }
-        return session.unsaved == nil ? nil : session.version
+        guard queue(of: .edit).count > 0 else { return nil }
+        return try protectedBase(of: file)
     }
 
     /// The version that doesn't expire, because unsaved edits need it (invariant 4).

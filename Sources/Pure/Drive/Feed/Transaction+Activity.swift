@@ -21,10 +21,7 @@ extension Transaction {
             }
             next -= 1
             seenCount += 1
-            let key = keys.change(next)
-            guard let change = try row(ChangeRow.self, at: key) else {
-                throw damaged("a change", key)
-            }
+            let change = try storedChange(next)
             if let item = query.item, change.item != item, change.parent != item { continue }
             if let user = query.user, change.user != user { continue }
             // Only the owner sees changes of deleted or inaccessible items.

@@ -64,10 +64,7 @@ extension Transaction {
         var latest: [UInt64: UInt64] = [:]
         var sequence = drive.changeNext - 1
         while sequence > drive.changeRaised ?? 0 {
-            let key = keys.change(sequence)
-            guard let change = try row(ChangeRow.self, at: key) else {
-                throw damaged("a change", key)
-            }
+            let change = try storedChange(sequence)
             for start in [change.parent, change.parentBefore] {
                 var next = start ?? 0
                 // Stop at a folder that was already visited: it and its ancestors have a later
@@ -115,10 +112,7 @@ extension Transaction {
             sequence - query.after <= limits.pageCountMax, pathByteCount < limits.pathsByteCountMax,
             sequence == query.after + 1 || hasPageBudget
         {
-            let key = keys.change(sequence)
-            guard let change = try row(ChangeRow.self, at: key) else {
-                throw damaged("a change", key)
-            }
+            let change = try storedChange(sequence)
             if let visible = try visibleChange(change) {
                 let path = query.wantsPaths == true ? try path(of: visible, &paths) : nil
                 pathByteCount += path?.utf8.count ?? 0

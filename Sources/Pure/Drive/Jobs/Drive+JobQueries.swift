@@ -81,8 +81,7 @@ extension Drive {
             queues: row.jobQueues, infectedCount: row.infectedCount)
     }
 
-    private func firstKey(in range: KeyRange, _ state: some StoreReader) throws(Failure) -> [UInt8]?
-    {
+    func firstKey(in range: KeyRange, _ state: some StoreReader) throws(Failure) -> [UInt8]? {
         var first: [UInt8]?
         try Failure.rethrowing { () throws(StoreError) in
             try state.scan(range) { key, _ in

@@ -215,17 +215,9 @@ package struct DriveKeys: Sendable {
 
     func starred(_ item: UInt64) -> [UInt8] { key(.starred, item) }
 
-    func star(_ item: UInt64, of user: UInt64) -> [UInt8] {
-        var key = stars(of: user)
-        key.append(ordered: item)
-        return key
-    }
+    func star(_ item: UInt64, of user: UInt64) -> [UInt8] { key(.stars, of: user, item) }
 
-    func stars(of user: UInt64) -> [UInt8] {
-        var key = table(.stars)
-        key.append(fixed: user)
-        return key
-    }
+    func stars(of user: UInt64) -> [UInt8] { key(.stars, of: user) }
 
     func change(_ sequence: UInt64) -> [UInt8] { key(.change, sequence) }
 
@@ -350,11 +342,7 @@ package struct DriveKeys: Sendable {
 
     func comments(on item: UInt64) -> [UInt8] { key(.comment, item) }
 
-    func device(_ device: UInt64) -> [UInt8] {
-        var key = table(.device)
-        key.append(fixed: device)
-        return key
-    }
+    func device(_ device: UInt64) -> [UInt8] { key(.device, of: device) }
 
     /// The key of the row that records that the version or manifest page at `key` refers to a
     /// chunk.

@@ -147,13 +147,8 @@ extension Transaction {
         let wanted = try Names.checked(wanted)
         for number in 0...Self.wantedNumberMax {
             let name = number == 0 ? wanted : Names.numbered(wanted, number)
-            var isTaken = false
-            try scan(keys.entries(of: folder) + Names.sortKey(name) + [0]) {
-                (_, _) throws(Failure) in
-                isTaken = true
-                return false
-            }
-            if !isTaken { return name }
+            let prefix: [UInt8] = keys.entries(of: folder) + Names.sortKey(name) + [0]
+            if try rows(behind: prefix, countMax: 1).isEmpty { return name }
         }
         return nil
     }

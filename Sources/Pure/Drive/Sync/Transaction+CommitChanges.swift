@@ -170,10 +170,7 @@ extension Transaction {
             if let synced = result.synced { known[synced.item] = synced.revision }
         }
         for sequence in (seen + 1...latest).reversed() {
-            let key = keys.change(sequence)
-            guard let change = try row(ChangeRow.self, at: key) else {
-                throw damaged("a change", key)
-            }
+            let change = try storedChange(sequence)
             switch change.kind {
             case .trashed, .deleted, .access, .commented: continue
             case .created, .moved, .content, .details, .restored: break

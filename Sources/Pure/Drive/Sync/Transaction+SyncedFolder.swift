@@ -41,7 +41,7 @@ extension Transaction {
         let all = Array(steps) + folder.walk.steps
         var role = folder.role
         for index in (0..<steps.count).reversed()
-        where !isOwner && (all[index].item.grantCount != nil || all[index].item.accessOf != nil) {
+        where !isOwner && !all[index].item.inheritsAllRights {
             guard let found = try self.role(on: AncestorWalk(steps: Array(all[index...])))
             else { return nil }
             role = found

@@ -57,10 +57,7 @@ extension Transaction {
             keys.entries(of: WellKnownItem.doomed), keys.table(.doomed), keys.table(.expiring),
             keys.table(.retained),
         ] where !isFound {
-            try scan(prefix) { (_, _) throws(Failure) in
-                isFound = true
-                return false
-            }
+            isFound = try !rows(behind: prefix, countMax: 1).isEmpty
         }
         return isFound
     }

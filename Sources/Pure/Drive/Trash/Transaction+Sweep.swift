@@ -74,10 +74,7 @@ extension Transaction {
     private func nextSweepDue() throws(Failure) -> UInt64? {
         var isAnyDoomed = false
         for prefix in [keys.entries(of: WellKnownItem.doomed), keys.table(.doomed)] {
-            try scan(prefix) { (_, _) throws(Failure) in
-                isAnyDoomed = true
-                return false
-            }
+            if try !rows(behind: prefix, countMax: 1).isEmpty { isAnyDoomed = true }
         }
         // Work remains, so the next sweep is due now. That queues it behind drives that have waited
         // longer.

@@ -112,17 +112,8 @@ extension Transaction {
     }
 
     func oldestInTrash(countMax: Int, before time: UInt64) throws(Failure) -> [UInt64] {
-        var oldest: [UInt64] = []
-        try scan(keys.entries(of: WellKnownItem.trash)) { (rest, _) throws(Failure) in
-            var reader = KeyReader(rest)
-            guard let trashed = reader.fixed(), let number = reader.ordered() else {
-                throw damaged("an entry", keys.entries(of: WellKnownItem.trash) + rest)
-            }
-            guard trashed < time, oldest.count < countMax else { return false }
-            oldest.append(number)
-            return true
-        }
-        return oldest
+        let trash = keys.entries(of: WellKnownItem.trash)
+        return try timed(trash, countMax: countMax, before: time).map { $0.number }
     }
 
     func doom(_ walk: AncestorWalk) throws(Failure) -> DriveResult {

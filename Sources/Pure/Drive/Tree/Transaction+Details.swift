@@ -143,12 +143,7 @@ extension Transaction {
     }
 
     private func hasStars(_ item: UInt64) throws(Failure) -> Bool {
-        var isAny = false
-        try scan(keys.starred(item)) { (_, _) throws(Failure) in
-            isAny = true
-            return false
-        }
-        return isAny
+        try !rows(behind: keys.starred(item), countMax: 1).isEmpty
     }
 
     func isStarred(_ entry: EntryRow) throws(Failure) -> Bool {
