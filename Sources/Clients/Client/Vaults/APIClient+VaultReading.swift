@@ -1,5 +1,5 @@
 internal import APIModel
-package import Vault
+internal import Vault
 
 // Reads the tree of a vault. The server may be hostile, so everything is checked.
 extension APIClient {
@@ -98,27 +98,6 @@ extension APIClient {
 
     // MARK: Content
 
-    /// Reads the header of a file in a vault, for `read`.
-    package func cipher(of file: RemoteItem) throws -> FileCipher {
-        let (stored, key) = try Self.ciphertext(of: file)
-        return try FileCipher(header: bytes(0..<FileCipher.headerByteCount, of: stored), key: key)
-    }
-
-    /// Returns a range of a file in a vault. It is shorter at the end of the file.
-    package func read(_ range: Range<Int>, of file: RemoteItem, _ cipher: FileCipher) throws
-        -> [UInt8]
-    {
-        let range = range.clamped(to: 0..<file.byteCount)
-        guard !range.isEmpty else { return [] }
-        let (stored, size) = (try Self.ciphertext(of: file).file, FileCipher.chunkByteCount)
-        let first = range.lowerBound / size
-        let end = FileCipher.offset(ofChunk: (range.upperBound + size - 1) / size)
-        let sealed = try bytes(
-            FileCipher.offset(ofChunk: first)..<min(end, stored.byteCount), of: stored)
-        let plain = try cipher.decrypt(sealed[...], firstChunk: first)
-        return Array(plain.dropFirst(range.lowerBound - first * size).prefix(range.count))
-    }
-
     /// Passes a whole file of a vault to `sink`, which gets only authentic bytes.
     func download(decrypting file: RemoteItem, _ sink: @escaping ([UInt8]) throws -> Void) throws {
         let (stored, key) = try Self.ciphertext(of: file)
@@ -151,11 +130,5 @@ extension APIClient {
             throw VaultAccessError("\"\(file.name)\" is not a file of a vault")
         }
         return (try RemoteFile(RemoteItem(payload)), item.tree.key)
-    }
-
-    private func bytes(_ range: Range<Int>, of file: RemoteFile) throws -> [UInt8] {
-        var bytes: [UInt8] = []
-        try download(file, from: range.lowerBound, upTo: range.upperBound) { bytes += $0 }
-        return bytes
     }
 }
