@@ -50,8 +50,7 @@ package struct UnfinishedTransfer {
     }
 
     private static func file(of command: [String]) -> String {
-        let bytes = Array(command.joined(separator: "\0").utf8)
-        let digest = unsafe SHA256.digest(of: bytes.span.bytes)
+        let digest = SHA256.digest(array: Array(command.joined(separator: "\0").utf8))
         return "transfer-\(digest.hex.prefix(32)).json"
     }
 }

@@ -199,7 +199,7 @@ struct SearchCommands {
         } else {
             changes = try client.list(API.ListActivity(), limit: fetchedCount)
         }
-        try show(changes) { changes in
+        settings.sayList(changes, limit: settings[Self.limit]) { changes in
             var table = Table(["time", "user", "change", "name"])
             for change in changes {
                 table.add([
@@ -213,7 +213,7 @@ struct SearchCommands {
 
     private func listNotifications() throws {
         let notifications = try client.list(API.ListNotifications(), limit: fetchedCount)
-        try show(notifications) { notifications in
+        settings.sayList(notifications, limit: settings[Self.limit]) { notifications in
             var table = Table(["time", "status", "notification"])
             for notification in notifications {
                 table.add([
@@ -266,15 +266,6 @@ struct SearchCommands {
 
     /// Fetch one result more than the limit, to learn whether there are more.
     private var fetchedCount: Int { settings[Self.limit] + 1 }
-
-    /// Prints the elements up to the limit, and says if some were left out.
-    private func show<Element: APIValue>(
-        _ elements: [Element], as name: String = "items", advice: String = "raise --limit",
-        text: ([Element]) throws -> String
-    ) throws {
-        try settings.sayList(
-            elements, limit: settings[Self.limit], as: name, advice: advice, text: text)
-    }
 
     /// Formats one line per item, beginning with a path that other commands accept. Another user's
     /// item is named by its ID.

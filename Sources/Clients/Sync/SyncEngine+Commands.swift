@@ -146,9 +146,7 @@ extension SyncEngine {
         if let above = saved.exclusions.first(where: { path.hasPrefix($0.path + "/") }) {
             throw SyncCommandError("\"\(path)\" is inside \"\(above.path)\": include that folder")
         }
-        saved.exclusions.removeAll {
-            path.isEmpty || $0.path == path || $0.path.hasPrefix(path + "/")
-        }
+        saved.exclusions.removeAll { Self.isPath($0.path, within: path) }
         trees.reconsiderScope()
     }
 

@@ -7,7 +7,7 @@ package import World
 /// It does one of `runOnce`, `watch`, `dryRun` and `inspect` at a time, and may do them repeatedly.
 /// `perform`, `status` and `stop` may be called at any time. The caller creates the folder, and
 /// makes sure that no other engine uses the folder or the state. The engine owns `.cairn/` in the
-/// folder and all rows of the state, except for settings whose keys start with "client.".
+/// folder and all rows of the state.
 ///
 /// The engine works in passes. A pass finishes interrupted work, scans what has changed, reads the
 /// feed, plans a batch of operations, and carries it out. Large files are hashed and transferred by
