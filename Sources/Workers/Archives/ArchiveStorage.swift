@@ -20,10 +20,6 @@ package final class ArchiveStorage: Sendable {
         if case .s3(let place) = location { bucket = S3BackupStore(place) } else { bucket = nil }
     }
 
-    /// Makes running and later requests to an S3 store fail within a second. It doesn't block.
-    /// A lock that is held then can't be released, and expires.
-    package func cancel() { bucket?.client.cancel() }
-
     /// Takes the lock that writers and pruning need. Returns nil if another process has it. A
     /// read-only archive gives a lock that holds nothing, and refuses changes.
     package func lock() throws(ArchiveError) -> ArchiveLock? {

@@ -37,7 +37,6 @@ final class S3Client: Sendable {
 
     let bucket: S3Bucket
     private let http: SignedHTTPClient
-    private let isCancelled = Atomic(false)
 
     private static let attemptCountMax = 4
     private static let pageCountMax = 100_000
@@ -55,9 +54,6 @@ final class S3Client: Sendable {
             region: bucket.region, accessKey: bucket.credentials.accessKey,
             secret: bucket.credentials.secret, timeout: bucket.timeout)
     }
-
-    /// Makes all running and later requests fail within a second.
-    func cancel() { isCancelled.store(true, ordering: .relaxed) }
 
     func get(_ name: String) throws(FileError) -> [UInt8] {
         do throws(FileError) { return try get(name, upTo: Self.objectByteCountMax) } catch {
@@ -203,8 +199,7 @@ final class S3Client: Sendable {
         _ request: Request, _ operation: String, accept: (SignedHTTPClient.Response) -> Value?
     ) throws(FileError) -> Value {
         func isStopped() -> Bool {
-            isCancelled.load(ordering: .relaxed)
-                || request.fence.map { (try? $0.check()) == nil } == true
+            request.fence.map { (try? $0.check()) == nil } == true
         }
         let hash = unsafe SHA256.digest(of: request.body.span.bytes)
         let isTransfer = request.query.isEmpty && ["GET", "PUT"].contains(request.method)
