@@ -133,14 +133,10 @@ enum DiskCommand: Sendable {
         guard !settings.isDryRun else {
             return settings.plan(["Move the chunks of \(disk.path) to \(targets), and remove it."])
         }
-        // A key would begin to encrypt a plain node.
-        let key = list.record.isEncrypted ? try key.sourceOrCredential(settings)?.read() : nil
-        try KeyCommand.becomeOwner(of: settings[data] + "/node.json")
-        FileDescriptorLimit.raiseLimit()
-        Signals.exitOnStop()
-        let folder = try DataFolder(settings[data], key: key)
+        let folder = try DataFolder.openStopped(settings[data]) {
+            try key.sourceOrCredential(settings)
+        }
         defer { withExtendedLifetime(folder) {} }
-        _ = try folder.convert { Terminal.say("Converting files to the current data key.\n") }
         var reported = SystemClock.shared.now()
         let moved = try folder.remove(disk) { progress, count in
             guard SystemClock.shared.now() - reported > .seconds(10) else { return }

@@ -25,8 +25,11 @@ enum RollbackCommand {
         ], action: .rollback)
 
     static func run(_ settings: Settings) async throws {
-        let folder = try open(settings)
-        _ = try folder.convert { Terminal.say("Converting files to the current data key.\n") }
+        let folder = try DataFolder.openStopped(
+            settings[data], versions: ServerConfigKeys.versions(settings)
+        ) {
+            try key.sourceOrCredential(settings)
+        }
         var snapshot = try UpgradeSnapshot.find(in: folder)
         var changes = ["An interrupted rollback will be completed."]
         if !snapshot.isBeingRestored {
@@ -53,20 +56,5 @@ enum RollbackCommand {
             "The node is at format version \(snapshot.version) again. Start it with the previous "
                 + "release. When it works, delete \(folder.replicas)/set-aside-*, which has the "
                 + "newer metadata.", object([("format_version", number(snapshot.version))]))
-    }
-
-    private static func open(_ settings: Settings) throws -> DataFolder {
-        let path = settings[data]
-        // A key would begin to encrypt a plain node.
-        let isEncrypted = try DataFolder(reading: path).readRecord().isEncrypted
-        let key = isEncrypted ? try key.sourceOrCredential(settings)?.read() : nil
-        try KeyCommand.becomeOwner(of: path + "/node.json")
-        FileDescriptorLimit.raiseLimit()
-        Signals.exitOnStop()
-        do {
-            return try DataFolder(path, key: key, versions: ServerConfigKeys.versions(settings))
-        } catch let error as FileError where FolderLock.isTaken(error) {
-            throw UsageError(description: "\(path) is in use; stop the node first")
-        }
     }
 }

@@ -1,10 +1,13 @@
 internal import Admin
+internal import Assembly
+internal import CommandLine
 internal import Encryption
 internal import Glibc
 internal import Node
 internal import Platform
 internal import Replication
 internal import Telemetry
+internal import World
 
 extension DataFolder {
     /// Opens the folder of a node that is about to start, and converts its files if that is due.
@@ -18,6 +21,26 @@ extension DataFolder {
             logger.warning("a damaged file was restored from its spare copy", ["file": .text(file)])
         }
         return folder
+    }
+
+    /// Opens and converts the folder of a stopped node, as the node's user.
+    static func openStopped(
+        _ path: String, versions: FormatVersions = .program,
+        source: () throws -> UnlockKeySource?
+    ) throws -> DataFolder {
+        // A key would begin to encrypt a plain node.
+        let isEncrypted = try DataFolder(reading: path).readRecord().isEncrypted
+        let key = isEncrypted ? try source()?.read() : nil
+        try KeyCommand.becomeOwner(of: path + "/node.json")
+        FileDescriptorLimit.raiseLimit()
+        Signals.exitOnStop()
+        do {
+            let folder = try DataFolder(path, key: key, versions: versions)
+            _ = try folder.convert { Terminal.say("Converting files to the current data key.\n") }
+            return folder
+        } catch let error as FileError where FolderLock.isTaken(error) {
+            throw UsageError(description: "\(path) is in use; stop the node first")
+        }
     }
 
     private static func unlock(
