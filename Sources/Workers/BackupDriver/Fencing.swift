@@ -21,11 +21,7 @@ extension ControlCommandClient {
 
     private func fence(because reason: String) async throws {
         // Every scheduled backup gets here, and each change of a setting is audited.
-        if case .settings(let settings) = try await ask(.settings(SettingsQuery())),
-            settings[.readOnlyReason] == reason
-        {
-            return
-        }
+        if try await settings()[.readOnlyReason] == reason { return }
         let put = PutSetting(name: Setting.readOnlyReason.name, value: SettingValue(text: reason))
         try await command(.putSetting(put), origin: "a backup")
     }

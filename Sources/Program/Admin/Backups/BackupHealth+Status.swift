@@ -1,4 +1,5 @@
 internal import Backup
+internal import Cluster
 internal import Platform
 internal import Schema
 internal import World
@@ -24,10 +25,6 @@ extension BackupHealth {
 
 extension ClusterConnection {
     func backupSchedule(of region: UInt32? = nil) async throws -> BackupScheduleAnswer {
-        let answer = try await control(.backupSchedule(BackupScheduleQuery(region: region)))
-        guard case .backupSchedule(let schedule) = answer else {
-            throw ControlError(code: .malformed)
-        }
-        return schedule
+        try await ask(BackupScheduleQuery(region: region))
     }
 }

@@ -247,10 +247,7 @@ struct ShardCommands: ConnectedCommands {
     }
 
     private func stopAutomation() async throws {
-        guard
-            case .settings(let settings) = try await admin.cluster.ask(.settings(SettingsQuery())),
-            ShardPolicy(settings).isAutomatic
-        else { return }
+        guard ShardPolicy(try await admin.cluster.settings()).isAutomatic else { return }
         let off = PutSetting(name: Setting.automaticShards.name, value: SettingValue(flag: false))
         _ = try await admin.cluster.control(.putSetting(off))
         guard !admin.settings[Terminal.json] else { return }

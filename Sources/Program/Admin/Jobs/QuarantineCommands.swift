@@ -95,10 +95,7 @@ struct QuarantineCommands: ConnectedCommands {
     }
 
     private func rescan() async throws {
-        let query = ControlQueryQuestion.settings(SettingsQuery())
-        guard case .settings(let settings) = try await admin.cluster.control(query),
-            settings[.scanMode] != "off"
-        else {
+        guard try await admin.cluster.settings()[.scanMode] != "off" else {
             throw AdminCommands.Refused(
                 description: "scanning is off; run `cairn admin settings set scan.mode flag`")
         }

@@ -33,7 +33,7 @@ struct Checkup {
 
     init(_ look: ClusterStatus) async throws {
         let settings = try await look.source.settings()
-        let cluster = try await look.source.cluster().cluster.array
+        let cluster = try await look.source.cluster().cluster.description
         findings = await PublicAddressCheck(settings, cluster: cluster).run()
         add(.certificate, look.nodeAdvice { $0 == "certificate" })
         add(.clock, look.nodeAdvice { $0 == "clock" }, else: "no node reports a wrong clock")

@@ -17,12 +17,10 @@ struct PublicAddressCheck {
     private let trustedProxies: [IPNetwork]
     private let cluster: String
 
-    init(_ settings: SettingsAnswer, cluster: [UInt8]) {
+    init(_ settings: SettingsAnswer, cluster: String) {
         site = WebOrigin(settings[.clusterURL])
         trustedProxies = IPNetwork.list(settings[.trustedProxies]) ?? []
-        self.cluster = cluster.map { (byte: UInt8) -> String in
-            (byte < 16 ? "0" : "") + String(byte, radix: 16)
-        }.joined()
+        self.cluster = cluster
     }
 
     func run() async -> [Checkup.Finding] {

@@ -15,10 +15,7 @@ struct RebalanceForecast {
             case .placement(let placement) = try await cluster.control(
                 .placement(PlacementQuery(region: region))),
             let row = placement.next ?? placement.current,
-            let before = PlacementTable(
-                members: row.members.map {
-                    Placement.PlacementMember(node: $0.node, weight: $0.weight, zone: $0.zone)
-                }, encoded: row.table)
+            let before = row.replicaTable
         else { return nil }
         var members = before.members
         change(&members)

@@ -143,11 +143,10 @@ package struct ClusterRestore {
     private func administrator(_ applier: isolated Applier) throws -> AccountInfo {
         var after: UInt64 = 0
         while true {
-            let query = ControlQuery(
-                actor: 0, question: .accounts(AccountsQuery(after: after, countMax: 1000)))
-            let bytes = try applier.ask(StateMachineFactory.control, encoded(query))
+            let query = AccountsQuery(after: after, countMax: 1000)
             guard
-                case .accounts(let page) = try ControlQueryAnswer(decoding: bytes).answer
+                case .accounts(let page) = try RestoredUserDriveReader.control(
+                    .accounts(query), applier)
             else { throw RestoreError.refused("its accounts can't be read") }
             let found = page.accounts.first {
                 $0.row.isAdministrator && $0.row.status == .active
@@ -159,5 +158,4 @@ package struct ClusterRestore {
             after = last.account
         }
     }
-
 }

@@ -208,11 +208,6 @@ private func addresses(_ addresses: [NodeID: Endpoint]) -> JSONValue.Content {
 private func number(_ number: Int) -> JSONValue.Content { .number(JSONNumber(number)) }
 
 extension JSONValue {
-    fileprivate subscript(name: String) -> JSONValue? {
-        guard case .object(let members) = content else { return nil }
-        return members.first { $0.name == name }?.value
-    }
-
     fileprivate var addresses: [NodeID: Endpoint]? {
         guard case .object(let members) = content else { return nil }
         var addresses: [NodeID: Endpoint] = [:]
@@ -223,18 +218,6 @@ extension JSONValue {
             addresses[NodeID(node)] = Endpoint(host: host, port: port)
         }
         return addresses
-    }
-
-    fileprivate var string: String? {
-        if case .string(let text) = content { text } else { nil }
-    }
-
-    fileprivate var integer: Int? {
-        if case .number(let number) = content { number.integer } else { nil }
-    }
-
-    fileprivate var boolean: Bool? {
-        if case .boolean(let value) = content { value } else { nil }
     }
 }
 

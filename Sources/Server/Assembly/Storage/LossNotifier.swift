@@ -32,7 +32,7 @@ struct LossNotifier {
 
     /// One account's failure holds up no other account.
     private func report(_ known: [Digest], of storage: NodeStorage) async throws {
-        var accounts = try await allAccounts()
+        var accounts = try await LocalControlClient(replicas).allAccounts().map(\.account)
         var failure: (any Error)?
         var search = StorageMaintenance.LossSearch(reported: known)
         while let lost = try await storage.maintenance.nextLostChunks(&search) {
@@ -47,17 +47,6 @@ struct LossNotifier {
         }
         if let failure { throw failure }
         if search.hasGaps { throw Failure.notDone(.notNow, "a node or a group didn't answer") }
-    }
-
-    private func allAccounts() async throws -> [UInt64] {
-        var accounts: [UInt64] = []
-        while case .accounts(let page) = try await LocalControlClient(replicas).ask(
-            .accounts(AccountsQuery(after: accounts.last ?? 0, countMax: 1_000))),
-            !page.accounts.isEmpty
-        {
-            accounts += page.accounts.map(\.account)
-        }
-        return accounts
     }
 
     private func report(_ chunks: [UInt8], to account: UInt64) async throws {
