@@ -59,7 +59,7 @@ package struct Model {
         var user: UInt64 = 0
         var hasManifest = false
         var isSymlink = false
-        /// The upload's number and its user, if a commit made the content from an upload.
+        /// The upload's number, user and file, if a commit made the content from an upload.
         var committedUpload: [UInt64] = []
     }
 

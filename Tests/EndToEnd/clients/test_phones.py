@@ -75,14 +75,6 @@ def test_a_player_streams_without_credentials_until_the_app_logs_out(anna, ben):
     assert anna.request("GET", target, signs_in=False).status == 401
 
 
-def test_the_policies_for_links_apply_to_a_stream(anna, setting):
-    file = put(anna, "film.mp4", b"film")
-    target = urllib.parse.urlsplit(ocs(anna, "POST", "apps/dav/api/v1/direct", fileId=file)["url"]).path
-    setting("links.allowed", "false")
-    ocs(anna, "POST", "apps/dav/api/v1/direct", status=403, fileId=file)
-    assert anna.request("GET", target, signs_in=False).status == 403
-
-
 def test_a_camera_upload_keeps_its_time_and_its_pair_and_makes_its_folders(anna):
     assert anna.dav("PUT", "Photos/2026/a.heic", b"x").status == 409
     assert anna.dav("PUT", "Shared with me/Revoked/a.heic", b"x", {"X-NC-WebDAV-Auto-Mkcol": "1"}).status == 409

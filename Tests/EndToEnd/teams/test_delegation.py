@@ -1,6 +1,7 @@
 """Access that one user has passed on to another, and the shares that reach a user."""
 
 import http.client
+import hashlib
 import json
 import os
 import time
@@ -578,3 +579,23 @@ def test_expired_shares_crowd_out_no_new_one(has_drive):
     if not has_drive:
         time.sleep(2)  # The reader's first request creates the drive, and must follow the delivery.
     eventually(lambda: file in json.dumps(reader.api("GET", "sync/changes?cursor=0")), seconds=60)
+
+
+def test_an_upload_ends_with_the_access_to_its_file(anna, ben):
+    closed, other = anna.create_folder(unique("a")), anna.create_folder(unique("b"))
+    grant, _ = share(anna, closed, ben), share(anna, other, ben)
+    digest = hashlib.sha256(b"pay").hexdigest()
+    upload = ben.api("POST", "sync/uploads", {
+        "folder": closed, "size": 3, "digest": digest, "chunk_hashes": [digest], "chunk_sizes": [3]})["upload_id"]
+    ben.api("PUT", f"files/upload/{upload}/chunks/{digest}", b"pay")
+
+    def commits(folder):
+        change = {"action": "create", "parent": folder, "name": unique("f"), "type": "file", "mode": "644",
+                  "modified_at": "2020-01-01", "upload_id": upload}
+        head = {"folder": folder, "cursor": ben.api("GET", f"sync/tree?folder={folder}")["cursor"], "changes": [change]}
+        answer = ben.api("POST", "sync/commit", f"{json.dumps(head)}\n".encode(), headers={"Idempotency-Key": unique("key")})
+        return answer["outcomes"][0].get("item")
+
+    assert commits(closed) and commits(other)
+    anna.api("DELETE", f"shares/{grant}")
+    assert not commits(other)

@@ -1,5 +1,8 @@
 """A presigned URL of S3 is a public link."""
 
+import json
+from urllib.parse import urlsplit
+
 import pytest
 
 from harness.accounts import Account
@@ -66,3 +69,15 @@ def test_a_guest_stores_no_symbolic_link(anna, use):
     # Nor may a guest change a link's target.
     anna.put(box, "link", b"old", kind="inode/symlink")
     assert use(anna, "put_object", Bucket="box", Key="link").status == 403
+
+
+def test_the_policies_apply_to_the_streams_of_nextclouds_apps(anna, setting):
+    number = anna.put("root", "film.mp4", b"film").split("-")[1]
+
+    def sign():
+        return anna.request("POST", f"/ocs/v2.php/apps/dav/api/v1/direct?format=json&fileId={number}", b"", {"OCS-APIRequest": "true"})
+
+    target = urlsplit(json.loads(sign().body)["ocs"]["data"]["url"]).path
+    assert anna.request("GET", target, signs_in=False).body == b"film"
+    setting("links.allowed", "false")
+    assert sign().status == anna.request("GET", target, signs_in=False).status == 403
