@@ -85,11 +85,18 @@ package final class NodeStorage: Sendable {
         }
         let control = LocalControlClient(replicas)
         @Sendable func areReferenced(_ chunks: [Digest], isOfFiles: Bool) async -> [Bool]? {
-            let ids = chunks.map(\.array)
-            return await supervisor.attempt("finding references to chunks") {
-                try await shards.areReferenced(
-                    ids, isOfFiles: isOfFiles, in: regions.own, until: clock.now() + .seconds(30))
-            } ?? nil
+            var answers: [Bool] = []
+            // No more fit into a `ReferencesQuery`.
+            for ids in chunks.map(\.array).batches(countMax: 4_096) {
+                let found = await supervisor.attempt("finding references to chunks") {
+                    try await shards.areReferenced(
+                        ids, isOfFiles: isOfFiles, in: regions.own,
+                        until: clock.now() + .seconds(30))
+                }
+                guard case let batch?? = found else { return nil }
+                answers += batch
+            }
+            return answers
         }
         var asked = StorageMaintenance.Groups(
             confirm: { epoch, partitions in

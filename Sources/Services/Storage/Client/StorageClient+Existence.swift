@@ -9,6 +9,9 @@ internal import World
 //    chunk, fails or is slow.
 // 2. An owner that doesn't answer never makes a chunk count as missing.
 extension StorageClient {
+    /// The number of chunks that fit into `StatChunks`.
+    private static let statCountMax = 1_024
+
     /// Returns each chunk's length if it has enough replicas, and nil otherwise. Throws if too few
     /// owners answer to decide.
     func replicatedByteCounts(
@@ -65,6 +68,13 @@ extension StorageClient {
         if node == own, let local {
             let counts = try await local.byteCounts(of: ids, epoch, kind: kind)
             if !isForMaintenance { local.recordUse(of: ids, stored: counts, kind) }
+            return counts
+        }
+        guard ids.count <= Self.statCountMax else {
+            var counts: [Int?] = []
+            for batch in ids.batches(countMax: Self.statCountMax) {
+                counts += try await byteCounts(of: batch, at: node, epoch, deadline, kind: kind)
+            }
             return counts
         }
         let stat = StatChunks(chunks: ids.joinedBytes, epoch: epoch)

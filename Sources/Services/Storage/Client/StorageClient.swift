@@ -272,7 +272,8 @@ package actor StorageClient {
         guard let link = peer.link, peer.isOpen else { return }
         while !peer.isPaused, !peer.sending.isEmpty {
             var sending = peer.sending.removeFirst()
-            guard requests[sending.head.ticket] != nil else { continue }
+            // A chunk that has begun is finished, because the node keeps its memory until then.
+            guard requests[sending.head.ticket] != nil || sending.offset > 0 else { continue }
             let outcome: WriteOutcome
             if let chunk = sending.chunk, case .store(var piece) = sending.head.call {
                 piece.offset = UInt32(sending.offset)

@@ -157,8 +157,11 @@ extension StorageMaintenance {
                 // Stop the hinted handoff to this node: sending its other chunks would fail in the
                 // same way.
                 if error.kind == .noAnswer || error.kind == .refused(.disk) { return }
-                // A chunk that was deleted meanwhile no longer needs to be handed off.
-                guard error.kind == .refused(.missing) else { continue }
+                if error.kind == .refused(.busy) { return }
+                // A deleted chunk isn't owed any more. A full node fetches its chunks when it has space.
+                guard error.kind == .refused(.missing) || error.kind == .refused(.full) else {
+                    continue
+                }
             }
             await attempt(.owedClearing) { try await node.paid(chunk, to: other) }
         }
