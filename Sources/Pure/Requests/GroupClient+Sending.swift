@@ -140,7 +140,8 @@ extension GroupClient {
             if isWaiting(caller, for: group) { return caller }
         }
         while let caller = groups[group]?.unnumbered.first {
-            if isWaiting(caller, for: group) {
+            // A request may be queued twice. With a second number, it could take effect twice.
+            if isWaiting(caller, for: group), requests[caller]?.isUnnumbered == true {
                 guard let command = groups[group]?.takeNumber(at: now) else {
                     return openSession(with: group)
                 }

@@ -139,7 +139,7 @@ package enum Sessions {
         of number: UInt64, in session: UInt64, _ state: inout GroupState
     ) throws(StoreError) -> Outcome? {
         guard let known = try known(session, &state) else { return .expired }
-        guard number > known.forgottenThrough, number + windowCount > known.highest,
+        guard number > known.forgottenThrough, number &+ windowCount > known.highest,
             number < .max - windowCount
         else { return .forgotten }
         guard known.number(at: place(of: number)) == number else { return nil }

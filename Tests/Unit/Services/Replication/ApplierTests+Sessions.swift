@@ -37,6 +37,7 @@ extension ApplierTests {
             #expect(subject.request(session, number, Self.put([1], [2])) == Self.isDone)
         }
         #expect(subject.request(session, 1, Self.put([1], [9])) == .forgotten)
+        #expect(subject.request(session, .max, Self.put([1], [9])) == .forgotten)
         #expect(subject.request(session, 2, Self.put([1], [9])) == Self.isDone, "still remembered")
         #expect(try subject.value([1]) == [2])
     }
