@@ -317,7 +317,9 @@ extension Model {
             grants[grants.count - 1] = old
         }
         try tell(before, grants[grants.count - 1])
-        if grants.count > limits.grantCountMax { throw Refusal(code: .tooManyGrants) }
+        if grants.count > max(limits.grantCountMax, items[number]?.grants.count ?? 0) {
+            throw Refusal(code: .tooManyGrants)
+        }
         items[number]?.grants = grants
         try requireStanding(grants[grants.count - 1], at: number)
         return accessChanged(number, grant.principal)

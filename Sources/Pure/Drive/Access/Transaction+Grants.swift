@@ -339,8 +339,8 @@ extension Transaction {
         var item = walk.item
         let count = Int(item.grantCount ?? 0) + change
         // A copied item inherits denials from two items, so it may start above the limit on grants.
-        // Removing a grant must still work then.
-        guard count <= limits.grantCountMax || change < 0 else {
+        // Removing or ending a grant must still work then.
+        guard count <= limits.grantCountMax || change <= 0 else {
             throw refusal(
                 .tooManyGrants, item: walk.number, limit: UInt64(limits.grantCountMax))
         }

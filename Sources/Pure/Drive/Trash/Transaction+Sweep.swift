@@ -9,8 +9,12 @@ internal import Schema
 // drive's next sweep.
 extension Transaction {
     func sweep() throws(Failure) {
-        try continueDelegationCheck()
-        try sweepRewinds()
+        // A rewind may discard all changes so far, so it never follows a check.
+        if drive.delegationCheck != nil {
+            try continueDelegationCheck()
+        } else {
+            try sweepRewinds()
+        }
         try sweepWrongDates()
         try sweepUploads(expiredBefore: uploadDate)
         let aging = try timed(
