@@ -123,7 +123,6 @@ import Testing
             send: #"PATCH me/notification-settings {"mail":["shared"]}"#,
             between: #"PATCH me/notification-settings {"mail":["quota"]}"#),
         Case(send: #"POST notifications/read {"notification_id":"0"}"#),
-        Case(send: #"POST access-requests {"resource_id":"{file_id}"}"#),
         Case(send: token),
         Case(send: #"POST me/access-keys {"name":"backup"}"#),
         Case(send: #"POST me/login-flows {"flow":"{flow}"}"#),

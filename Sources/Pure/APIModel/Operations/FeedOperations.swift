@@ -222,7 +222,7 @@ extension API {
         package static let definition = OperationDefinition(
             .post, "access-requests",
             "Ask the owner for access. The answer is the same whether or not the file exists.",
-            access: .write)
+            access: .write, retryWithoutKey: "An unread request isn't shown twice.")
 
         package var item = ""
 

@@ -84,12 +84,13 @@ extension Feed {
             .seeNotices(seen), in: caller.drive, caller, request: caller.request)
     }
 
-    /// Asks the item's owner for access. It succeeds whether or not the item exists.
+    /// Asks the item's owner for access. It succeeds whether or not the item exists. So it stores no
+    /// answer for a retry, with which strangers could fill any drive.
     package func requestAccess(to item: ItemID, for caller: Caller) async throws {
         do {
             _ = try await files.change(
                 .requestAccess(RequestAccess(item: item.number)), in: item.drive, caller,
-                request: caller.request)
+                request: nil)
         } catch let error as DriveError where error.code == .noDrive {}
     }
 
