@@ -7,17 +7,20 @@ package struct OutboxDeliveryCounts: Equatable, Sendable {
 
     package init(of drive: UInt64, in rows: some StoreReader) throws(StoreError) {
         let keys = DriveKeys(drive: drive)
-        sent = try Self.counts(keys.table(.outgoing), rows)
-        heard = try Self.counts(keys.table(.incoming), rows)
+        sent = try Self.counts(keys.table(.outgoing), at: 0, rows)
+        // The sequence follows its series.
+        heard = try Self.counts(keys.table(.incoming), at: 8, rows)
     }
 
     private static func counts(
-        _ prefix: [UInt8], _ rows: some StoreReader
+        _ prefix: [UInt8], at offset: Int, _ rows: some StoreReader
     ) throws(StoreError) -> [UInt64: UInt64] {
         var counts: [UInt64: UInt64] = [:]
         try rows.scan(KeyRange(prefix: prefix), descending: false) { key, value in
             let rest = [UInt8](copying: key)[prefix.count...]
-            var (reader, count) = (KeyReader(rest), KeyReader([UInt8](copying: value)[...]))
+            var (reader, count) = (
+                KeyReader(rest), KeyReader([UInt8](copying: value).dropFirst(offset))
+            )
             if let other = reader.fixed() { counts[other] = count.ordered() }
             return true
         }
