@@ -333,12 +333,16 @@ package enum FileCommands {
 
     static func logOut(_ settings: Settings) throws {
         let login = try login(settings)
-        try APIClient(login).call(API.LogOut())
         if login.name != nil {
-            UserConfigFolder().removeLogin()
             // Without a login, `cairn vault lock` could no longer remove these keys.
             for vault in try KnownVaults(login).entries { try UnlockedKeys().remove(vault) }
         }
+        do { try APIClient(login).call(API.LogOut()) } catch let refusal as APIClient.Refused
+            where refusal.status == 401 && login.name != nil
+        {
+            // The session has ended already.
+        }
+        if login.name != nil { UserConfigFolder().removeLogin() }
         settings.sayDone("Logged out.")
     }
 }

@@ -131,8 +131,9 @@ struct LoginCommand {
         request.clientName = "cairn on \(hostName)"
         request.newPassword = settings[Self.newPassword]
         request.code = settings[Self.code]
-        guard let token = try send(&request, with: client).token else { throw notCairn }
-        login.name = user
+        let session = try send(&request, with: client)
+        guard let token = session.token else { throw notCairn }
+        login.name = session.user.name
         login.token = token
         login.passwordCheck = try PasswordCheck(of: request.newPassword ?? password)
     }

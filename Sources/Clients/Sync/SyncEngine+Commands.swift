@@ -168,6 +168,10 @@ extension SyncEngine {
             throw SyncCommandError(
                 "the file to discard is open or has just changed: close it, sync, and try again")
         }
+        // Only the server has a trash.
+        guard trees[keepsCopy ? original : id].synced?.content == discarded.content else {
+            throw SyncCommandError("the file to discard isn't uploaded yet: sync, and try again")
+        }
         let aside = SwapName.path(of: id, token: random.next(), expendable: digests)
         markDirty(place.parent)
         work.hasLeftovers = true

@@ -108,7 +108,8 @@ struct StatusReport {
             [item.string, item["path"]?.string, item["old_path"]?.string, item["original"]?.string]
                 .contains { other in
                     guard let other else { return false }
-                    return (other + "/").hasPrefix(path + "/") || path.hasPrefix(other + "/")
+                    return other == "." || other == ".cairnignore"
+                        || (other + "/").hasPrefix(path + "/") || path.hasPrefix(other + "/")
                 }
         }
         var changed: [String: JSONValue.Content] = [:]
@@ -116,12 +117,13 @@ struct StatusReport {
             changed[name] = array(list(name).filter(isRelated))
         }
         // The list of pending items may be cut short, and the others may be anywhere.
-        let count =
+        let rest =
             pendingCount - list("pending").count { !isRelated($0) }
             - (pendingCount < 1000 ? unlistedProblems.count { !isRelated($0) } : 0)
-        let isSettled = count <= 0 && !list("problems").contains(where: isRelated)
+        let count = max(rest, list("pending").count(where: isRelated))
+        let isSettled = count == 0 && !list("problems").contains(where: isRelated)
         changed["skipped_count"] = .null
-        changed["pending_count"] = number(max(0, count))
+        changed["pending_count"] = number(count)
         changed["up_to_date"] = .boolean(isSettled && string("state") == "idle")
         return StatusReport(
             json: object(members.map { ($0.name, changed[$0.name] ?? $0.value.content) }))
