@@ -100,7 +100,9 @@ package final class NodeServices: Sendable {
         let started = Running(
             indexing: indexing, jobs: jobs,
             loops: [
-                supervisor.start { await alerts.run() }, supervisor.start { await access.run() },
+                supervisor.start { await alerts.run() },
+                supervisor.start { await access.carryChanges() },
+                supervisor.start { await access.carryNotices() },
                 supervisor.start { await self.usage.run() },
                 supervisor.start { [files] in
                     await supervisor.run("auditing downloads", every: .seconds(30)) {

@@ -224,7 +224,8 @@ struct BackupCommands {
             try await backup.make(isLogOnly: settings[Self.logOnly])
         }
         let keep = settings[Self.keep]
-        if keep > 0 { _ = try archive.keep(keep) }
+        // An earlier backup may have the last copy of a lost chunk.
+        if keep > 0, made.chunks.lost.isEmpty { _ = try archive.keep(keep) }
         // A sweep lists every blob, so it is left to the next full backup.
         let sweptCount = try settings[Self.logOnly] ? 0 : sweep(archive)
         let chunks = made.chunks

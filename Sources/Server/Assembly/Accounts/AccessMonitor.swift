@@ -15,26 +15,36 @@ struct AccessMonitor: Sendable {
     let authenticator: Authenticator
 
     /// Runs until it is cancelled. It reads only after the control group has changed.
-    func run() async {
+    func carryChanges() async {
         var (seenIndex, changed, applied) = (nil, nil, nil) as (UInt64?, UInt64?, UInt64?)
-        var (hasNotices, secondPass) = (false, nil as Instant?)
+        var secondPass: Instant?
         await node.supervisor.run("carrying changes of access", backoffMax: Self.retryDelay) {
             let found = await node.replicas.readIfControlChanged(since: &seenIndex) {
                 await node.alerts(after: .max)
             }
-            if let found {
-                (changed, hasNotices) = (found.log.accessChanged, !found.notices.isEmpty)
-            }
+            if let found { changed = found.log.accessChanged }
             let now = node.now
             let isPassDue = changed != applied || secondPass.map { now >= $0 } == true
-            guard hasNotices || isPassDue, await node.leadsControlGroup else { return }
-            let failure = await deliverNotices()
-            if isPassDue {
-                try await authenticator.delegators.updateDelegators()
-                secondPass = changed == applied ? nil : now + Self.secondPassDelay
-                applied = changed
+            guard isPassDue, await node.leadsControlGroup else { return }
+            try await authenticator.delegators.updateDelegators()
+            secondPass = changed == applied ? nil : now + Self.secondPassDelay
+            applied = changed
+        } pause: {
+            await node.replicas.pause(.milliseconds(500))
+        }
+    }
+
+    /// This is a loop of its own, so that a silent drive holds up no revocation.
+    func carryNotices() async {
+        var (seenIndex, hasNotices) = (nil as UInt64?, false)
+        await node.supervisor.run("delivering security notifications", backoffMax: Self.retryDelay)
+        {
+            let found = await node.replicas.readIfControlChanged(since: &seenIndex) {
+                await node.alerts(after: .max)
             }
-            if let failure { throw failure }
+            if let found { hasNotices = !found.notices.isEmpty }
+            guard hasNotices, await node.leadsControlGroup else { return }
+            if let failure = await deliverNotices() { throw failure }
         } pause: {
             await node.replicas.pause(.milliseconds(500))
         }

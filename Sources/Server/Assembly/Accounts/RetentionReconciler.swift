@@ -59,26 +59,31 @@ struct RetentionReconciler {
 
     // MARK: Full disks
 
-    /// Shortens the retention of all drives while this node's disk is nearly full. It takes two
+    /// Shortens the retention of the region's drives while this node's disk is nearly full. It takes two
     /// measurements in a row, so that a passing shortage drops nothing.
     func watchSpace(of storage: NodeStorage, under supervisor: Supervisor) async {
         var previous = 1.0
         await supervisor.run("freeing space") {
             let share = await storage.report().retainedShare
             defer { previous = share }
-            if max(share, previous) < 1 { try await evict(keeping: max(share, previous)) }
+            if max(share, previous) < 1 {
+                try await evict(keeping: max(share, previous), in: storage.regions.own)
+            }
         } pause: {
             await replicas.pause(Self.spaceInterval, hasWork: previous < 1)
         }
     }
 
-    private func evict(keeping share: Double) async throws {
+    private func evict(keeping share: Double, in region: UInt32?) async throws {
         let rewindTime = UInt64(try await control.settings()[.rewindTime].nanoseconds)
         let (now, proven) = await replicas.look { ($0.timeAgreed, $0.clockState.proven) }
         // Data is kept for the unproven time too.
         let keptTime = rewindTime + now - min(now, proven)
         let cut = now - min(now, UInt64(Double(keptTime) * share))
-        for shard in try await control.shards() where shard.row.slotCount > 0 {
+        let shards = try await control.shards().filter {
+            $0.row.slotCount > 0 && $0.row.region == region
+        }
+        try await shards.attemptEach { shard in
             var next: UInt64? = 0
             while let first = next {
                 let query = JobsQuery(

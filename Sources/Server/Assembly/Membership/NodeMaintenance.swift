@@ -208,22 +208,25 @@ actor NodeMaintenance {
         guard let latest else { return }
         map = latest
         // Update the peers' addresses first: a new peer may lead the groups that are queried below.
-        if latest.nodes != peerRows { try await updatePeerAddresses(latest.nodes) }
+        if latest.nodes != peerRows {
+            _ = await environment.supervisor.attempt("saving the addresses of peers") {
+                try await updatePeerAddresses(latest.nodes)
+            }
+        }
         guard let applied, applied > 0 else { return }
+        // A node outside the control group doesn't hear of revocations.
+        if applied != seen || !areConnectionsChecked || isOutside {
+            areConnectionsChecked = await environment.recheckConnections()
+        }
         let failed = environment.storage.failedDisks
         // The map is read in the background, so a change of the nodes may show after its log entry.
         let isChanged = applied != seen || latest.nodes != seenNodes
         if isChanged || leadsControl && (lost != lostNodes || failed != failedDisks) {
-            areConnectionsChecked = false
             isUpgradedByHand = try await control.settings()[.manualUpgrades]
             try await checkVersion()
             try await environment.storage.follow(latest.nodes)
             if leadsControl { try await environment.storage.plan(latest.nodes, without: lost) }
             (seen, seenNodes, lostNodes, failedDisks) = (applied, latest.nodes, lost, failed)
-        }
-        // A node outside the control group doesn't hear of revocations.
-        if !areConnectionsChecked || isOutside {
-            areConnectionsChecked = await environment.recheckConnections()
         }
         if leadsControl { try await raiseVersion(latest.nodes) }
     }
@@ -242,8 +245,15 @@ actor NodeMaintenance {
         {
             _ = try await replicas.queryRemote(item.shard, question)
         }
-        record.former = []
-        try platform.write(record)
+        try updateRecord { $0.former = [] }
+    }
+
+    /// A change counts only once it is on disk, so that a failed write is tried again.
+    private func updateRecord(_ change: (inout NodeRecord) -> Void) throws {
+        var changed = record
+        change(&changed)
+        try platform.write(changed)
+        record = changed
     }
 
     // MARK: This node
@@ -306,12 +316,9 @@ actor NodeMaintenance {
             peers[NodeID(node.node)] = address
             clientAddresses[NodeID(node.node)] = node.row.addressForClients
         }
-        if clientAddresses != record.clientAddresses {
-            record.clientAddresses = clientAddresses
-            try platform.write(record)
-        }
         let nodeLast = max(record.nodeLast, NodeID(nodes.map(\.node).max() ?? 0))
-        guard peers != knownPeers || nodeLast != record.nodeLast else { return peerRows = nodes }
+        let isSaved = nodeLast == record.nodeLast && clientAddresses == record.clientAddresses
+        guard peers != knownPeers || !isSaved else { return peerRows = nodes }
         let (before, after) = (knownPeers, peers)
         let known = await replicas.look { host in
             var known = after
@@ -327,10 +334,11 @@ actor NodeMaintenance {
             host.nodeLast = nodeLast
             return known
         }
-        guard known != knownPeers || nodeLast != record.nodeLast else { return }
+        guard known != knownPeers || !isSaved else { return }
+        try updateRecord {
+            ($0.peers, $0.nodeLast, $0.clientAddresses) = (known, nodeLast, clientAddresses)
+        }
         knownPeers = known
-        (record.peers, record.nodeLast) = (known, nodeLast)
-        try platform.write(record)
     }
 
     // MARK: Format version
@@ -345,8 +353,7 @@ actor NodeMaintenance {
         guard version > record.clusterVersion else { return }
         // Persist the cluster's format version first: a release that doesn't support it exits, and
         // must not start again.
-        record.clusterVersion = version
-        try platform.write(record)
+        try updateRecord { $0.clusterVersion = version }
         await replicas.look { $0.setClusterVersion(at: version) }
         environment.note("the cluster is at format version \(version)")
     }

@@ -24,7 +24,7 @@ internal import World
 /// 4. An unauthenticated request may become a command of the control group, and continues after its
 ///    connection closes. So all connections together have at most `unauthenticatedRequestCountMax` of them
 ///    pending.
-/// 5. Connections without an account get at most half of all slots, and a new one evicts the
+/// 5. Connections without an account get only a few of the slots, and a new one evicts the
 ///    oldest. So unauthenticated clients that hold connections open can't keep administrators out.
 final class NativeService: Sendable {
     static let version: UInt32 = 1
@@ -47,8 +47,8 @@ final class NativeService: Sendable {
     private let listener = Mutex<(any Listener)?>(nil)
     /// The authenticated connections, including those checked only against this node's local data.
     private let links = Mutex<[(link: NativeConnection, secret: AccountSecret)]>([])
-    /// The connections without an account, oldest first, and their limit.
-    let strangers = Mutex<(links: [NativeConnection], countMax: Int)>(([], linkCountMax / 2))
+    /// The connections without an account, oldest first, and their limit. Each may buffer 4 MiB.
+    let strangers = Mutex<(links: [NativeConnection], countMax: Int)>(([], 64))
     private let isChecking = Atomic(false)
     private let unauthenticatedRequestCount = Mutex(0)
 
