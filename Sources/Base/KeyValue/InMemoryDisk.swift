@@ -43,7 +43,6 @@ package final class InMemoryDisk: Sendable {
         var versions = [Version(writtenAt: 0, map: SortedMap())]
         /// The completed flushes. A power cut before a flush's end time still undoes it.
         var flushes: [Flush] = []
-        var checkpoints: [String: SortedMap<StoredRow>] = [:]
     }
 
     private let state = Mutex(State())
@@ -125,14 +124,6 @@ package final class InMemoryDisk: Sendable {
         fileprivate let map: SortedMap<StoredRow>
     }
 
-    /// A new device with the checkpoint that was written to `folder`.
-    package func checkpoint(in folder: String) -> InMemoryDisk? {
-        guard let map = state.withLock({ $0.checkpoints[folder] }) else { return nil }
-        let device = InMemoryDisk()
-        device.state.withLock { $0.versions = [Version(writtenAt: 0, map: map)] }
-        return device
-    }
-
     var current: SortedMap<StoredRow> {
         state.withLock { Self.current($0) }
     }
@@ -159,15 +150,6 @@ package final class InMemoryDisk: Sendable {
             state.flushes.append(Flush(beganAt: beganAt, endedAt: endedAt))
             Self.settle(&state, at: conditions.earliestPowerCutTime())
         }
-    }
-
-    func saveCheckpoint(_ folder: String) throws(StoreError) {
-        let isNew = state.withLock { state in
-            let isNew = state.checkpoints[folder] == nil
-            if isNew { state.checkpoints[folder] = Self.current(state) }
-            return isNew
-        }
-        guard isNew else { throw StoreError(.failed, "\(folder) already exists") }
     }
 
     private static func current(_ state: State) -> SortedMap<StoredRow> {

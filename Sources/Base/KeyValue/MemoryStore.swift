@@ -66,11 +66,6 @@ package final class MemoryStore: Store {
         return byteCount
     }
 
-    package func checkpoint(to folder: String) throws(StoreError) {
-        try device.flush()
-        try device.saveCheckpoint(folder)
-    }
-
     package func read<Result>(
         _ key: RawSpan, _ body: (RawSpan) -> Result
     ) throws(StoreError) -> Result? {

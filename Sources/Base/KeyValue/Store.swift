@@ -30,10 +30,6 @@ package protocol Store: StoreReader, AnyObject, Sendable {
 
     /// An estimate of a range's size on disk. Unflushed writes may be left out.
     func approximateByteCount(of range: KeyRange) throws(StoreError) -> Int
-
-    /// Creates a durable copy of the current state in a new folder. The copy shares files with this
-    /// store where it can.
-    func checkpoint(to folder: String) throws(StoreError)
 }
 
 package protocol StoreReader {

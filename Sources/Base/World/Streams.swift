@@ -110,9 +110,6 @@ package protocol ByteStream: AnyObject, Sendable {
     func hasSpace(for byteCount: Int) -> Bool
     /// Accepts all of the bytes or none. A write larger than `byteCountUnsentMax` always fails.
     func write(_ bytes: RawSpan) -> WriteOutcome
-    /// Stops reading the socket, which slows the peer down. A hang-up isn't noticed while reading
-    /// is paused.
-    func pauseReading()
     /// Resumes reading the socket, and delivers the unconsumed bytes again.
     func resumeReading()
     /// Sends the accepted bytes, then closes the stream. No more input is delivered. `streamClosed`

@@ -16,7 +16,7 @@ extension ChunkStore {
             entry.lastUse = now
             touched.append((id, entry))
         }
-        if !touched.isEmpty { try index.update(touched) }
+        try index.update(touched)
     }
 
     /// Removes the chunks that still have deletion marks with these numbers, and frees their space.

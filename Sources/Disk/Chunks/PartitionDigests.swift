@@ -69,10 +69,8 @@ package struct PartitionDigests: Equatable, Sendable {
         let raw = unsafe bytes.span.bytes
         for place in 0..<selectedCount {
             let start = place * byteCountEach
-            let count = unsafe raw.unsafeLoadUnaligned(fromByteOffset: start, as: UInt32.self)
-            let names = unsafe raw.unsafeLoadUnaligned(fromByteOffset: start + 4, as: UInt64.self)
             partitions[selected?[place] ?? place] = Partition(
-                count: UInt32(littleEndian: count), names: UInt64(littleEndian: names))
+                count: raw.uint32(at: start), names: raw.uint64(at: start + 4))
         }
         return partitions
     }

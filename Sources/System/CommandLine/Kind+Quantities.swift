@@ -21,7 +21,7 @@ extension Kind<Int> {
         let required = requirement("a size", allowed)
         return Kind(
             "SIZE", noun: "a size", allowed: allowed,
-            fromJSON: { $0.numberText ?? $0.stringText },
+            fromJSON: { $0.numberText ?? $0.string },
             parse: { text throws(Refusal) in
                 guard let value = sizes.parse(text) else {
                     throw Refusal("\(required), such as 512, 64KiB, 16MiB or 2GB")

@@ -50,7 +50,7 @@ extension Kind {
     ///   type.
     package init(
         _ placeholder: String, noun: String = "", allowed: String = "", shape: Shape = .scalar,
-        fromJSON: @escaping @Sendable (JSONValue) -> String? = \.stringText,
+        fromJSON: @escaping @Sendable (JSONValue) -> String? = \.string,
         parse: @escaping @Sendable (String) throws(Refusal) -> Value,
         write: @escaping @Sendable (Value) -> JSONValue
     ) {
@@ -77,10 +77,6 @@ func requirement(_ noun: String, _ allowed: String) -> String {
 }
 
 extension JSONValue {
-    package var stringText: String? {
-        if case .string(let text) = content { text } else { nil }
-    }
-
     var numberText: String? {
         if case .number(let number) = content { number.text } else { nil }
     }

@@ -44,7 +44,7 @@ package struct TimeArgument: Sendable {
     /// The time as an expiry date: `7d` is in seven days, and a date lasts until its end.
     package func expiry(from now: WallTime) -> WallTime {
         switch form {
-        case .relative(let seconds): Self.time(now.nanosecondsSince1970 / 1_000_000_000 + seconds)
+        case .relative(let seconds): Self.time(now.secondsSince1970 + seconds)
         case .absolute(let time): time
         case .local(let time, let isWholeDay): Self.resolve(time, adding: isWholeDay ? 86_399 : 0)
         }
@@ -53,14 +53,14 @@ package struct TimeArgument: Sendable {
     /// The time as a point in the past: `7d` is seven days ago, and a date means its start.
     package func past(from now: WallTime) -> WallTime {
         switch form {
-        case .relative(let seconds): Self.time(now.nanosecondsSince1970 / 1_000_000_000 - seconds)
+        case .relative(let seconds): Self.time(now.secondsSince1970 - seconds)
         case .absolute(let time): time
         case .local(let time, _): Self.resolve(time, adding: 0)
         }
     }
 
     private static func resolve(_ local: WallTime, adding extra: Int64) -> WallTime {
-        var seconds = time_t(local.nanosecondsSince1970 / 1_000_000_000 + extra)
+        var seconds = time_t(local.secondsSince1970 + extra)
         var parts = unsafe tm()
         unsafe gmtime_r(&seconds, &parts)
         // Lets `mktime` decide whether daylight saving time applies.

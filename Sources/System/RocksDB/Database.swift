@@ -21,7 +21,7 @@ package import KeyValue
     private let familyNames: [String]
     private let families: [OpaquePointer]
     let handle: OpaquePointer
-    /// The options object is retained because it owns the statistics and the environment.
+    /// The options object is retained because it owns the environment.
     private let nativeOptions: NativeOptions
     private let writeOptions: OpaquePointer
     private let readOptions: OpaquePointer
@@ -135,14 +135,6 @@ package import KeyValue
 
     var allFamilies: [ColumnFamily] {
         familyNames.indices.map(ColumnFamily.init(index:))
-    }
-
-    func statisticsText() -> String? {
-        guard let text = unsafe rocksdb_options_statistics_get_string(nativeOptions.handle) else {
-            return nil
-        }
-        defer { unsafe rocksdb_free(text) }
-        return unsafe String(cString: text)
     }
 
     /// Creates the read options for point lookups.

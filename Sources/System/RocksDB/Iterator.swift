@@ -3,15 +3,9 @@ package import KeyValue
 
 /// The options of an iterator.
 package struct ScanOptions: Sendable {
-    /// Keeps the scan within keys that share the prefix of the seek key (see
-    /// `ColumnFamilyOptions.prefix`). This is faster, because the Bloom filters include prefixes. Keys
-    /// outside the prefix must be ignored.
-    package var isWithinPrefix = false
     /// Whether scanned blocks enter the cache. Turn it off for long scans, which would evict
     /// everything else.
     package var fillsCache = true
-    /// The read-ahead size. With 0 it starts small and doubles as the scan proceeds.
-    package var readAheadByteCount = 0
 
     package init() {}
 }
@@ -67,12 +61,9 @@ package struct ScanOptions: Sendable {
             unsafe rocksdb_readoptions_set_iterate_upper_bound(
                 options, bounds.baseAddress?.advanced(by: lower.byteCount), upper.byteCount)
         }
-        // Request total order or a prefix scan explicitly. With neither, RocksDB may skip keys
-        // between prefixes.
-        unsafe rocksdb_readoptions_set_total_order_seek(options, scan.isWithinPrefix ? 0 : 1)
-        unsafe rocksdb_readoptions_set_prefix_same_as_start(options, scan.isWithinPrefix ? 1 : 0)
+        // Without total order, RocksDB may skip keys between prefixes.
+        unsafe rocksdb_readoptions_set_total_order_seek(options, 1)
         unsafe rocksdb_readoptions_set_fill_cache(options, scan.fillsCache ? 1 : 0)
-        unsafe rocksdb_readoptions_set_readahead_size(options, scan.readAheadByteCount)
         if let pin {
             unsafe rocksdb_readoptions_set_snapshot(options, pin.handle)
         } else {

@@ -36,10 +36,6 @@ internal import KeyValue
         let handle: OpaquePointer = unsafe rocksdb_options_create()
         switch prefix {
         case .none: break
-        case .fixed(let byteCount):
-            // The options take ownership of the prefix extractor.
-            unsafe rocksdb_options_set_prefix_extractor(
-                handle, rocksdb_slicetransform_create_fixed_prefix(byteCount))
         case .capped(let byteCount):
             // The C API has no constructor for a capped prefix extractor, but an options string can
             // create it.
@@ -59,11 +55,9 @@ internal import KeyValue
     }
 
     private static func set(_ handle: OpaquePointer, _ options: Options) {
-        unsafe rocksdb_options_set_create_if_missing(handle, options.creation == .never ? 0 : 1)
-        unsafe rocksdb_options_set_error_if_exists(handle, options.creation == .always ? 1 : 0)
+        unsafe rocksdb_options_set_create_if_missing(handle, 1)
         // A newer version of the program may add a family.
-        unsafe rocksdb_options_set_create_missing_column_families(
-            handle, options.creation == .never ? 0 : 1)
+        unsafe rocksdb_options_set_create_missing_column_families(handle, 1)
         // Refuse to open a database with a damaged file, and stop writing to one.
         unsafe rocksdb_options_set_paranoid_checks(handle, 1)
         // Without a log, families must be flushed together. Otherwise a crash could keep half of a
@@ -98,7 +92,6 @@ internal import KeyValue
         unsafe rocksdb_options_set_skip_stats_update_on_db_open(handle, 1)
         // Turn off the unused history of statistics.
         unsafe rocksdb_options_set_stats_persist_period_sec(handle, 0)
-        if options.collectsStatistics { unsafe rocksdb_options_enable_statistics(handle) }
         if let limiter = options.rateLimiter {
             unsafe rocksdb_options_set_ratelimiter(handle, limiter.handle)
         }

@@ -2,26 +2,15 @@ package import Encryption
 
 /// The options for opening a database.
 package struct Options: Sendable {
-    package enum CreateMode: Sendable {
-        /// The database must exist.
-        case never
-        case ifMissing
-        /// The database must not exist.
-        case always
-    }
-
     /// RocksDB's own write-ahead log.
     package enum Log: Sendable {
         /// No write-ahead log, for callers that replay their own log. A crash loses unflushed
         /// writes, and leaves a prefix of the writes over all families.
         case off
-        /// Writes survive a crash of the process, but not of the machine.
-        case buffered
         /// Writes survive a crash of the machine.
         case synced
     }
 
-    package var creation: CreateMode = .ifMissing
     package var log: Log = .off
     package var cache: BlockCache
     package var rateLimiter: RateLimiter?
@@ -32,8 +21,6 @@ package struct Options: Sendable {
     package var backgroundJobCountMax: Int = 2
     /// Above this number of descriptors, files are closed and reopened as needed.
     package var openFileCountMax: Int = 1024
-    /// Collects statistics, which costs 5 to 10 % of speed.
-    package var collectsStatistics = false
     /// Encrypts all files of the database.
     package var keys: DataKeys?
 
@@ -48,8 +35,6 @@ package struct ColumnFamilyOptions: Sendable {
     /// The first bytes of a key that lookups and scans have in common.
     package enum Prefix: Sendable {
         case none
-        /// The prefix has exactly this many bytes. Shorter keys have no prefix.
-        case fixed(byteCount: Int)
         /// The prefix has this many bytes, or is the whole key if that is shorter.
         case capped(byteCount: Int)
     }

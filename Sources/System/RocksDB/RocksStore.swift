@@ -17,8 +17,6 @@ package final class RocksStore: Store {
         package var bytesPerSecond = 200 << 20
         /// Threads for flushes and compactions.
         package var backgroundJobCount = 2
-        /// Collects RocksDB's internal statistics for metrics, which costs a few percent of speed.
-        package var collectsStatistics = false
         /// Whether a flush follows most writes at once. A Bloom filter of unflushed changes is then
         /// hardly ever read, so the store builds none.
         package var isFlushedAfterWrites = false
@@ -47,7 +45,6 @@ package final class RocksStore: Store {
         options.rateLimiter = RateLimiter(byteCountPerSecond: settings.bytesPerSecond)
         options.memtableByteCountMax = settings.byteCountUnflushed
         options.backgroundJobCountMax = settings.backgroundJobCount
-        options.collectsStatistics = settings.collectsStatistics
         options.keys = settings.keys
         var familyOptions = ColumnFamilyOptions()
         familyOptions.prefix = .capped(byteCount: Self.prefixByteCount)
@@ -214,10 +211,9 @@ package final class RocksStore: Store {
         try walk(&iterator, descending: descending, body)
     }
 
-    /// RocksDB's statistics for metrics: memory, files, backlog and errors. With `collectsStatistics`, its
-    /// counters are included.
+    /// RocksDB's statistics for metrics: memory, files, backlog and errors.
     package func figures() -> [String: Double] {
-        var figures = database.statistics()
+        var figures: [String: Double] = [:]
         let properties = [
             "rocksdb.estimate-num-keys", "rocksdb.live-sst-files-size",
             "rocksdb.cur-size-all-mem-tables", "rocksdb.estimate-pending-compaction-bytes",

@@ -33,38 +33,11 @@ package import KeyValue
 
     deinit { unsafe rocksdb_sstfilewriter_destroy(handle) }
 
-    /// The size of the file so far.
-    package var byteCount: Int {
-        var byteCount: UInt64 = 0
-        unsafe rocksdb_sstfilewriter_file_size(handle, &byteCount)
-        return Int(byteCount)
-    }
-
     package mutating func put(_ key: RawSpan, _ value: RawSpan) throws(StoreError) {
         try unsafe key.withChars { key, keyCount throws(StoreError) in
             try unsafe value.withChars { value, valueCount throws(StoreError) in
                 try unsafe checked("write \(path)") {
                     unsafe rocksdb_sstfilewriter_put(handle, key, keyCount, value, valueCount, $0)
-                }
-            }
-        }
-    }
-
-    package mutating func delete(_ key: RawSpan) throws(StoreError) {
-        try unsafe key.withChars { key, count throws(StoreError) in
-            try unsafe checked("write \(path)") {
-                unsafe rocksdb_sstfilewriter_delete(handle, key, count, $0)
-            }
-        }
-    }
-
-    /// Deletes the database's existing keys from `lower` to `upper`. The file's own keys stay.
-    package mutating func delete(from lower: RawSpan, to upper: RawSpan) throws(StoreError) {
-        try unsafe lower.withChars { lower, lowerCount throws(StoreError) in
-            try unsafe upper.withChars { upper, upperCount throws(StoreError) in
-                try unsafe checked("write \(path)") {
-                    unsafe rocksdb_sstfilewriter_delete_range(
-                        handle, lower, lowerCount, upper, upperCount, $0)
                 }
             }
         }

@@ -117,6 +117,4 @@ private final class FaultyIndex: Store {
     func approximateByteCount(of range: KeyRange) throws(StoreError) -> Int {
         try store.approximateByteCount(of: range)
     }
-
-    func checkpoint(to folder: String) throws(StoreError) { try store.checkpoint(to: folder) }
 }

@@ -88,6 +88,4 @@ final class ObservedIndex: Store, @unchecked Sendable {
     func approximateByteCount(of range: KeyRange) throws(StoreError) -> Int {
         try base.approximateByteCount(of: range)
     }
-
-    func checkpoint(to folder: String) throws(StoreError) { try base.checkpoint(to: folder) }
 }

@@ -83,30 +83,6 @@ package struct ValidityPeriod: Hashable, Sendable {
         try unsafe self.init(adopting: handle)
     }
 
-    /// Parses all certificates in the PEM text, in order. There must be at least one.
-    package static func chain(pem: RawSpan) throws(CryptoError) -> [Certificate] {
-        try unsafe MemoryBIO.read("certificate in PEM", pem) { stream throws(CryptoError) in
-            var chain: [Certificate] = []
-            while true {
-                OpenSSLErrorQueue.clear()
-                let next = unsafe PEM_read_bio_X509(stream, nil, { _, _, _, _ in -1 }, nil)
-                guard let next = unsafe next else { break }
-                chain.append(try unsafe Certificate(adopting: next))
-            }
-            // OpenSSL reports the end of the text as a specific error. Any other error is a damaged
-            // block.
-            let code = ERR_peek_last_error()
-            let isEnd =
-                code >> ERR_LIB_OFFSET & UInt(ERR_LIB_MASK) == UInt(ERR_LIB_PEM)
-                && code & UInt(ERR_REASON_MASK) == UInt(PEM_R_NO_START_LINE)
-            let reason = OpenSSLErrorQueue.drain()
-            guard !chain.isEmpty, isEnd else {
-                throw .malformed(what: "certificate in PEM", reason: reason)
-            }
-            return chain
-        }
-    }
-
     package func der() throws(CryptoError) -> [UInt8] {
         try unsafe MemoryBIO.write("write a certificate") { stream in
             unsafe i2d_X509_bio(stream, handle)

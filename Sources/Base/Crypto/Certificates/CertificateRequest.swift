@@ -46,16 +46,6 @@ internal import COpenSSL
         try unsafe self.init(adopting: request)
     }
 
-    package convenience init(pem: RawSpan) throws(CryptoError) {
-        let what = "certificate request in PEM"
-        let handle = try unsafe MemoryBIO.read(what, pem) { stream throws(CryptoError) in
-            try unsafe parse(what) {
-                unsafe PEM_read_bio_X509_REQ(stream, nil, { _, _, _, _ in -1 }, nil)
-            }
-        }
-        try unsafe self.init(adopting: handle)
-    }
-
     package convenience init(der: RawSpan) throws(CryptoError) {
         let handle = try unsafe parseDER("certificate request", der) {
             unsafe d2i_X509_REQ(nil, $0, $1)
@@ -63,14 +53,6 @@ internal import COpenSSL
             unsafe X509_REQ_free($0)
         }
         try unsafe self.init(adopting: handle)
-    }
-
-    package func pem() throws(CryptoError) -> String {
-        try unsafe MemoryBIO.write("write a certificate request") { stream in
-            unsafe PEM_write_bio_X509_REQ(stream, handle)
-        } _: {
-            String(copying: $0)
-        }
     }
 
     package func der() throws(CryptoError) -> [UInt8] {

@@ -98,16 +98,6 @@ internal import COpenSSL
         unsafe self.init(adopting: handle)
     }
 
-    package convenience init(pem: RawSpan) throws(CryptoError) {
-        let handle = try unsafe MemoryBIO.read("public key in PEM", pem) {
-            stream throws(CryptoError) in
-            try unsafe parse("public key in PEM") {
-                unsafe PEM_read_bio_PUBKEY(stream, nil, { _, _, _, _ in -1 }, nil)
-            }
-        }
-        unsafe self.init(adopting: handle)
-    }
-
     deinit { unsafe EVP_PKEY_free(handle) }
 
     package func der() throws(CryptoError) -> [UInt8] {
@@ -115,14 +105,6 @@ internal import COpenSSL
             unsafe i2d_PUBKEY_bio(stream, handle)
         } _: {
             [UInt8](copying: $0)
-        }
-    }
-
-    package func pem() throws(CryptoError) -> String {
-        try unsafe MemoryBIO.write("write a public key") { stream in
-            unsafe PEM_write_bio_PUBKEY(stream, handle)
-        } _: {
-            String(copying: $0)
         }
     }
 

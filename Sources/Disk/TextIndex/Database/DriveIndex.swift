@@ -53,7 +53,7 @@ final class DriveIndex {
         var own = isNew ? ownLanguage : nil
         if !isNew {
             try database.run("SELECT format FROM state") {
-                let words = String(decoding: $0.blob(0), as: UTF8.self).split(separator: " ")
+                let words = $0.text(0).split(separator: " ")
                 if words.count == 3 { own = String(words[2]) }
             }
         }

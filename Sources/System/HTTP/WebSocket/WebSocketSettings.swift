@@ -33,7 +33,6 @@ package struct WebSocketCloseCode: Hashable, Sendable, CustomStringConvertible {
     package static let none = WebSocketCloseCode(1005)
     /// The connection broke without a close frame. This code is never sent.
     package static let abnormal = WebSocketCloseCode(1006)
-    package static let notUTF8 = WebSocketCloseCode(1007)
     package static let policyViolation = WebSocketCloseCode(1008)
     package static let messageTooBig = WebSocketCloseCode(1009)
     package static let internalError = WebSocketCloseCode(1011)

@@ -62,7 +62,6 @@ internal import World
     /// Bytes that the handler hasn't consumed yet.
     private var unread: [UInt8] = []
     private var isOpened = false
-    private var isPaused = false
     /// The peer has finished sending.
     private var isAtEnd = false
     private var wantsDrained = false
@@ -155,16 +154,9 @@ internal import World
         return .acceptedPause
     }
 
-    func pauseReading() {
-        loop.checkIsolated()
-        isPaused = true
-        if case .open = state { readable?.remove() }
-    }
-
     func resumeReading() {
         loop.checkIsolated()
-        guard case .open = state else { return isPaused = false }
-        isPaused = false
+        guard case .open = state else { return }
         readable?.add()
         if !unread.isEmpty || transfer?.hasMoreToRead ?? false { readSoon() }
     }
@@ -206,13 +198,7 @@ internal import World
         switch state {
         case .shaking: continueHandshake()
         case .open:
-            // Reading is paused, so this event only means that TLS had to read before it could
-            // write.
-            if isPaused {
-                readable?.remove()
-            } else {
-                receive()
-            }
+            receive()
             if case .open = state, !output.isEmpty { flush() }
         case .flushing: flush()
         case .lingering: discard()
@@ -315,7 +301,7 @@ internal import World
     }
 
     private func receive() {
-        guard case .open = state, !isPaused else { return }
+        guard case .open = state else { return }
         guard canTakeMore else {
             // Stop watching: with unread bytes in the socket, the event would fire continuously.
             readable?.remove()
@@ -336,7 +322,7 @@ internal import World
             flushAndEnd(.closedByPeer)
         case .failed(let error): end(error)
         }
-        if case .open = state, !isPaused, transfer?.hasMoreToRead ?? false { readSoon() }
+        if case .open = state, transfer?.hasMoreToRead ?? false { readSoon() }
     }
 
     private func deliver(_ bytes: UnsafeRawBufferPointer) {
@@ -354,7 +340,7 @@ internal import World
     }
 
     private func deliverUnread() {
-        guard case .open = state, !isPaused, !unread.isEmpty else { return }
+        guard case .open = state, !unread.isEmpty else { return }
         // Move the unread bytes into a local variable during the handler's callback, so that
         // removing bytes needs no copy.
         var bytes = unread

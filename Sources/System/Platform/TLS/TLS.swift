@@ -6,9 +6,9 @@ package import World
 /// Certificates and trust for TLS connections, replaceable while connections are open.
 ///
 /// Both sides of a connection present a certificate signed by an authority in `authority`, and
-/// speak TLS 1.3 unless an older minimum is requested. There is no renegotiation and no session
-/// resumption: every connection checks the peer's certificate again. So an expired certificate or a
-/// removed authority is rejected from the next connection on.
+/// speak TLS 1.3. There is no renegotiation and no session resumption: every connection checks the
+/// peer's certificate again. So an expired certificate or a removed authority is rejected from the
+/// next connection on.
 ///
 /// Two configurations authenticate only the server: a listener for clients, which identify
 /// themselves in other ways, and a client that knows only the fingerprint of the authority.
@@ -17,11 +17,11 @@ package final class TLS: Sendable {
 
     /// Certificates must be valid at the date of `clock`.
     package init(
-        _ credentials: TLSCredentials, least: TLSVersion = .v13,
+        _ credentials: TLSCredentials,
         clock: any Clock = SystemClock.shared
     ) throws(TLSError) {
         context = Mutex(
-            try TLSContext(credentials, least: least, verifiesPeers: true, clock: clock))
+            try TLSContext(credentials, verifiesPeers: true, clock: clock))
     }
 
     /// Configures a listener that doesn't request client certificates. The chain should end with
@@ -30,7 +30,7 @@ package final class TLS: Sendable {
         throws(TLSError)
     {
         context = Mutex(
-            try TLSContext(credentials, least: .v13, verifiesPeers: false, clock: clock))
+            try TLSContext(credentials, verifiesPeers: false, clock: clock))
     }
 
     /// Configures a client without a certificate. It trusts the authority in the server's chain
@@ -46,17 +46,12 @@ package final class TLS: Sendable {
     package func reload(_ credentials: TLSCredentials) throws(TLSError) {
         let before = current
         let renewed = try TLSContext(
-            credentials, least: before.least, verifiesPeers: before.verifiesPeers,
+            credentials, verifiesPeers: before.verifiesPeers,
             clock: before.clock)
         context.withLock { $0 = renewed }
     }
 
     var current: TLSContext { context.withLock { $0 } }
-}
-
-package enum TLSVersion: Sendable {
-    case v12
-    case v13
 }
 
 /// Certificates and key as PEM text.
@@ -76,15 +71,6 @@ package struct TLSCredentials: Sendable {
         self.authority = authority
         self.chain = chain
         self.key = key
-    }
-
-    /// Reads the credentials from files at absolute or relative paths. Blocks.
-    package init(
-        authorityFile: String, chainFile: String, keyFile: String
-    ) throws(FileError) {
-        authority = try SmallFile.text(at: authorityFile)
-        chain = try SmallFile.text(at: chainFile)
-        key = try SmallFile.text(at: keyFile)
     }
 }
 

@@ -6,17 +6,15 @@ internal import World
 /// `@unchecked Sendable` because it is not changed after `init`, and OpenSSL counts references and
 /// locks what it caches.
 @safe final class TLSContext: @unchecked Sendable {
-    let least: TLSVersion
     let verifiesPeers: Bool
     let clock: any Clock
     private let context: OpaquePointer
     private let pin: [UInt8]?
 
-    private init(least: TLSVersion, verifiesPeers: Bool, pin: [UInt8]?, clock: any Clock)
+    private init(verifiesPeers: Bool, pin: [UInt8]?, clock: any Clock)
         throws(TLSError)
     {
         self.clock = clock
-        self.least = least
         self.verifiesPeers = verifiesPeers
         self.pin = pin
         ERR_clear_error()
@@ -28,13 +26,13 @@ internal import World
     }
 
     convenience init(pinning fingerprint: [UInt8], clock: any Clock) throws(TLSError) {
-        try self.init(least: .v13, verifiesPeers: true, pin: fingerprint, clock: clock)
+        try self.init(verifiesPeers: true, pin: fingerprint, clock: clock)
     }
 
     convenience init(
-        _ credentials: TLSCredentials, least: TLSVersion, verifiesPeers: Bool, clock: any Clock
+        _ credentials: TLSCredentials, verifiesPeers: Bool, clock: any Clock
     ) throws(TLSError) {
-        try self.init(least: least, verifiesPeers: verifiesPeers, pin: nil, clock: clock)
+        try self.init(verifiesPeers: verifiesPeers, pin: nil, clock: clock)
         try trust(credentials.authority)
         try use(chain: credentials.chain)
         try use(key: credentials.key)
@@ -51,11 +49,10 @@ internal import World
         return unsafe TLSSession(session, on: descriptor, as: role, pin: pin)
     }
 
-    private var date: Int { Int(clock.wallTime().nanosecondsSince1970 / 1_000_000_000) }
+    private var date: Int { Int(clock.wallTime().secondsSince1970) }
 
     private func setOptions() {
-        let version = least == .v13 ? TLS1_3_VERSION : TLS1_2_VERSION
-        control(SSL_CTRL_SET_MIN_PROTO_VERSION, Int(version))
+        control(SSL_CTRL_SET_MIN_PROTO_VERSION, Int(TLS1_3_VERSION))
         // A resumed session would skip the check of the peer's certificate.
         control(SSL_CTRL_SET_SESS_CACHE_MODE, Int(SSL_SESS_CACHE_OFF))
         unsafe SSL_CTX_set_num_tickets(context, 0)

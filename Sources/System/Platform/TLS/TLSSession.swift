@@ -22,7 +22,6 @@ internal import World
     private let expected: PeerName?
     /// SHA-256 of the trusted authority's certificate, used if we don't have that certificate.
     private let pin: [UInt8]?
-    private let isServer: Bool
     /// The name in the peer's certificate. Known once the handshake is done.
     private(set) var peer = PeerName("")
     private(set) var peerKey: [UInt8] = []
@@ -49,7 +48,6 @@ internal import World
         unsafe self.session = session
         self.expected = expected
         self.pin = pin
-        self.isServer = isServer
         // The certificate verification callback finds this object through this pointer. Unretained
         // is safe, because callbacks only happen within our own calls to OpenSSL.
         unsafe SSL_set_ex_data(session, 0, Unmanaged.passUnretained(self).toOpaque())

@@ -9,7 +9,7 @@ package import World
 /// 2. A message that repeats (same component, group, level and text) is written `repeatsMax` times
 ///    in a window; the rest are counted, and one line at the window's end says how many. That is
 ///    why messages are constant strings: variable data belongs in the fields.
-/// 3. A level that is off costs one relaxed load: fields are not even evaluated.
+/// 3. A level that is off costs one comparison: fields are not even evaluated.
 /// 4. Every timestamp comes from the clock that was passed in, so under a simulator's clock, with
 ///    `DeliveryMode.immediate`, the same run writes the same bytes.
 ///
@@ -105,29 +105,6 @@ package final class Log: Sendable {
         return Logger(log: self, component: component)
     }
 
-    /// Sets the level of all components without their own level. Takes effect with the next line.
-    package func setLevel(_ level: LogSeverity) {
-        components.withLock { components in
-            components.level = level
-            for (name, component) in components.byName where components.levels[name] == nil {
-                component.setLevel(level)
-            }
-        }
-    }
-
-    /// Sets one component's level. Nil restores the default level.
-    package func setLevel(_ level: LogSeverity?, for name: String) throws(UnknownLogComponent) {
-        let known: [String]? = components.withLock { components in
-            guard let component = components.byName[name] else {
-                return components.byName.keys.sorted()
-            }
-            components.levels[name] = level
-            component.setLevel(level ?? components.level)
-            return nil
-        }
-        if let known { throw UnknownLogComponent(name: name, known: known) }
-    }
-
     // MARK: - Writing
 
     /// Writes the summaries of suppressed repeats that are due, as writing any line does too. Call
@@ -221,15 +198,6 @@ package final class Log: Sendable {
             defer { queue.lineCount = 0 }
             return queue.lineCount
         }
-    }
-}
-
-package struct UnknownLogComponent: Error, Equatable, CustomStringConvertible {
-    package let name: String
-    package let known: [String]
-
-    package var description: String {
-        "unknown log component '\(name)'; available: \(known.joined(separator: ", "))"
     }
 }
 

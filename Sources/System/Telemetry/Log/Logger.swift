@@ -1,5 +1,3 @@
-internal import Synchronization
-
 package enum LogSeverity: UInt8, CaseIterable, Comparable, Sendable {
     case debug, info, warning, error
 
@@ -81,15 +79,14 @@ package struct Logger: Sendable {
 /// A part of the program that has a log level.
 final class LogComponent: Sendable {
     let name: String
-    private let lowest: Atomic<UInt8>
+    private let lowest: LogSeverity
 
     init(name: String, level: LogSeverity) {
         self.name = name
-        lowest = Atomic(level.rawValue)
+        lowest = level
     }
 
-    func isOn(_ level: LogSeverity) -> Bool { level.rawValue >= lowest.load(ordering: .relaxed) }
-    func setLevel(_ level: LogSeverity) { lowest.store(level.rawValue, ordering: .relaxed) }
+    func isOn(_ level: LogSeverity) -> Bool { level >= lowest }
 }
 
 /// The key-value pairs of a log line, such as `["path": "/a", "bytes": .number(count)]`. They are

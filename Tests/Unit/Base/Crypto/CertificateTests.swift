@@ -199,31 +199,14 @@ struct Authorities {
             world.certificate(by: restored), for: .server, at: Authorities.day(1))
     }
 
-    @Test func `a text with two certificates is a chain of two, in its order`() throws {
-        let world = try Authorities()
-        let leaf = try world.certificate()
-        let text = try leaf.pem() + "a line between\n" + world.ours.certificate.pem()
-        let chain = try Certificate.chain(pem: RawSpan(_elements: bytes(text).span))
-        #expect(chain == [leaf, world.ours.certificate])
-        #expect(ERR_peek_error() == 0)
-        let cut = bytes(String(text.dropLast(200)))
-        #expect(throws: CryptoError.self) {
-            try Certificate.chain(pem: RawSpan(_elements: cut.span))
-        }
-        #expect(throws: CryptoError.self) { try Certificate.chain(pem: RawSpan()) }
-        #expect(ERR_peek_error() == 0)
-    }
-
     @Test func `a request proves possession of the key, and a modified request does not`() throws {
         let key = try PrivateKey.generate(.p256)
         let request = try CertificateRequest(commonName: "n1", key: key)
-        let pem = bytes(try request.pem())
-        let read = try CertificateRequest(pem: RawSpan(_elements: pem.span))
+        let der = try request.der()
+        let read = try CertificateRequest(der: RawSpan(_elements: der.span))
         #expect(read.commonName == "n1")
         #expect(try read.publicKey == key.publicKey())
 
-        let der = try request.der()
-        #expect(try CertificateRequest(der: RawSpan(_elements: der.span)).commonName == "n1")
         for index in der.indices {
             var changed = der
             changed[index] ^= 1

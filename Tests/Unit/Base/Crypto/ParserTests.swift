@@ -18,11 +18,6 @@ internal import COpenSSL
         } sample: {
             try PrivateKey.generate(.p256).pem().withBytes { bytes($0) }
         },
-        Reader(testDescription: "public key in PEM") { bytes throws(CryptoError) in
-            _ = try PublicKey(pem: RawSpan(_elements: bytes.span))
-        } sample: {
-            bytes(try PrivateKey.generate(.ed25519).publicKey().pem())
-        },
         Reader(testDescription: "public key in DER") { bytes throws(CryptoError) in
             _ = try PublicKey(der: RawSpan(_elements: bytes.span))
         } sample: {
@@ -33,21 +28,10 @@ internal import COpenSSL
         } sample: {
             bytes(try Authorities().certificate().pem())
         },
-        Reader(testDescription: "chain in PEM") { bytes throws(CryptoError) in
-            _ = try Certificate.chain(pem: RawSpan(_elements: bytes.span))
-        } sample: {
-            let world = try Authorities()
-            return bytes(try world.certificate().pem() + world.ours.certificate.pem())
-        },
         Reader(testDescription: "certificate in DER") { bytes throws(CryptoError) in
             _ = try Certificate(der: RawSpan(_elements: bytes.span))
         } sample: {
             try Authorities().certificate().der()
-        },
-        Reader(testDescription: "request in PEM") { bytes throws(CryptoError) in
-            _ = try CertificateRequest(pem: RawSpan(_elements: bytes.span))
-        } sample: {
-            bytes(try CertificateRequest(commonName: "n1", key: .generate(.p256)).pem())
         },
         Reader(testDescription: "request in DER") { bytes throws(CryptoError) in
             _ = try CertificateRequest(der: RawSpan(_elements: bytes.span))
@@ -122,22 +106,5 @@ internal import COpenSSL
             """)
         #expect(throws: CryptoError.self) { _ = try PrivateKey(pem: RawSpan(_elements: pem.span)) }
         #expect(ERR_peek_error() == 0)
-    }
-
-    @Test func `an operator's RSA key can be read`() throws {
-        // openssl genpkey -algorithm rsa -pkeyopt rsa_keygen_bits:2048, public half
-        let pem = bytes(
-            """
-            -----BEGIN PUBLIC KEY-----
-            MIIBIjANBgkqhkiG9w0BAQEFAAOCAQ8AMIIBCgKCAQEAjMdYrCWroM2YDXd299sV
-            e6eX3F386RccxJABIolbg85L1qRmVfuLSG/9S4S7LnznFi6cCOCihtzBnGLRjcUt
-            5yZ00Yc8IM33BWiiS3kdmOH7vukLkpKXkpQsJAmCgcbwO1/wzKHT8JnGanT7Uac0
-            8fLvmH0QqRHJw1aniIRur+NTKOKJhv53+6eIBon7a/TEq2qp/ujj7mlLxUYJqp2S
-            NsM45u8cowBVUp1FUIHQYVQ8x54mRF3787H4qc/OEwgXsDmTdT2P/sFVaGttgTI+
-            U6TLIoms4FCdWxqGSNhTscnc+notMipuRXo1onVns1cbkeR313+amOMabNxBogm5
-            vwIDAQAB
-            -----END PUBLIC KEY-----
-            """)
-        #expect(try PublicKey(pem: RawSpan(_elements: pem.span)).pem().hasPrefix("-----BEGIN"))
     }
 }

@@ -62,15 +62,4 @@ import Testing
         #expect(throws: StoreError(.full, "no space")) { try Self.put(1, in: store) }
         #expect(try store.pairs().isEmpty)
     }
-
-    @Test func `a checkpoint keeps its state`() throws {
-        let device = InMemoryDisk()
-        let store = MemoryStore(on: device)
-        try Self.put(1, in: store)
-        try store.checkpoint(to: "copy")
-        try Self.put(2, in: store)
-        let copy = try #require(device.checkpoint(in: "copy"))
-        #expect(try MemoryStore(on: copy).pairs().count == 2)
-        #expect(throws: StoreError.self) { try store.checkpoint(to: "copy") }
-    }
 }

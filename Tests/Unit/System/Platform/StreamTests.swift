@@ -130,13 +130,15 @@ import World
         settings.highWatermark = 256 << 10
         settings.lowWatermark = 64 << 10
         settings.byteCountUnsentMax = 1 << 20
-        let server = try Server(on: loop, tls: tls) { Recorder(keepsBytes: false) }
+        let mayUse = Atomic(false)
+        let server = try Server(on: loop, tls: tls) {
+            Recorder(use: { bytes in mayUse.load(ordering: .relaxed) ? bytes.byteCount : 0 })
+        }
         let recorder = Recorder()
         let client = await loop.connect(
             to: server.listener.endpoint, tls: tls, settings: settings, recorder)
         await recorder.untilOpen()
         let accepted = try await server.next()
-        await loop.perform { accepted.stream.pauseReading() }
         let piece = [UInt8](repeating: 7, count: 10_000)
         // The kernel buffers some bytes, so it takes several turns until writes stall.
         var sentCount = 0
@@ -150,6 +152,7 @@ import World
         #expect(outcomes.suffix(2) == [.acceptedPause, .refused])
         #expect(await loop.perform { client.hasSpace(for: piece.count) } == false)
         let drainCount = recorder.notes.drainCount
+        mayUse.store(true, ordering: .relaxed)
         await loop.perform { accepted.stream.resumeReading() }
         _ = await recorder.until { $0.drainCount > drainCount }
         let total = sentCount
@@ -383,7 +386,7 @@ import World
         case abort
         case writeAndClose
         case abortTwiceAndClose
-        case pauseAndAbort
+        case resumeAndAbort
     }
 
     @Test(arguments: Kind.allCases, HandlerAction.allCases)
@@ -405,10 +408,8 @@ import World
                         stream.abort()
                         stream.abort()
                         stream.close()
-                    case .pauseAndAbort:
-                        stream.pauseReading()
+                    case .resumeAndAbort:
                         stream.resumeReading()
-                        stream.pauseReading()
                         stream.abort()
                     }
                 })

@@ -149,17 +149,13 @@ import World
         #expect(try await server.nextRefusal() == .untrusted(.noCertificate))
     }
 
-    @Test func `TLS below 1.3 is rejected, unless it is enabled`() async throws {
+    @Test func `TLS below 1.3 is rejected`() async throws {
         let server = try Server(on: loop, tls: ours.tls("one"))
         _ = openSSLClient(server.listener.endpoint, "-tls1_2")
         guard case .handshakeFailed = try await server.nextRefusal() else {
             Issue.record("TLS 1.2 was not refused as a version")
             return
         }
-        let lenient = try Server(
-            on: loop, tls: TLS(ours.credentials("one"), least: .v12))
-        _ = openSSLClient(lenient.listener.endpoint, "-tls1_2")
-        #expect(try await lenient.nextRefusal() == .untrusted(.noCertificate))
     }
 
     /// Runs `openssl s_client`, and returns its output once the server hangs up.
@@ -289,9 +285,6 @@ import World
         guard case .badKey = failure({ $0.key = "" }) else {
             Issue.record("an empty key was taken")
             return
-        }
-        #expect(throws: FileError.self) {
-            try TLSCredentials(authorityFile: "/none", chainFile: "/none", keyFile: "/none")
         }
         // The first certificate is still in use.
         let server = try Server(on: loop, tls: tls)

@@ -218,21 +218,14 @@ import Testing
         #expect(try database.keys().count == 801)
     }
 
-    @Test func `counters and properties can be read`() throws {
-        let database = try Database(at: folder("db")) { $0.collectsStatistics = true }
+    @Test func `properties can be read`() throws {
+        let database = try Database(at: folder("db"))
         try database.put([("a", "1")])
         _ = try database.get("a")
-        let statistics = database.statistics()
-        #expect(statistics["rocksdb.number.keys.written"] == 1)
-        #expect(statistics["rocksdb.number.keys.read"] == 1)
-        #expect(statistics["rocksdb.db.write.micros.COUNT"] == 1)
         let family = database.family()
         #expect(database.integerProperty("rocksdb.estimate-num-keys", in: family) == 1)
         #expect(database.integerProperty("rocksdb.stats", in: family) == nil)
-        #expect(database.property("rocksdb.stats", in: family)?.contains("Compaction") == true)
-        #expect(database.property("rocksdb.no such thing", in: family) == nil)
         #expect(database.backgroundErrorCount == 0)
-        #expect(try Database(at: folder("silent")).statistics().isEmpty)
     }
 
     @Test func `the cache is used and can be resized`() throws {

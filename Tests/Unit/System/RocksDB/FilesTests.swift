@@ -12,15 +12,13 @@ import Testing
 
     private func write(
         _ pairs: [(String, String)], to path: String
-    ) throws -> Int {
+    ) throws {
         var writer = try SortedFileWriter(
             path: path, family: ColumnFamilyOptions(), cache: BlockCache(byteCountMax: 1 << 20))
         for (key, value) in pairs {
             try key.withSpan { key in try value.withSpan { value in try writer.put(key, value) } }
         }
-        let byteCount = writer.byteCount
         try writer.finish()
-        return byteCount
     }
 
     @Test func `a checkpoint is a point-in-time database, including unflushed writes`() throws {
@@ -44,8 +42,8 @@ import Testing
         let database = try Database(at: folder("db"))
         try database.put([("a", "old"), ("b", "old"), ("z", "old")])
         let snapshot = database.snapshot()
-        #expect(try write([("a", "new"), ("c", "new")], to: folder("1.sst")) >= 0)
-        _ = try write([("x", "new"), ("y", "new")], to: folder("2.sst"))
+        try write([("a", "new"), ("c", "new")], to: folder("1.sst"))
+        try write([("x", "new"), ("y", "new")], to: folder("2.sst"))
         try database.ingest([folder("1.sst"), folder("2.sst")], in: database.family())
         #expect(try database.keys() == ["a", "b", "c", "x", "y", "z"])
         #expect(try database.get("a") == "new")
@@ -55,28 +53,12 @@ import Testing
         #expect(try Database(at: folder("found")).keys() == ["a", "b", "c", "x", "y", "z"])
     }
 
-    @Test func `an ingested file can delete a range of existing keys`() throws {
-        let database = try Database(at: folder("db"))
-        try database.put(["a", "b", "c", "d"].map { ($0, "old") })
-        var writer = try SortedFileWriter(
-            path: folder("1.sst"), family: ColumnFamilyOptions(),
-            cache: BlockCache(byteCountMax: 1 << 20))
-        try "b".withSpan { lower in
-            try "d".withSpan { try writer.delete(from: lower, to: $0) }
-        }
-        try "c".withSpan { key in try "new".withSpan { try writer.put(key, $0) } }
-        try "d".withSpan { try writer.delete($0) }
-        try writer.finish()
-        try database.ingest([folder("1.sst")], in: database.family())
-        #expect(try database.keys() == ["a", "c"])
-    }
-
     @Test func `unsorted keys, an empty file and an invalid file are rejected`() throws {
         var error = try #require(throws: StoreError.self) {
-            _ = try write([("b", ""), ("a", "")], to: folder("1.sst"))
+            try write([("b", ""), ("a", "")], to: folder("1.sst"))
         }
         #expect(error.reason.contains("Invalid argument"))
-        error = try #require(throws: StoreError.self) { _ = try write([], to: folder("2.sst")) }
+        error = try #require(throws: StoreError.self) { try write([], to: folder("2.sst")) }
         #expect(error.reason.contains("Invalid argument"))
         let database = try Database(at: folder("db"))
         try Data("no table".utf8).write(to: URL(fileURLWithPath: folder("3.sst")))
@@ -97,16 +79,6 @@ import Testing
         #expect(error.reason.contains(folder("db")))
         #expect(error.reason.contains("stop the other process"))
         try database.put([("a", "1")])
-    }
-
-    @Test func `the creation mode rejects a missing or an existing database`() throws {
-        #expect(throws: StoreError.self) { try Database(at: folder("db")) { $0.creation = .never } }
-        _ = try Database(at: folder("db")) { $0.creation = .always }
-        _ = try Database(at: folder("db")) { $0.creation = .never }
-        let error = try #require(throws: StoreError.self) {
-            try Database(at: folder("db")) { $0.creation = .always }
-        }
-        #expect(error.reason.contains("Invalid argument"))
     }
 
     @Test func `a folder that cannot be created gives an error with advice`() throws {

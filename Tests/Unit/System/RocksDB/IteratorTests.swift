@@ -63,12 +63,9 @@ import Testing
         #expect(try iterator.keysToEnd(from: iterator.seekToFirst()) == ["a", "c", "e", "g"])
     }
 
-    @Test(arguments: [ColumnFamilyOptions.Prefix.fixed(byteCount: 2), .capped(byteCount: 2)])
-    func `prefixes hide nothing from a scan that crosses them`(
-        _ prefix: ColumnFamilyOptions.Prefix
-    ) throws {
+    @Test func `prefixes hide nothing from a scan that crosses them`() throws {
         var family = ColumnFamilyOptions()
-        family.prefix = prefix
+        family.prefix = .capped(byteCount: 2)
         let database = try Database(at: folder("prefixed"), families: [family])
         let keys = (0..<2000).map { "\(10000 + $0 * 7 % 2000)" } + ["1", "x"]
         for isFlushed in [false, true] {
@@ -76,17 +73,6 @@ import Testing
             if isFlushed { try database.flush() }
             #expect(try database.keys() == keys.sorted())
             #expect(try database.get("1") == "")
-            var within = ScanOptions()
-            within.isWithinPrefix = true
-            var iterator = database.iterator(""..<"", options: within)
-            var count = 0
-            var isAtEntry = try "10".withSpan { try iterator.seek(to: $0) }
-            while isAtEntry {
-                #expect(iterator.key?.hasPrefix("10") == true)
-                count += 1
-                isAtEntry = try iterator.next()
-            }
-            #expect(count == 1000)
         }
     }
 
@@ -97,7 +83,6 @@ import Testing
         try database.flush()
         var options = ScanOptions()
         options.fillsCache = false
-        options.readAheadByteCount = 1 << 20
         let before = cache.byteCountUsed
         var iterator = database.iterator(""..<"", options: options)
         #expect(try iterator.keysToEnd(from: iterator.seekToFirst()).count == 5000)

@@ -136,7 +136,7 @@ private struct LogFixture {
 
     // MARK: Levels
 
-    @Test func `levels change while running, for all and for one component`() throws {
+    @Test func `a component may have its own level`() {
         var options = Log.Options()
         options.levels = ["http": .error]
         let bench = LogFixture(options)
@@ -144,24 +144,6 @@ private struct LogFixture {
         let http = bench.log.logger(for: "http")
         func shown(_ level: LogSeverity) -> [Bool] { [raft.isOn(level), http.isOn(level)] }
         #expect(shown(.info) == [true, false])
-        bench.log.setLevel(.debug)
-        #expect(shown(.debug) == [true, false])
-        try bench.log.setLevel(.warning, for: "raft")
-        try bench.log.setLevel(nil, for: "http")
-        #expect(shown(.debug) == [false, true])
-        #expect(shown(.warning) == [true, true])
-        bench.log.setLevel(.error)
-        #expect(shown(.warning) == [true, false])
-    }
-
-    @Test func `an unknown component is an error that names the known ones`() {
-        let bench = LogFixture()
-        _ = bench.log.logger(for: "raft")
-        _ = bench.log.logger(for: "http")
-        let error = #expect(throws: UnknownLogComponent.self) {
-            try bench.log.setLevel(.debug, for: "rafd")
-        }
-        #expect(error?.description == "unknown log component 'rafd'; available: http, raft")
     }
 
     @Test func `fields of a level that is off are not evaluated`() {

@@ -103,6 +103,4 @@ final class MeteredStore: MeteredReader, Store, @unchecked Sendable {
     func approximateByteCount(of range: KeyRange) throws(StoreError) -> Int {
         try store.approximateByteCount(of: range)
     }
-
-    func checkpoint(to folder: String) throws(StoreError) { try store.checkpoint(to: folder) }
 }
