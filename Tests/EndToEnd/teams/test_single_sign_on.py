@@ -179,15 +179,14 @@ def test_a_user_without_groups_logs_in_if_the_profile_is_refused_but_not_if_it_i
     eventually(lambda: "userinfo_endpoint (status 503)" in cluster.run("logs", "1"))
 
 
-def test_claimed_names_are_transliterated_and_existing_groups_stay(provider, anna):
+def test_claimed_names_are_transliterated(provider, anna):
     tag = unique("x")
     claimed = [f"Ärzte {tag}", f"Büro {tag}"]
-    new, old = (f"{start}-{tag}-{hashlib.sha256(name.encode()).hexdigest()[:16]}" for start, name in zip(("aerzte", "b-ro"), claimed))
-    admin_command("group", "create", old)
+    first, second = (f"{start}-{tag}-{hashlib.sha256(name.encode()).hexdigest()[:16]}" for start, name in zip(("aerzte", "buero"), claimed))
     admin_command("sso", "set", "--groups-claim", "groups")
     log_in(provider, anna, preferred_username=f"Özil.{tag}", groups=claimed)
     joined = [line for line in admin_command("group", "list").splitlines() if f"oezil.{tag}" in line]
-    assert len(joined) == 2 and old in str(joined) and new in str(joined)
+    assert len(joined) == 2 and first in str(joined) and second in str(joined)
 
 
 def test_a_new_secret_keeps_the_other_options(provider, tmp_path):

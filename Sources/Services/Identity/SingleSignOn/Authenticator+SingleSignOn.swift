@@ -91,26 +91,10 @@ extension Authenticator {
         let new = NewSession(
             hash: token.hash, name: clientName, logoutKeys: claims.logoutKeys,
             authenticated: UInt64(time) * 1_000_000_000)
-        var login = try claims.login(ticket.challenge, ticket.result(starting: new))
+        let login = try claims.login(ticket.challenge, ticket.result(starting: new))
         if ticket.purpose == .logIn { try await requireProvisioned(login, from: guest.address) }
-        // An existing group keeps its name, because its members would otherwise lose its shares.
-        for (index, former) in try claims.formerGroupNames().enumerated() {
-            let name = login.groups[index].name
-            if name != former, try await hasGroup(former), try await !hasGroup(name) {
-                login.groups[index].name = former
-            }
-        }
         try await changeLogins(.providerLogin(login), from: guest.address)
         return ticket.purpose == .logIn ? try await session(with: token) : nil
-    }
-
-    private func hasGroup(_ name: String) async throws -> Bool {
-        do {
-            _ = try await query(.group(GroupQuery(name: name)))
-            return true
-        } catch let error as ControlError where error.code == .noGroup {
-            return false
-        }
     }
 
     /// Enforces invariant 4.

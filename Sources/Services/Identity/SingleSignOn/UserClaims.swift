@@ -48,17 +48,10 @@ struct UserClaims {
             name: names.first { !$0.isEmpty } ?? "user",
             displayName: Self.text(self["name"], byteCountMax: 255),
             email: Self.text(verified?["email"], byteCountMax: ControlLimits.emailByteCountMax),
-            groups: groups.map {
-                ClaimedGroupName(name: Self.groupName($0, spelled: $0.transliterated))
-            },
+            groups: groups.map { ClaimedGroupName(name: Self.groupName($0)) },
             isAdministrator: provider.administratorGroup.map { wanted in
                 groups.contains { $0.utf8.elementsEqual(wanted.utf8) }
             })
-    }
-
-    /// The names that earlier versions gave to the claimed groups, in the order of `login`.
-    func formerGroupNames() throws -> [String] {
-        try groups().map { Self.groupName($0, spelled: $0) }
     }
 
     private func groups() throws -> [String] {
@@ -75,10 +68,10 @@ struct UserClaims {
     }
 
     /// A name that Cairn can't store gets a hash, so that "staff!" doesn't join the group "staff".
-    private static func groupName(_ claimed: String, spelled: String) -> String {
+    private static func groupName(_ claimed: String) -> String {
         let exact = plainName(claimed[...], countMax: ControlLimits.nameByteCountMax)
         if exact == claimed.lowercased(), claimed.allSatisfy(\.isASCII) { return exact }
-        let start = plainName(spelled[...], countMax: 40)
+        let start = plainName(claimed.transliterated[...], countMax: 40)
         let hash = Digest(array: Secrets.hash(Array(claimed.utf8))).hex.prefix(16)
         return "\(start.isEmpty ? "group" : start)-\(hash)"
     }
