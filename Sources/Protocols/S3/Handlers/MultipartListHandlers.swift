@@ -131,10 +131,7 @@ extension XMLWriter {
     /// Only its owner can upload into a bucket.
     fileprivate mutating func writeUploader(_ caller: Caller) {
         for name: StaticString in ["Initiator", "Owner"] {
-            element(name) {
-                $0.element("ID", caller.name)
-                $0.element("DisplayName", caller.name)
-            }
+            element(name) { $0.account(caller) }
         }
         element("StorageClass", "STANDARD")
     }

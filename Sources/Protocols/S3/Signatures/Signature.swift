@@ -65,7 +65,3 @@ extension S3Error {
             + "the Host header")
     static let expiredURL = S3Error(.accessDenied, "the presigned URL has expired; make a new one")
 }
-
-extension WallTime {
-    var secondsSince1970: Int64 { nanosecondsSince1970 / 1_000_000_000 }
-}

@@ -65,7 +65,6 @@ extension Files {
         async throws -> ManifestAnswer
     {
         let question = ManifestQuery(item: id.number, version: version, page: 0, offset: offset)
-        let page = try await query(question, in: id.drive, caller)
-        return page
+        return try await query(question, in: id.drive, caller)
     }
 }

@@ -95,8 +95,7 @@ extension Files {
 
     func edits(of id: ItemID, after: TextRevision?, _ caller: Caller) async throws -> EditsAnswer {
         let question = EditsQuery(item: id.number, after: after)
-        let found = try await query(question, in: id.drive, caller)
-        return found
+        return try await query(question, in: id.drive, caller)
     }
 
     /// Returns the session at one moment, with all its unsaved edits.

@@ -37,8 +37,7 @@ extension Files {
     /// The text of the editor's lock on a file. It is empty if another kind of client has locked the
     /// file, and nil if none has.
     package func officeLock(on id: ItemID, for caller: Caller) async throws -> String? {
-        let found = try await query(.locks(LocksQuery(item: id.number)), in: id.drive, caller)
-        guard case .locks(let answer) = found else { throw ServiceError.unexpectedAnswer }
+        let answer = try await query(LocksQuery(item: id.number), in: id.drive, caller)
         return answer.locks.first.map { $0.row.isBearer == true ? $0.row.owner ?? "" : "" }
     }
 

@@ -150,8 +150,7 @@ struct FeedReader: Sendable {
     private func queryFeed(_ query: ChangesQuery, in drive: DriveID) async throws -> ChangesAnswer {
         var query = query
         query.sharedItem = shared[drive].last?.item.number
-        let answer = try await files.query(query, in: drive, caller)
-        return answer
+        return try await files.query(query, in: drive, caller)
     }
 
     private mutating func readFeed(at place: Int) async throws {

@@ -25,13 +25,12 @@ extension Files {
             item: id.number, path: path.isEmpty ? nil : text,
             wantsAncestors: extras.contains(.ancestors) ? true : nil,
             wantsCollaborators: extras.contains(.collaborators) ? true : nil)
-        let found: DriveQueryAnswerAnswer
-        do { found = try await query(.stat(stat), in: id.drive, caller) } catch let error
+        let answer: StatAnswer
+        do { answer = try await query(stat, in: id.drive, caller) } catch let error
             as DriveError where [.noItem, .noDrive].contains(error.code) && !path.isEmpty
         {
             throw ServiceError(.notFound, "no_item", "no such file or folder: /\(text)")
         }
-        guard case .stat(let answer) = found else { throw ServiceError.unexpectedAnswer }
         var item = await item(answer, in: id.drive)
         if extras.contains(.ancestors) {
             item.ancestors = answer.ancestors.map {

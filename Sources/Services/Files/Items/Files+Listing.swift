@@ -75,14 +75,11 @@ extension Files {
     private func list(
         _ question: ListQuery, skipping offset: Int, in drive: DriveID, _ caller: Caller
     ) async throws -> ListAnswer {
-        func fetch(_ question: ListQuery) async throws -> ListAnswer {
-            try await query(question, in: drive, caller)
-        }
         var (question, rest) = (question, offset)
         while rest > Limits.skippedCountMax {
             var step = question
             (step.skippedCount, step.countMax) = (Limits.skippedCountMax - 1, 1)
-            let answer = try await fetch(step)
+            let answer = try await query(step, in: drive, caller)
             guard let position = answer.cursor, offset < answer.childCount else {
                 return ListAnswer(childCount: answer.childCount, visibleCount: answer.visibleCount)
             }
@@ -90,6 +87,6 @@ extension Files {
             rest -= Int(Limits.skippedCountMax)
         }
         if rest > 0 { question.skippedCount = UInt32(rest) }
-        return try await fetch(question)
+        return try await query(question, in: drive, caller)
     }
 }

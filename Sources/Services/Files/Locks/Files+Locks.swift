@@ -79,10 +79,7 @@ extension Files {
         var locks = EntryLocks(item: id)
         guard entry.mayBeLocked, entry.place != .sharedWithMe else { return locks }
         let question = LocksQuery(item: id.number, wantsChildren: includingChildren ? true : nil)
-        let found = try await naming(path) {
-            try await query(.locks(question), in: id.drive, caller)
-        }
-        guard case .locks(let answer) = found else { throw ServiceError.unexpectedAnswer }
+        let answer = try await naming(path) { try await query(question, in: id.drive, caller) }
         for info in answer.locks {
             if info.item == id.number {
                 locks.covering.append(ItemLock(info, at: path, entry.place))

@@ -275,13 +275,12 @@ struct ContentSearch {
             let question = CheckHitsQuery(
                 files: Array(rest), filters: filters, wantsPaths: wantsPaths,
                 wantsTags: wantsTags ? true : nil)
-            let answer: DriveQueryAnswerAnswer
+            let page: CheckHitsAnswer
             do {
-                answer = try await files.query(.checkHits(question), in: drive, caller)
+                page = try await files.query(question, in: drive, caller)
             } catch let error as DriveError where error.code == .noDrive {
                 return []
             }
-            guard case .checkHits(let page) = answer else { throw ServiceError.unexpectedAnswer }
             passed += page.hits.map { hit in
                 Hit(
                     item: Item(found: hit.info, in: drive), stamp: stamps[hit.info.entry.item] ?? 0,

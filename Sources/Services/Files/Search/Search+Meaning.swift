@@ -17,8 +17,7 @@ extension Search {
 
     /// The vectors of a file's current text, and the stamp of that text.
     package func vectors(of id: ItemID, for caller: Caller) async throws -> VectorsAnswer {
-        let found = try await files.query(VectorsQuery(item: id.number), in: id.drive, caller)
-        return found
+        try await files.query(VectorsQuery(item: id.number), in: id.drive, caller)
     }
 
     /// Returns the tags that the file lacks, and that the most similar files have. Only files that

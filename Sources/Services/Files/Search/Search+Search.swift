@@ -165,14 +165,13 @@ extension Search {
                 sharedItem: shared[drive].last?.item.number, wantsSavedFiles: true)
             var seen: Set<UInt64> = []
             for _ in 0..<(drive == caller.drive ? 10 : 2) where seen.count < limit {
-                let answer: DriveQueryAnswerAnswer
+                let page: ActivityAnswer
                 do {
-                    answer = try await files.query(.activity(question), in: drive, caller)
+                    page = try await files.query(question, in: drive, caller)
                 } catch let
                     error
                     as DriveError where error.code == .noDrive
                 { break }
-                guard case .activity(let page) = answer else { throw ServiceError.unexpectedAnswer }
                 for change in page.changes where seen.insert(change.change.item).inserted {
                     guard let info = change.info else { continue }
                     recent.append(

@@ -79,8 +79,7 @@ extension Sharing {
     }
 
     private func access(to id: ItemID, _ caller: Caller) async throws -> AccessAnswer {
-        let access = try await files.query(AccessQuery(item: id.number), in: id.drive, caller)
-        return access
+        try await files.query(AccessQuery(item: id.number), in: id.drive, caller)
     }
 
     /// Lists the shared items of the caller's drive, newest first. The limit counts shares, and the
@@ -120,8 +119,7 @@ extension Sharing {
         async throws -> SharesAnswer
     {
         let question = SharesQuery(before: before, countMax: UInt32(clamping: limit))
-        let found = try await files.query(question, in: drive, caller)
-        return found
+        return try await files.query(question, in: drive, caller)
     }
 
     // MARK: Changing

@@ -139,28 +139,18 @@ extension Files {
         for _ in 0..<32 {
             let question = FolderChangesQuery(
                 folder: folder.number, cursor: answer.cursor, countMax: UInt32(clamping: limit))
-            let found = try await query(.folderChanges(question), on: folder, caller)
-            guard case .folderChanges(let next) = found else { throw ServiceError.unexpectedAnswer }
-            answer = next
+            answer = try await query(question, on: folder, caller)
             guard answer.isEmpty, answer.hasMore else { break }
         }
         return answer
     }
 
-    func query(_ question: DriveQueryQuestion, on folder: ItemID, _ caller: Caller)
-        async throws -> DriveQueryAnswerAnswer
+    func query<Question: DriveQuestion>(_ question: Question, on folder: ItemID, _ caller: Caller)
+        async throws -> Question.Answer
     {
         do { return try await query(question, in: folder.drive, caller) } catch let error
             as DriveError where error.code == .noDrive
         { throw DriveError(code: .folderGone, item: folder.number) }
-    }
-
-    func query<Question: DriveQuestion>(_ asked: Question, on folder: ItemID, _ caller: Caller)
-        async throws -> Question.Answer
-    {
-        guard let answer = Question.answer(in: try await query(asked.question, on: folder, caller))
-        else { throw ServiceError.unexpectedAnswer }
-        return answer
     }
 
     // MARK: Cursors

@@ -103,7 +103,7 @@ extension Files {
                 .stat(StatQuery(item: WellKnownItem.root)), in: team.drive, member)
             if case .stat(let root) = answer, !team.isDeleted { role = Role(root.role) }
         } catch let error as DriveError where [.noItem, .noDrive].contains(error.code) {}
-        var owner = Caller(account: team.id, name: "", drive: DriveID(rawValue: 0), quota: 0)
+        var owner = Caller(actingAsOwnerOf: team.drive)
         owner.skippedRegions = caller.skippedRegions
         let row = try await driveRow(team.drive, as: owner)
         return TeamDrive(

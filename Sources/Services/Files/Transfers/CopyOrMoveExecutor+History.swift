@@ -58,16 +58,12 @@ extension CopyOrMoveExecutor {
     }
 
     private mutating func carryVersions(_ history: inout TransferHistory) async throws {
-        guard case .stat(let file) = try await read(.stat(StatQuery(item: history.source))) else {
-            throw ServiceError.unexpectedAnswer
-        }
+        let file = try await read(StatQuery(item: history.source))
         guard let current = file.info.entry.version else { return history.version = nil }
         let question = VersionsQuery(
             item: history.source, before: min(current, history.version ?? current),
             countMax: Self.versionCountPerStep)
-        guard case .versions(let page) = try await read(.versions(question)) else {
-            throw ServiceError.unexpectedAnswer
-        }
+        let page = try await read(question)
         for (place, version) in page.versions.enumerated() {
             if place > 0, isSpent { return }
             if version.version.scan?.state != .infected {
@@ -107,9 +103,7 @@ extension CopyOrMoveExecutor {
     private func carryComments(_ history: inout TransferHistory) async throws -> Bool {
         let question = CommentsQuery(
             item: history.source, after: history.comment, countMax: Self.commentCountPerStep)
-        guard case .comments(let page) = try await read(.comments(question)) else {
-            throw ServiceError.unexpectedAnswer
-        }
+        let page = try await read(question)
         guard let last = page.comments.last else { return false }
         let comments = EarlierComments(comments: page.comments)
         _ = try await files.change(

@@ -153,9 +153,7 @@ extension CopyOrMoveExecutor {
         guard sourceDrive != targetDrive else { return draft }
         let number = info.entry.item
         if state.isMove || keepsProperties, info.entry.hasDetails == true {
-            guard case .stat(let stat) = try await read(.stat(StatQuery(item: number))) else {
-                throw ServiceError.unexpectedAnswer
-            }
+            let stat = try await read(StatQuery(item: number))
             draft.details =
                 state.isMove ? stat.details : DetailsRow(properties: stat.details.properties)
         }
@@ -169,7 +167,7 @@ extension CopyOrMoveExecutor {
     {
         var draft = start
         let number = draft.info.entry.item
-        let first = try await manifest(
+        let first = try await read(
             ManifestQuery(
                 item: number, version: version, page: 0, wantsOrigin: state.isMove ? true : nil))
         try files.recordRead(
@@ -210,14 +208,7 @@ extension CopyOrMoveExecutor {
         return draft
     }
 
-    private func manifest(_ question: ManifestQuery) async throws -> ManifestAnswer {
-        guard case .manifest(let answer) = try await read(.manifest(question)) else {
-            throw ServiceError.unexpectedAnswer
-        }
-        return answer
-    }
-
-    func read(_ question: DriveQueryQuestion) async throws -> DriveQueryAnswerAnswer {
+    func read<Question: DriveQuestion>(_ question: Question) async throws -> Question.Answer {
         do { return try await files.query(question, in: sourceDrive, caller) } catch let error
             as DriveError where [.noItem, .noVersion, .forbidden].contains(error.code)
         { throw SourceItemDeleted() }
@@ -225,12 +216,11 @@ extension CopyOrMoveExecutor {
 
     private func existingCopy(of source: ItemInfo, in folder: UInt64) async throws -> ExistingCopy?
     {
-        let answer: DriveQueryAnswerAnswer
+        let stat: StatAnswer
         do {
             let question = StatQuery(item: folder, path: source.name)
-            answer = try await files.query(.stat(question), in: targetDrive, caller)
+            stat = try await files.query(question, in: targetDrive, caller)
         } catch let error as DriveError where error.code == .noItem { return nil }
-        guard case .stat(let stat) = answer else { throw ServiceError.unexpectedAnswer }
         let (found, wanted) = (stat.info.entry, source.entry)
         let isEqual =
             found.kind == wanted.kind && found.byteCount == wanted.byteCount
@@ -253,7 +243,7 @@ extension CopyOrMoveExecutor {
             for page in (max(declaredCount, 1) - 1)..<first.pageCount {
                 if page >= declaredCount, isSpent { return nil }
                 let question = ManifestQuery(item: file, version: first.version, page: page)
-                let chunks = page == 0 ? first.chunks : try await manifest(question).chunks
+                let chunks = page == 0 ? first.chunks : try await read(question).chunks
                 if page >= declaredCount {
                     let add = AddChunks(upload: upload, page: page, chunks: chunks)
                     _ = try await files.change(.addChunks(add), in: targetDrive, caller)

@@ -125,8 +125,7 @@ struct CopyOrMoveExecutor {
             cursor: folder.cursor)
         let page: ListAnswer
         do {
-            let answer = try await files.query(question, in: sourceDrive, caller)
-            page = answer
+            page = try await files.query(question, in: sourceDrive, caller)
         } catch let error as DriveError where error.code == .noItem {
             if state.copy != nil { state.skippedCount += 1 }
             state.pending.removeLast()

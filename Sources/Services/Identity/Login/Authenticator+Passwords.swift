@@ -76,8 +76,7 @@ extension Authenticator {
 
     /// Whether the account's only way to log in is a password that an administrator has drawn.
     package func isInvited(_ account: AccountID) async throws -> Bool {
-        let question = CredentialsQuery(account: AccountQuery(account: account.rawValue))
-        guard case .credentials(let found) = try await directory.ask(.credentials(question)),
+        guard let found = try await credentials(of: account.rawValue),
             found.account.row.identity == nil, found.account.row.status == .active
         else { return false }
         return found.credentials.password?.isTemporary == true && found.credentials.passkeys.isEmpty

@@ -121,10 +121,8 @@ extension SearchIndexer {
     private func changes(of drive: DriveID, after position: IndexPosition?) async throws
         -> IndexChangesAnswer
     {
-        let question = DriveQueryQuestion.indexChanges(IndexChangesQuery(position: position))
-        let answer = try await files.query(question, in: drive, Caller(indexing: drive))
-        guard case .indexChanges(let page) = answer else { throw ServiceError.unexpectedAnswer }
-        return page
+        try await files.query(
+            IndexChangesQuery(position: position), in: drive, Caller(indexing: drive))
     }
 
     // MARK: Comparing
@@ -138,10 +136,8 @@ extension SearchIndexer {
 
     private func compare(after last: UInt64, _ update: inout Update) async throws {
         let (drive, position) = (update.drive, update.cursor.position)
-        let answer = try await files.query(
-            .indexItems(IndexItemsQuery(after: last, position: position)), in: drive,
-            Caller(indexing: drive))
-        guard case .indexItems(let page) = answer else { throw ServiceError.unexpectedAnswer }
+        let page = try await files.query(
+            IndexItemsQuery(after: last, position: position), in: drive, Caller(indexing: drive))
         update.cursor.position.head = page.head
         let rows =
             try store?.items(of: drive.rawValue, after: last, countMax: Self.comparedRowCountMax)
