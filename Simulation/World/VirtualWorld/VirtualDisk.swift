@@ -13,6 +13,8 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     /// Called before each call, which fails with the returned error. After `inputOutput`, a write
     /// or sync has taken effect in part, as with direct I/O. After other errors, nothing has changed.
     package var injectedError: ((Call) -> FileError.Kind?)?
+    /// An offset at which no file can be read.
+    package var badSector: Int?
 
     package enum Call: CaseIterable, Sendable {
         case open, list, remove, syncFolder, read, write, punch, resize, sync
@@ -259,6 +261,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         }
         let end = min(content.bytes.count, offset + buffer.byteCountFree)
         guard offset < end else { return }
+        if let badSector, offset..<end ~= badSector { throw error(.inputOutput, "read", path) }
         let taken = unsafe buffer.append(content.bytes[offset..<end].span.bytes)
         pass(bytes: taken)
     }

@@ -116,7 +116,7 @@ extension ChunkStore {
             // Frees preallocated space that was never written. Truncating a torn encrypted file to
             // its own size would enlarge it, which fails on a full disk.
             let byteCount = end * RecordHeader.blockByteCount
-            if try byteCount < scan.file.byteCount() {
+            if scan.badBlocks.isEmpty, try byteCount < scan.file.byteCount() {
                 try scan.file.truncate(byteCount: byteCount)
             }
         } catch let error as ChunkError {
@@ -146,6 +146,8 @@ private final class VolumeScan {
     /// A read-ahead buffer for finding headers, starting at block `windowFirst`.
     private let window = AlignedBuffer(capacity: 256 * RecordHeader.blockByteCount)
     private var windowFirst = 0
+    /// The blocks in bad sectors. The search for lost chunks reports what they had.
+    private(set) var badBlocks: Set<Int> = []
     private let record = AlignedBuffer(
         capacity: ChunkBuffer.capacity(for: ChunkBuffer.byteCountMax))
 
@@ -177,7 +179,7 @@ private final class VolumeScan {
         if block < windowFirst || (block - windowFirst + 1) * size > window.byteCount {
             window.removeAll()
             windowFirst = block
-            try file.read(into: window, at: block * size)
+            try fill(window, from: block)
         }
         let offset = (block - windowFirst) * size
         return window.withBytes { bytes in
@@ -185,6 +187,38 @@ private final class VolumeScan {
             return RecordHeader(
                 bytes.extracting(offset..<offset + size), volume: volume, block: UInt32(block))
         }
+    }
+
+    /// Reads bad sectors as zeros, so that they destroy only their own records.
+    private func fill(_ buffer: AlignedBuffer, from first: Int) throws(FileError) {
+        let size = RecordHeader.blockByteCount
+        do throws(FileError) { return try file.read(into: buffer, at: first * size) } catch {
+            guard error.kind == .inputOutput else { throw error }
+        }
+        buffer.removeAll()
+        for number in first..<min(blockCount, first + buffer.byteCountFree / size) {
+            let bytes = try bytes(ofBlock: number) ?? [UInt8](repeating: 0, count: size)
+            _ = unsafe buffer.append(bytes.span.bytes)
+        }
+    }
+
+    /// Returns nil for a bad sector, which fails again and again while another block can be read.
+    /// Any other error may pass, and must drop no record.
+    private func bytes(ofBlock number: Int) throws(FileError) -> [UInt8]? {
+        func readBlock(_ number: Int) throws(FileError) -> [UInt8] {
+            let buffer = AlignedBuffer(capacity: RecordHeader.blockByteCount)
+            try file.read(into: buffer, at: number * RecordHeader.blockByteCount)
+            return buffer.withBytes { [UInt8](copying: $0) }
+        }
+        guard !badBlocks.contains(number) else { return nil }
+        for _ in 0..<10 {
+            do throws(FileError) { return try readBlock(number) } catch {
+                guard error.kind == .inputOutput else { throw error }
+            }
+            _ = try readBlock((number + blockCount / 2) % blockCount)
+        }
+        badBlocks.insert(number)
+        return nil
     }
 
     /// Reads a record. Returns nil if its content doesn't match its header. A replica must also match
@@ -195,7 +229,7 @@ private final class VolumeScan {
         guard header.kind != .reservation else { return .unfinished(header.place) }
         record.removeAll()
         try record.withCapacityLimit(header.place.range.count) { () throws(FileError) in
-            try file.read(into: record, at: header.place.range.lowerBound)
+            try fill(record, from: block)
         }
         guard header.kind == .chunk else {
             return record.withBytes { bytes -> Record? in

@@ -161,6 +161,20 @@ import World
         }
     }
 
+    @Test(arguments: 0..<3)
+    func `a bad sector costs a recovery only its own chunk`(block: Int) {
+        let host = Host()
+        let contents: [[UInt8]] = [[1], [2], [3]]
+        host.run(keepingIndex: false) { store in
+            for content in contents { try store.write([chunk(content)], at: 0) }
+        }
+        host.machine.disk.badSector = block * AlignedBuffer.alignment
+        host.run { store in
+            let found = contents.map { (try? store.reader().content(of: id(of: $0))) == $0 }
+            #expect(found == [block != 0, block != 1, block != 2])
+        }
+    }
+
     @Test func `a deletion may name a chunk twice`() {
         Host().run { store in
             try store.write([chunk(Self.content)], at: 0)
