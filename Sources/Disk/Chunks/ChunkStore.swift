@@ -324,23 +324,25 @@ package final class ChunkStore {
         return found
     }
 
-    /// Returns a page of the chunks that were deleted before `time`, in hash order. The totals
-    /// cover all deleted chunks.
-    package func deleted(
-        before time: UInt64, after last: Digest? = nil
-    ) throws(ChunkError) -> (due: [Digest], count: Int, byteCount: Int) {
+    /// Returns a page of the chunks that were deleted before `time`, in hash order.
+    package func deleted(before time: UInt64, after last: Digest? = nil) throws(ChunkError)
+        -> [Digest]
+    {
         var due: [Digest] = []
+        try index.forEachDeleted(after: last) { chunk in
+            if chunk.time < time { due.append(chunk.id) }
+            return due.count < settings.deletedCountMax
+        }
+        return due
+    }
+
+    package func deletedTotals() throws(ChunkError) -> (count: Int, byteCount: Int) {
         var (count, byteCount) = (0, 0)
         try index.forEachDeleted { chunk in
-            if chunk.time < time, due.count < settings.deletedCountMax,
-                last.map({ $0 < chunk.id }) ?? true
-            {
-                due.append(chunk.id)
-            }
             count += 1
             byteCount += Int(chunk.place.byteCount)
         }
-        return (due, count, byteCount)
+        return (count, byteCount)
     }
 
     /// Frees the space of deleted chunks.

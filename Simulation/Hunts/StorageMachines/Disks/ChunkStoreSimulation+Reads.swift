@@ -105,9 +105,10 @@ extension ChunkStoreSimulation {
                 fail("a page of stored chunks is wrong")
             }
             let deleted = try store.deleted(before: before, after: first)
-            if deleted.due[...] != due.sorted().prefix(settings.deletedCountMax)
-                || deleted.count != rows.deleted.count
-                || deleted.byteCount != rows.deleted.values.reduce(0, { $0 + $1.place.byteCount })
+            let totals = try store.deletedTotals()
+            if deleted[...] != due.sorted().prefix(settings.deletedCountMax)
+                || totals.count != rows.deleted.count
+                || totals.byteCount != rows.deleted.values.reduce(0, { $0 + $1.place.byteCount })
             {
                 fail("a page of deleted chunks is wrong")
             }

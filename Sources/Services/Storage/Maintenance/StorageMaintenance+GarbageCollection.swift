@@ -239,7 +239,16 @@ extension StorageMaintenance {
         let keptTime = await settings.deletedTime + groups.unprovenTime()
         for age in [keptTime, .seconds(86_400), .seconds(3_600), .zero] {
             let end = now - min(now, UInt64(age.nanoseconds))
-            for kind in node.kinds { await purge(kind, deletedBefore: end) }
+            for kind in node.kinds {
+                await purge(kind, deletedBefore: end)
+                guard
+                    let totals = await attempt(
+                        .purgeListing, { try await node.deletedTotals(of: kind) })
+                else { continue }
+                garbage.deleted[kind] = (UInt64(totals.count), UInt64(totals.byteCount))
+            }
+            statistics.deletedCount = garbage.deleted.values.reduce(0) { $0 + $1.count }
+            statistics.deletedByteCount = garbage.deleted.values.reduce(0) { $0 + $1.byteCount }
             guard await report().isNearlyFull, statistics.deletedCount > 0 else { break }
         }
         return .after(settings.purgeInterval)
@@ -254,12 +263,9 @@ extension StorageMaintenance {
             let deleted = await attempt(
                 .purgeListing, { try await node.deleted(before: end, after: last, kind: kind) })
         {
-            garbage.deleted[kind] = (UInt64(deleted.count), UInt64(deleted.byteCount))
-            statistics.deletedCount = garbage.deleted.values.reduce(0) { $0 + $1.count }
-            statistics.deletedByteCount = garbage.deleted.values.reduce(0) { $0 + $1.byteCount }
-            guard !deleted.due.isEmpty else { return }
-            last = deleted.due.last
-            for part in deleted.due.batches(countMax: limits.askedCountMax) {
+            guard !deleted.isEmpty else { return }
+            last = deleted.last
+            for part in deleted.batches(countMax: limits.askedCountMax) {
                 guard let areReferenced = await groups.areReferenced(part) else { return }
                 var purged: [Digest] = []
                 for (id, isReferenced) in zip(part, areReferenced) {

@@ -260,14 +260,18 @@ extension StorageNode {
     /// Returns a page of deleted pieces, and the totals of all deleted pieces.
     func deleted(
         before end: UInt64, after last: Digest?, kind: PieceKind = .replica
-    ) async throws(StorageError) -> (due: [Digest], count: Int, byteCount: Int) {
+    ) async throws(StorageError) -> [Digest] {
         let pages = try await withStores(kind) { store, _ in
             try store.deleted(before: end, after: last)
         }
-        let due = Set(pages.flatMap(\.due)).sorted().prefix(settings.chunks.deletedCountMax)
-        return (
-            Array(due), pages.reduce(0) { $0 + $1.count }, pages.reduce(0) { $0 + $1.byteCount }
-        )
+        return Array(Set(pages.joined()).sorted().prefix(settings.chunks.deletedCountMax))
+    }
+
+    func deletedTotals(of kind: PieceKind) async throws(StorageError) -> (
+        count: Int, byteCount: Int
+    ) {
+        let totals = try await withStores(kind) { store, _ in try store.deletedTotals() }
+        return (totals.reduce(0) { $0 + $1.count }, totals.reduce(0) { $0 + $1.byteCount })
     }
 
     func purge(_ chunks: [Digest], kind: PieceKind = .replica) async throws(StorageError) {

@@ -336,9 +336,9 @@ extension ChunkStoreTests {
         try store.delete([(id, store.condemn([id], at: 1, until: 9)[0])], at: 2)
         let kept = try store.reader().read(id, evenIfDeleted: true) { AlignedBuffer(capacity: $0) }
         #expect(kept != nil)
-        #expect(try store.deleted(before: 2).due == [] && store.deleted(before: 3).due == [id])
+        #expect(try store.deleted(before: 2) == [] && store.deleted(before: 3) == [id])
         try store.purge([id])
-        #expect(try store.deleted(before: 3).count == 0)
+        #expect(try store.deletedTotals().count == 0)
         let gone = try store.reader().read(id, evenIfDeleted: true) { AlignedBuffer(capacity: $0) }
         #expect(gone == nil)
         // Rebuilding the index doesn't bring the chunk back either.

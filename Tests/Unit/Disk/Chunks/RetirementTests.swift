@@ -81,8 +81,8 @@ import World
         host.run { store in
             try host.expectAllChunks(in: store)
             #expect(store.digests.count == 8)
-            #expect(try store.deleted(before: 7).due.isEmpty)
-            #expect(try Set(store.deleted(before: 8).due) == Set(host.contents[..<4].map(id)))
+            #expect(try store.deleted(before: 7).isEmpty)
+            #expect(try Set(store.deleted(before: 8)) == Set(host.contents[..<4].map(id)))
         }
     }
 

@@ -30,10 +30,10 @@ extension DiskStores {
                 report(progress)
                 page = try copier.source.list(after: last, countMax: Self.pageCountMax)
             }
-            var deleted = try store.deleted(before: .max).due
+            var deleted = try store.deleted(before: .max)
             while let last = deleted.last {
                 for id in deleted { try copier.copyDeleted(id) }
-                deleted = try store.deleted(before: .max, after: last).due
+                deleted = try store.deleted(before: .max, after: last)
             }
         }
         for target in targets { try target.checkpoint() }
