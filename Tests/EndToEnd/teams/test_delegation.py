@@ -599,3 +599,14 @@ def test_an_upload_ends_with_the_access_to_its_file(anna, ben):
     assert commits(closed) and commits(other)
     anna.api("DELETE", f"shares/{grant}")
     assert not commits(other)
+
+
+def test_an_administrator_finds_and_revokes_the_links_of_teams(admin, anna):
+    _, root = create_team(admin, anna)
+    link, code = new_link(anna, anna.put(root, "file", b"text"))
+    page = admin.api("GET", "admin/links?limit=1000")
+    while link.removeprefix("shares/") not in json.dumps(page):
+        assert page["next_cursor"]
+        page = admin.api("GET", f"admin/links?limit=1000&cursor={page['next_cursor']}")
+    admin.api("DELETE", link.replace("shares", "admin/links"))
+    assert guest_status(anna, f"links/{code}") == 404

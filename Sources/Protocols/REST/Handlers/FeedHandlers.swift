@@ -85,8 +85,9 @@ extension RESTService {
 
     /// Each write is a new request, and counts against the rate limit.
     func renewal(of call: APICall, writes: Bool = false) throws -> CallerRenewal {
-        let credentials = try Credentials(of: call.request, from: call.origin)
-        return { [self] in
+        var credentials = try Credentials(of: call.request, from: call.origin)
+        credentials.wasAdmitted = true
+        return { [self, credentials] in
             try admitter.requireService()
             let requirement = AuthRequirement([.session, .apiToken], writes: writes)
             if writes { return try await authenticator.admit(credentials, needing: requirement) }

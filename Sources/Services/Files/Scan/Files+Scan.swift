@@ -89,7 +89,8 @@ extension Files {
         else { return }
         let recipient = Caller(
             account: AccountID(rawValue: account), name: found.account.row.name,
-            drive: DriveID(rawValue: found.drive), quota: found.byteCountMax)
+            drive: DriveID(rawValue: found.drive), quota: found.byteCountMax,
+            rewindTime: found.rewindTime)
         let change = DriveOperationAction.changeNotices(ChangeNotices(step: .add(notice)))
         _ = try await self.change(change, in: recipient.drive, recipient)
     }

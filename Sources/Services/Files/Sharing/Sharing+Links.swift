@@ -104,7 +104,8 @@ extension Sharing {
         var finished: UInt64 = reader.fixed() ?? 0
         var before: UInt64? = reader.fixed()
         let accounts = try await files.directory.accounts(
-            after: finished, countMax: files.settings.accountCountPerPage, withDisabled: true)
+            after: finished, countMax: files.settings.accountCountPerPage, withDisabled: true,
+            withTeams: true)
         var links: [Share] = []
         func ending(at numbers: [UInt64]?) async throws -> ResultPage<Share> {
             let position = numbers?.flatMap { [UInt8](fixed: $0) }

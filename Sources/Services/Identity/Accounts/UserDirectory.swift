@@ -96,7 +96,7 @@ package final class UserDirectory: ControlClient {
     /// `after` of the next page, if there is one.
     package func accounts(
         matching text: String = "", after: UInt64 = 0, countMax: Int, withDisabled: Bool = false,
-        matchesPartOfEmail: Bool = false
+        withTeams: Bool = false, matchesPartOfEmail: Bool = false
     ) async throws -> (accounts: [AccountInfo], cursor: UInt64?) {
         let text = text.lowercased()
         var found: [AccountInfo] = []
@@ -108,7 +108,7 @@ package final class UserDirectory: ControlClient {
                 let email = item.row.email?.lowercased() ?? ""
                 let parts = [item.row.name, item.row.displayName, matchesPartOfEmail ? email : ""]
                 return (item.row.status == .active || withDisabled && item.row.status == .disabled)
-                    && item.row.team == nil
+                    && (withTeams || item.row.team == nil)
                     && (text.isEmpty || text == email
                         || parts.contains { $0.lowercased().contains(text) })
             }

@@ -11,7 +11,7 @@ package struct Credentials: Sendable {
     private(set) var accessKey: String?
     /// Whether the token is from an earlier request: a waiting one, or one that got a signed URL. A
     /// refresh since then is no sign of theft.
-    var wasAdmitted = false
+    package var wasAdmitted = false
     /// Whether that request may be so old that the session was refreshed several times since.
     var outlastsRefreshes = false
     /// The client's IP address.

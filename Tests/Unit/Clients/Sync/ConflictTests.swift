@@ -128,6 +128,20 @@ import VirtualWorld
         story.converge(to: ["f": keepsCopy ? "a" : "b"])
     }
 
+    @Test func resolvingAConflictDiscardsNothingThatTheServerLacks() {
+        let story = Story(["f": "old"])
+        story.a.user.write("f", "a")
+        story.wait(1)
+        story.b.user.write("f", "b")
+        story.converge()
+        story.server.quota = 3
+        story.a.user.write("f", "longer")
+        story.sync(story.a)
+        story.run(story.a, after: .resolveConflict(copy: copy("f", of: "A"), keepsCopy: true))
+        story.server.quota = .max
+        story.converge(to: ["f": "longer", copy("f", of: "A"): "a"])
+    }
+
     @Test func aDeletedFolderIsOneItemInTheTrash() {
         let story = Story(["d/e/f": "f", "d/g": "g"])
         story.a.user.delete("d")
