@@ -2,6 +2,7 @@
 
 import hashlib
 import random
+import re
 import shutil
 
 import pytest
@@ -179,3 +180,27 @@ def test_giving_up_a_lost_file_ends_the_alarm_and_backups_still_repair_deleted_f
     user.cairn("rewind", "/", "--to", moment, "--yes")
     eventually(lambda: server.lost() == ["/lost"])
     assert server.is_readable("saved")
+
+
+def test_an_incomplete_backup_replaces_no_complete_one(server, tmp_path):
+    archive = "--backups", tmp_path / "archive"
+    server.cluster.back_up(tmp_path / "archive")
+    first, = set(re.findall(r"\d{8}T[\d.]+Z", server.cluster.admin("backup", "list", *archive)))
+    damage_content(server.data / "chunks/volumes", server.put("photo", 200_000))
+    assert server.cluster.attempt("backup", "create", *archive, "--keep", 1).returncode == 1
+    assert first in server.cluster.admin("backup", "list", *archive)
+
+
+def test_three_nodes_outlive_the_loss_of_thousands_of_chunks(start_cluster, tmp_path):
+    cluster = start_cluster(3)
+    server = Server(cluster, tmp_path / "home")
+    for first in range(0, 2_100, 300):
+        server.user.put_many("root", {str(number): random.randbytes(20_000) for number in range(first, first + 300)})
+    other = Server(cluster, server.user.home)
+    other.put("photo", 20_000)
+    cluster.run("down")
+    for node in 1, 2, 3:
+        cluster.replace_chunk_disk(node)
+    cluster.run("up", 3)
+    eventually(lambda: '"photo"' in str(other.notices()))
+    assert all(cluster.metrics(node) for node in (1, 2, 3))

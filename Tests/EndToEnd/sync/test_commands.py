@@ -72,3 +72,9 @@ def test_a_rewind_finds_a_device_by_the_name_that_it_was_given(new_computer, new
     laptop.work("echo pay > ransom")
     laptop.sync()
     assert "ransom" in laptop.run(f"cairn rewind $REMOTE --to {before} --by laptop --dry-run")
+
+
+def test_a_problem_elsewhere_does_not_make_an_edited_file_up_to_date(laptop):
+    laptop.work("echo old > a")
+    laptop.sync()
+    assert "Up to date" not in laptop.work(r"echo edit > a; touch $(printf '\377'); cairn sync status a || true")

@@ -4,6 +4,8 @@ import json
 
 import pytest
 
+from teams.members import admin_command
+
 pytestmark = pytest.mark.smoke
 
 
@@ -28,3 +30,12 @@ def test_the_lists_show_sizes_links_and_the_trash(anna):
     assert json.loads(anna.cairn("link", "list", "--json"))["items"] == []
     trash = anna.cairn("trash", "list")
     assert "gone" in trash and "kept" not in trash
+
+
+def test_a_login_by_address_knows_its_name_and_can_log_out_of_an_ended_session(anna):
+    address = f"{anna.name}@example.org"
+    admin_command("user", "set", anna.name, "--email", address)
+    del anna.environment["CAIRN_TOKEN"]
+    assert f"as {anna.name}." in anna.cairn("login", anna.login["CAIRN_URL"], "--user", address, "--password", anna.password)
+    admin_command("user", "reset-password", anna.name, "--yes")
+    assert "Logged out" in anna.cairn("logout")

@@ -606,7 +606,7 @@ def test_an_administrator_finds_and_revokes_the_links_of_teams(admin, anna):
     link, code = new_link(anna, anna.put(root, "file", b"text"))
     page = admin.api("GET", "admin/links?limit=1000")
     while link.removeprefix("shares/") not in json.dumps(page):
-        assert page["next_cursor"]
-        page = admin.api("GET", f"admin/links?limit=1000&cursor={page['next_cursor']}")
+        assert page["cursor"]
+        page = admin.api("GET", f"admin/links?limit=1000&cursor={page['cursor']}")
     admin.api("DELETE", link.replace("shares", "admin/links"))
     assert guest_status(anna, f"links/{code}") == 404

@@ -220,3 +220,12 @@ def test_a_key_shows_on_another_gateway_within_100_milliseconds(anna):
     median, slow = (1000 * sorted(delays)[int(len(delays) * share)] for share in (0.5, 0.95))
     print(f"\n{10 * count} keys: median {median:.0f} ms, 95th percentile {slow:.0f} ms (budget 100)")
     assert slow < 100
+
+
+def test_typing_after_a_refresh_is_no_sign_of_a_stolen_session(anna, setting):
+    setting("account.session-grace-period", "1s")
+    anna.token = anna.api("POST", "login", {"name": anna.name, "password": anna.password})["token"]
+    editor = Editor(anna, anna.put("root", "a.txt", b""))
+    anna.token = anna.api("POST", "login/refresh")["token"]
+    time.sleep(3)
+    assert editor.edit(["x"])["steps"] == ["x"] and anna.api("GET", "me")

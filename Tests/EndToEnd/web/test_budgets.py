@@ -143,6 +143,7 @@ def test_a_huge_folder_opens_and_follows_the_keys(browser, session_of, archive):
 def test_a_search_in_a_huge_drive_shows_hits_while_typing(browser, session_of, archive):
     user, folder = archive
     times = []
+    eventually(lambda: not user.api("GET", "search?q=report+0001234")["pending"])
     with timed_page(browser, session_of(user), folder) as page:
         field = page.get_by_role("searchbox")
         for number in range(1234, ENTRY_COUNT, ENTRY_COUNT // 9):
