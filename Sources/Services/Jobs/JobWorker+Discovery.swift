@@ -204,8 +204,10 @@ extension JobWorker {
                 kind.heads[shard] = try await head(of: kind, in: shard)
             } catch {
                 // Each attempt may take long, and the other shards' jobs wait meanwhile.
-                kind.heads[shard] = nil
-                discovery.delay(shard, until: now + settings.retryInterval * 10, for: kind)
+                for other in kinds {
+                    other.heads[shard] = nil
+                    discovery.delay(shard, until: now + settings.retryInterval * 10, for: other)
+                }
             }
         }
         return kind.staleShards.map { discovery.nextQueries[name]?[$0] ?? now }.min()

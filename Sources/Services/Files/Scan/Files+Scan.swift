@@ -1,3 +1,4 @@
+internal import Cluster
 package import Identity
 package import Schema
 
@@ -69,17 +70,11 @@ extension Files {
         let notice = NoticeRow(
             kind: .infected, time: 0, user: uploader == 0 ? nil : uploader,
             drive: file.drive.rawValue, item: file.number, name: name, detail: signature)
-        var after: UInt64? = 0
-        while let start = after {
-            let page = try await directory.accounts(after: start, countMax: 1_000)
-            for account in page.accounts
-            where (account.row.isAdministrator || account.account == uploader)
-                && account.account != file.drive.owner.rawValue
-            {
-                try await add(notice, for: account.account)
-            }
-            after = page.cursor
+        let recipients = try await directory.allAccounts().filter {
+            $0.row.status == .active && ($0.row.isAdministrator || $0.account == uploader)
         }
+        try await recipients.map(\.account).filter { $0 != file.drive.owner.rawValue }
+            .attemptEach { try await add(notice, for: $0) }
     }
 
     private func add(_ notice: NoticeRow, for account: UInt64) async throws {

@@ -7,20 +7,19 @@ internal import Schema
 //
 // 1. A pass compares all that the drives have stored with the accounts. So it can be repeated, and it
 //    needs no list of changes.
-// 2. A shard that fails doesn't keep the others from being updated.
+// 2. A shard or a drive that fails doesn't keep the others from being updated.
 extension Delegators {
     package func updateDelegators() async throws {
-        var accounts: [UInt64: DelegatorRow] = [:]
-        var failure: (any Error)?
-        for shard in try await authenticator.directory.shards() where shard.row.slotCount > 0 {
-            do { try await updateDelegators(in: shard.shard, &accounts) } catch { failure = error }
+        let shards = try await authenticator.directory.shards().filter { $0.row.slotCount > 0 }
+        try await withThrowingTaskGroup(of: Void.self) { tasks in
+            for shard in shards { tasks.addTask { try await updateDelegators(in: shard.shard) } }
+            try await tasks.waitForAll()
         }
-        if let failure { throw failure }
     }
 
-    private func updateDelegators(in shard: UInt64, _ accounts: inout [UInt64: DelegatorRow])
-        async throws
-    {
+    private func updateDelegators(in shard: UInt64) async throws {
+        var accounts: [UInt64: DelegatorRow] = [:]
+        var failed: (drive: UInt64, error: any Error)?
         var next: DelegatorsQuery? = DelegatorsQuery(first: 0)
         while let query = next {
             let bytes = try await authenticator.groups.query(
@@ -29,15 +28,18 @@ extension Delegators {
             guard case .delegators(let page) = try ShardQueryAnswer(decoding: bytes).answer else {
                 throw ControlError(code: .malformed)
             }
-            for stored in page.delegators {
+            for stored in page.delegators where stored.drive != failed?.drive {
                 if accounts[stored.user] == nil {
                     accounts[stored.user] = try await delegator(stored.user)
                 }
                 guard let row = accounts[stored.user], row != stored.row else { continue }
-                try await send(SetDelegator(drive: stored.drive, user: stored.user, row: row))
+                do {
+                    try await send(SetDelegator(drive: stored.drive, user: stored.user, row: row))
+                } catch { failed = (stored.drive, error) }
             }
             next = page.next
         }
+        if let failed { throw failed.error }
     }
 
     /// A drive keeps a row for its own account only once that has been contained.

@@ -69,11 +69,9 @@ extension Notifier {
 
     /// Tells all active administrators that backups need attention.
     package func reportOverdueBackups() async throws {
-        for administrator in try await activeAdministrators() {
+        try await activeAdministrators().attemptEach { administrator in
             guard let owner = try await authenticator.account(AccountQuery(account: administrator))
-            else {
-                continue
-            }
+            else { return }
             var notice = NoticeRow(kind: .security, time: 0)
             notice.event = .backupsOverdue
             try await add(notice, toDriveOf: owner, request: nil)
