@@ -103,7 +103,7 @@ package struct BackupRun: Sendable {
             switch self {
             case .needsStates(let group):
                 "the last backup can't be continued: the log of group \(group) no longer reaches "
-                    + "back to it, it has lost a part of that group, or the date was set back; "
+                    + "back to it, it has lost a part or has too many, or the date was set back; "
                     + "create a full backup "
                     + "(`cairn admin backup create`), and then back up the log more often"
             case .otherShards:
@@ -194,6 +194,9 @@ package struct BackupRun: Sendable {
         // Take a full backup if the set of groups has changed: earlier points in time still need a
         // removed group.
         guard Set(groups) == Set(parts.keys) else { throw .otherShards }
+        // A manifest's lists are limited, and each log-only backup adds to them.
+        let blobCount = previous.groups.reduce(0) { $0 + $1.logs.count + $1.chunks.count }
+        guard blobCount < 50_000 else { throw .needsStates(group: groups[0]) }
     }
 
     private var groups: [UInt64] { parts.keys.sorted() }
