@@ -333,15 +333,17 @@ package enum FileCommands {
 
     static func logOut(_ settings: Settings) throws {
         let login = try login(settings)
-        if login.name != nil {
-            // Without a login, `cairn vault lock` could no longer remove these keys.
-            for vault in try KnownVaults(login).entries { try UnlockedKeys().remove(vault) }
-        }
+        var failure: (any Error)?
         do { try APIClient(login).call(API.LogOut()) } catch let refusal as APIClient.Refused
             where refusal.status == 401 && login.name != nil
         {
             // The session has ended already.
+        } catch { failure = error }
+        if login.name != nil {
+            // Without a login, `cairn vault lock` could no longer remove these keys.
+            for vault in try KnownVaults(login).entries { try UnlockedKeys().remove(vault) }
         }
+        if let failure { throw failure }
         if login.name != nil { UserConfigFolder().removeLogin() }
         settings.sayDone("Logged out.")
     }

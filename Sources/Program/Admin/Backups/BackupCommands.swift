@@ -29,7 +29,7 @@ struct BackupCommands {
     private static let keep = Key(
         "keep", .integer(0...1_000_000), default: 0,
         help: "Keep this many of the newest full backups, with their logs, and remove the others; "
-            + "0 keeps all.", reach: .flag)
+            + "0 keeps all, and so does an incomplete backup.", reach: .flag)
     private static let unverified = Key(
         "skip-verify", .boolean, default: false,
         help: "Don't verify the backup after writing it.", reach: .flag)

@@ -2,6 +2,7 @@ internal import Cluster
 internal import Control
 internal import Replication
 internal import Schema
+internal import Storage
 internal import Supervisor
 internal import World
 

@@ -19,8 +19,9 @@ final class GatewayAccess<Request: Sendable>: Sendable {
         {
             return .refused(failure)
         } catch {
+            let text = "\(error)".unicodeScalars.filter { $0 != "\0" }
             // A client mustn't repeat the request, or an outside service's refusal would be retried.
-            return .refused(.notDone(.refused, String("\(error)".prefix(250))))
+            return .refused(.notDone(.refused, String(text.prefix(250))))
         }
     }
 }

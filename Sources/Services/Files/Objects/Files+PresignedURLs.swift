@@ -53,7 +53,7 @@ extension ServiceError {
     fileprivate init(presignedAgainst kind: PolicyKind, advice: String = "use a share instead") {
         self.init(
             .forbidden, "policy",
-            "this presigned URL is a public link that the policy \(kind.settingName) forbids; \(advice)"
+            "a URL without a login is a public link, which the policy \(kind.settingName) forbids; \(advice)"
         )
     }
 }

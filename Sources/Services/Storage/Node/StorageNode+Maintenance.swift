@@ -257,7 +257,7 @@ extension StorageNode {
         }
     }
 
-    /// Returns a page of deleted pieces, and the totals of all deleted pieces.
+    /// Returns a page of deleted pieces.
     func deleted(
         before end: UInt64, after last: Digest?, kind: PieceKind = .replica
     ) async throws(StorageError) -> [Digest] {

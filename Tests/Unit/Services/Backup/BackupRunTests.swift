@@ -181,6 +181,19 @@ import Testing
         #expect(effects.failure == .needsStates(group: 7))
     }
 
+    @Test func `a backup with very many logs is not continued`() {
+        let blob = BackupBlob(sum: FixedBytes { _ in 1 }, byteCount: 1)
+        let record = BackupGroup(
+            group: 7, state: Self.state(7, through: 3).state, stateByteCount: 0, lists: [],
+            logs: Array(repeating: blob, count: 65_536), through: 5, throughTerm: 1)
+        let manifest = BackupManifest(
+            version: FormatVersion.current, cluster: FixedBytes { _ in 1 }, time: 60, made: 1,
+            groups: [record])
+        #expect(throws: BackupRun.Failure.needsStates(group: 7)) {
+            try BackupRun(continuing: manifest, groups: [7], made: 2)
+        }
+    }
+
     @Test func `a group that the last backup does not have needs its state`() throws {
         let manifest = BackupManifest(
             version: FormatVersion.current, cluster: FixedBytes { _ in 1 }, time: 60, made: 1,
