@@ -40,7 +40,8 @@ class Node:
         self.data, self.clock, self.log = self.disk / "data", Path(f"{self.disk}.clock"), Path(f"{self.disk}.log")
         self.disk.mkdir()
         self.clock.write_text("0")
-        run("mount", "-t", "tmpfs", "-o", "size=1500m", "tmpfs", self.disk)
+        # Indexing pauses below 768 MiB of free space, which only a fault should cause.
+        run("mount", "-t", "tmpfs", "-o", "size=2500m", "tmpfs", self.disk)
 
     def start(self, *flags):
         listeners = [f"--{name}-listen={self.host}:{7400 + index}" for index, name in enumerate(LISTENERS)]
