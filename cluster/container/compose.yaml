@@ -32,24 +32,8 @@ services:
     environment:
       DOMAIN: ${DOMAIN}
       NODES: cairn:7400
-      SITES: ${COMPOSE_PROFILES:-none}
-    # Cairn reaches the editor by its public name, even if the router forwards only from outside.
-    networks:
-      default:
-        aliases: ["office.${DOMAIN}"]
     ports: ["80:80", "443:443", "443:443/udp"]
     volumes: ["./Caddyfile:/etc/caddy/Caddyfile:ro,z", "certificates:/data"]
-    restart: unless-stopped
-
-  # The editor for office files. See docs/tasks/office.md.
-  office:
-    profiles: [office]
-    image: docker.io/collabora/code:latest
-    links: ["caddy:${DOMAIN}"]
-    environment:
-      aliasgroup1: https://${DOMAIN}:443
-      server_name: office.${DOMAIN}
-      extra_params: --o:ssl.enable=false --o:ssl.termination=true
     restart: unless-stopped
 
 volumes:
