@@ -136,6 +136,15 @@ def test_mentioned_commands_exist(tmp_path):
     assert not unknown, "\n".join(unknown)
 
 
+def test_the_containers_commands_have_their_flags_and_ask_nothing():
+    script = (ROOT / "cluster/container/entrypoint").read_text()
+    calls = re.findall(r"(?:\bremote|cairn(?= admin))((?: [a-z][a-z-]*)+)([^|;)`\n]*)", script)
+    assert len(calls) > 10
+    for words, rest in calls:
+        known = set(re.findall(r"--[a-z-]+", subprocess.check_output([CAIRN, *words.split(), "--help"], text=True)))
+        assert known & {"--yes"} <= set(re.findall(r"--[a-z-]+", rest)) <= known, words
+
+
 def test_the_reference_lists_all_settings(single_node):
     reference = ROOT / "docs/reference/settings.md"
     rows = [
