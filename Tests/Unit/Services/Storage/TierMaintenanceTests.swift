@@ -233,7 +233,8 @@ import World
         try cluster.store(replicas + [PieceHolder(kind: .replica, node: CodingCluster.outsider)])
         (cluster.settings.repairRate, cluster.settings.warmAfter) = (1, nil)
         let age = try cluster.run(on: CodingCluster.outsider) { maintenance, _ in
-            let tasks = Task(executorPreference: maintenance.client.lane) {
+            let lane = await maintenance.client.lane
+            let tasks = Task(executorPreference: lane) {
                 await maintenance.run()
             }
             await maintenance.pause(.seconds(60))
