@@ -100,7 +100,8 @@ helm() {
 admin() { kubectl exec cairn-1 -- cairn admin "$@"; }
 has_nodes() {
     admin status --json | jq -e --argjson count "$1" '.healthy and (.nodes | length) == $count and
-        all(.nodes[]; .state == "active") and all(.groups[]; (.voters | length) >= 3)' > /dev/null
+        all(.nodes[]; .state == "active") and all(.groups[]; (.voters | length) >= 3)' > /dev/null &&
+        admin node list --json | jq -e 'all(.zone == "attic")' > /dev/null
 }
 any_pod() { echo "http://$(shuf -n 1 ready):7400"; }
 put() { curl --fail --silent --show-error --max-time 20 --output /dev/null --user "admin:$token" -T "written/$1" "$(any_pod)/dav/written/"; }
@@ -126,7 +127,6 @@ passed "a missing address, an unknown value and a missing Secret are named"
 follow kubernetes install | tee output
 eventually 120 has_nodes 3
 says 'previews +ok' follow kubernetes doctor
-[ "$(admin node show cairn-2 --json | jq -r .zone)" = attic ]
 log_in "$(link_in < output | sed "s|https://$DOMAIN|$(any_pod)|")"
 token=$(cairn token create writer --json | jq -r .token)
 refused no kubectl auth can-i get secret/another --as system:serviceaccount:default:cairn
