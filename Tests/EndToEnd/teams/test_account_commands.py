@@ -37,5 +37,5 @@ def test_a_login_by_address_knows_its_name_and_can_log_out_of_an_ended_session(a
     admin_command("user", "set", anna.name, "--email", address)
     del anna.environment["CAIRN_TOKEN"]
     assert f"as {anna.name}." in anna.cairn("login", anna.login["CAIRN_URL"], "--user", address, "--password", anna.password)
-    admin_command("user", "reset-password", anna.name, "--yes")
+    admin_command("user", "reset-password", anna.name)
     assert "Logged out" in anna.cairn("logout")
