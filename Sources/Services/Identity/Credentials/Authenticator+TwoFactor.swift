@@ -24,6 +24,15 @@ extension Authenticator {
         secret text: String, code: String, password: String, for caller: Caller
     ) async throws -> [String] {
         let session = try caller.session()
+        // A passkey may be the second factor. The password alone must not add another.
+        if caller.needsTwoFactorSetup,
+            try await credentials(of: caller.account.rawValue)?.credentials.passkeys.isEmpty != true
+        {
+            throw ServiceError(
+                .forbidden, "passkey_required",
+                "log in with your passkey; if it is lost, ask an administrator to reset your password"
+            )
+        }
         let codes = try (0..<Self.recoveryCodeCount).map { _ in
             try PasswordHash.draw(groupCount: 3, from: random.bytes)
         }

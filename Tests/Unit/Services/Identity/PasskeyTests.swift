@@ -81,6 +81,20 @@ import World
         #expect(errorCode { try logIn() } == "sso_required")
     }
 
+    @Test func `the password alone adds no second factor beside a passkey`() throws {
+        let token = try gateway.logIn().token
+        try gateway.set("account.require-two-factor", SettingValue(flag: true))
+        let thief = try gateway.run { try await $0.admit(token, accepting: .restrictedSession) }
+        let owner = try gateway.caller(logIn())
+        for (caller, expected) in [(thief, "passkey_required"), (owner, "wrong_code")] {
+            let code = try gateway.refusal {
+                _ = try await $0.enableTwoFactor(
+                    secret: "", code: "", password: VirtualGateway.password, for: caller)
+            }
+            #expect(code == expected)
+        }
+    }
+
     @Test func `a forged, phished or unverified response lets nobody in`() {
         for device in [
             Device(id: "BBBB"), Device(key: 2), Device(type: "webauthn.create"),
