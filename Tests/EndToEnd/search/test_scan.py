@@ -160,6 +160,15 @@ def test_a_new_file_is_held_on_every_path_while_there_is_no_scanner(hold, anna, 
     assert anna.api("GET", f"files/{file}")["scan"] == "not_scanned"
 
 
+def test_a_rewind_releases_no_held_version(hold, anna, ben):
+    file = ben.put(anna.team, "new.txt", VIRUS)
+    moment = anna.api("GET", f"files/{anna.put(anna.team, 'later', b'')}")["created_at"]
+    anna.put(anna.team, "new.txt", b"fine")
+    anna.api("POST", f"folders/{anna.team}/rewind", {"to": moment})
+    eventually(lambda: anna.api("GET", f"files/{file}")["size"] == len(VIRUS))
+    assert result(send(anna, "GET", f"files/{file}/download")) == (503, "scan_pending")
+
+
 def test_an_upload_through_a_link_is_held_for_all_guests(hold, anna):
     # Guests have no account, so none of them can be known as the uploader.
     upload, view = [

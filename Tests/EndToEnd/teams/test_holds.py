@@ -180,3 +180,9 @@ def test_held_data_survives_a_full_disk_and_a_restore(tmp_path, request):
     small.back_up(tmp_path / "backups")
     small.restore(tmp_path / "backups")
     assert Member(auditor.name, **small.variables).api("GET", auditor.version(file)) == content
+
+
+def test_the_name_of_a_file_hides_no_words_from_an_auditor(auditor, anna):
+    auditor.cairn("admin", "hold", "add", auditor.case, "--user", anna.name)
+    file = anna.put("root", "mail.rtf", b"From: <merger@example.org> hello", "application/rtf")
+    assert b"merger" in eventually(lambda: auditor.api("GET", auditor.version(file) + "?text=true"))

@@ -107,7 +107,9 @@ extension Transaction {
         let account = try account(step.account)
         guard account.identity != nil else { return ControlAnswer(number: step.account) }
         try link(step.account, toSubject: nil)
-        if isSelfService { try endClaims(of: step.account, ifUnlinkedSince: account) }
+        if isSelfService || actor == step.account {
+            try endClaims(of: step.account, ifUnlinkedSince: account)
+        }
         return try record(.identityUnlinked, step.account, name: account.name)
     }
 

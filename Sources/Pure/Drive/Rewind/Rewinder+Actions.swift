@@ -128,6 +128,10 @@ extension Rewinder {
                 guard !old.isInfected else { return .infected }
                 version = try rows.shared(old)
                 version.modified = past.modified
+                // A version's user may read it before its scan, so that stays the uploader.
+                if old.scan?.state ?? .pending == .pending, rows.queue(of: .scan).isEnabled {
+                    version.user = old.user
+                }
                 try rows.compare(&version, with: rows.latestVersions(of: entry))
                 guard version.byteCountCharged <= rows.byteCountFree(below: .max) else {
                     throw refusal(.quotaExceeded)

@@ -47,10 +47,14 @@ extension Files {
             }
         } else if let source = content.textSource, source.isDecodedDirectly {
             text = try await decodedText(of: content, isHTML: source == .html, for: caller) ?? ""
-            // A user on hold could otherwise hide words from an auditor by calling the file HTML.
-            if source == .html, case .download = purpose {
-                text +=
-                    try await "\n" + (decodedText(of: content, isHTML: false, for: caller) ?? "")
+        }
+        // A user on hold could otherwise hide words from an auditor by passing them off as markup.
+        let isStripped =
+            page.text.map { $0.summary.pageCount == nil } ?? (content.textSource == .html)
+        if case .download = purpose, isStripped, !text.isEmpty {
+            let file = try await self.content(of: id, version: content.version, for: caller)
+            if let raw = try await decodedText(of: file, isHTML: false, for: caller) {
+                text += "\n" + raw
             }
         }
         return FileText(

@@ -146,11 +146,18 @@ import World
         #expect(errorCode { try logIn(["_claim_names": "{'groups':'src'}"]) } == "provider_failed")
     }
 
-    @Test func `a user who unlinks keeps nothing that the provider has granted`() throws {
+    @Test(arguments: [false, true])
+    func `a user who unlinks keeps nothing that the provider has granted`(asAdministrator: Bool)
+        throws
+    {
         let (anna, root) = try (gateway.logIn().caller, gateway.logIn("root").caller)
         try logIn(in: link(anna))
         #expect(try logIn(["groups": "['staff','admins']"])?.account.isAdministrator == true)
-        try gateway.run { try await $0.unlinkIdentity(for: anna) }
+        if asAdministrator {
+            try gateway.perform(API.UnlinkAccount { $0.user = "anna" }, for: gateway.logIn().caller)
+        } else {
+            try gateway.run { try await $0.unlinkIdentity(for: anna) }
+        }
         #expect(try !gateway.logIn().caller.isAdministrator)
         #expect(
             try gateway.perform(API.ListGroups(), for: root).items.map(\.memberCount) == [0, 0])
