@@ -48,7 +48,13 @@ import Testing
         let done = try skip(entry, "--without", "3")
         try #require(done.code == 0, "\(done.talk)")
 
-        try three.supervise([2], until: #""message":"ready""#)
+        // The node may be ready before it hears of the entry, and crash afterwards.
+        let isPast = try eventually {
+            try three.supervise([2], until: #""message":"ready""#)
+            return (try? three.servers[2].answer(to: list, token: anna.token))?.contains("kept")
+                == true
+        }
+        try #require(isPast)
         for server in three.servers {
             let names = try server.answer(to: list, token: anna.token)
             #expect(names.contains("kept") && !names.contains(Self.poison), "\(names)")

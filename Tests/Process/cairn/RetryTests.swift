@@ -193,6 +193,7 @@ import Testing
         (Case(send: #"POST login/flow {"flow":"{flow}"}"#), 200),
         (Case(before: link, send: #"POST links/{code}/open {"password":""}"#), 200),
         (Case(send: "POST files/{file_id}/warm"), 200),
+        (Case(send: #"POST access-requests {"resource_id":"{file_id}"}"#), 204),
         (Case(send: #"POST folders/list {"folder_ids":["root"]}"#), 200),
         (Case(send: #"POST files/fetch {"ranges":[{"id":"root","version":1,"size":1}]}"#), 200),
         (Case(send: #"POST sync/uploads {"folder":"root","size":0,"digest":"{hash}"}"#), 200),
