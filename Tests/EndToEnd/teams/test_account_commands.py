@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from teams.members import admin_command
+from teams.members import Member
 
 pytestmark = pytest.mark.smoke
 
@@ -32,10 +32,13 @@ def test_the_lists_show_sizes_links_and_the_trash(anna):
     assert "gone" in trash and "kept" not in trash
 
 
-def test_a_login_by_address_knows_its_name_and_can_log_out_of_an_ended_session(anna):
+def test_a_login_by_address_knows_its_name_and_can_log_out_of_an_ended_session(start_cluster):
+    # In the shared cluster, mail about the reset would reach the mailbox of another test.
+    cluster = start_cluster()
+    anna = Member(**cluster.variables)
     address = f"{anna.name}@example.org"
-    admin_command("user", "set", anna.name, "--email", address)
+    cluster.admin("user", "set", anna.name, "--email", address)
     del anna.environment["CAIRN_TOKEN"]
     assert f"as {anna.name}." in anna.cairn("login", anna.login["CAIRN_URL"], "--user", address, "--password", anna.password)
-    admin_command("user", "reset-password", anna.name)
+    cluster.admin("user", "reset-password", anna.name)
     assert "Logged out" in anna.cairn("logout")
