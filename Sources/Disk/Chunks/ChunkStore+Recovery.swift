@@ -189,7 +189,7 @@ private final class VolumeScan {
         }
     }
 
-    /// Reads bad sectors as zeros, so that they destroy only their own records.
+    /// Fills bad sectors with zeros, so that the scan can continue with the next record.
     private func fill(_ buffer: AlignedBuffer, from first: Int) throws(FileError) {
         let size = RecordHeader.blockByteCount
         do throws(FileError) { return try file.read(into: buffer, at: first * size) } catch {
@@ -203,7 +203,7 @@ private final class VolumeScan {
     }
 
     /// Returns nil for a bad sector, which fails again and again while another block can be read.
-    /// Any other error may pass, and must drop no record.
+    /// Throws any other error, because it may be transient.
     private func bytes(ofBlock number: Int) throws(FileError) -> [UInt8]? {
         func readBlock(_ number: Int) throws(FileError) -> [UInt8] {
             let buffer = AlignedBuffer(capacity: RecordHeader.blockByteCount)

@@ -128,7 +128,7 @@ extension Rewinder {
                 guard !old.isInfected else { return .infected }
                 version = try rows.shared(old)
                 version.modified = past.modified
-                // A version's user may read it before its scan, so that stays the uploader.
+                // Keep the original uploader, because uploaders may read their unscanned versions.
                 if old.scan?.state ?? .pending == .pending, rows.queue(of: .scan).isEnabled {
                     version.user = old.user
                 }

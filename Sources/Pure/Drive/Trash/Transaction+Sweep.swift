@@ -9,7 +9,7 @@ internal import Schema
 // drive's next sweep.
 extension Transaction {
     func sweep() throws(Failure) {
-        // A rewind may discard all changes so far, so it never follows a check.
+        // A refused rewind step discards the sweep's changes, which would undo the check's revocations.
         if drive.delegationCheck != nil {
             try continueDelegationCheck()
         } else {

@@ -327,7 +327,7 @@ package actor StorageMaintenance {
     }
 
     /// Counts a chunk against the bandwidth limit that all maintenance tasks share, and waits until
-    /// the limit allows more. The tasks take turns, so one that counted a batch would starve the others.
+    /// the limit allows more. Call it for each chunk: charging a whole batch would starve other tasks.
     func pace(_ byteCount: Int, isThrottled: Bool) async {
         let rate =
             isThrottled
