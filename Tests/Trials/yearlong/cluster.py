@@ -20,7 +20,7 @@ SETTINGS = {
     "backup.verify-interval": "5m", "backup.keep-last": "2", "backup.keep-hourly": "0", "backup.keep-daily": "0",
     "gc.interval": "1m", "rewind.time": "1m", "trash.time": "1m", "versions.time": "1m", "scrub.interval": "1h",
     "tier.interval": "1m", "tier.warm-after": "1m", "usage.interval": "1m", "shard.settle-time": "10s",
-    "tier.cold-after": "4m", "mail.delay": "10s", "mail.interval": "1m"}
+    "tier.cold-after": "4m", "mail.delay": "10s", "mail.interval": "1m", "repair.bytes-per-second-busy": "16MiB"}
 
 
 def until(action, what):

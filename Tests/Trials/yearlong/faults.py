@@ -134,8 +134,13 @@ def rolling_upgrade(cluster, _):
 def schedule(count, dice):
     """Yields faults for ever. Those that restart all nodes come first."""
     yield from (rolling_upgrade, key_rotation)
-    faults = [kill, freeze, full_disk, damaged_metadata, wrong_clock]
+    passing, restarting = [freeze, wrong_clock], [kill, full_disk, damaged_metadata]
     if count >= 3:
-        faults += [partition, partition, damaged_chunks, replaced_node]
+        passing += [partition, partition, damaged_chunks]
+        restarting += [replaced_node]
     while True:
-        yield from dice.sample(faults, len(faults))
+        yield from dice.sample(passing + restarting, len(passing + restarting))
+        # Garbage collection begins anew after a restart or a new placement. It takes four minutes here, which stand for two days.
+        end = time.monotonic() + 270
+        while time.monotonic() < end:
+            yield dice.choice(passing)
