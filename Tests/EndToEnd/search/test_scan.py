@@ -1,9 +1,11 @@
 """The virus scan, against a real clamd that knows one harmless signature."""
 
+import hashlib
 import io
 import json
 import os
 import random
+import signal
 import socket
 import socketserver
 import subprocess
@@ -18,6 +20,7 @@ from harness.machine import CLAMD_SOCKET, require, temporary_folder
 from harness.signer import Signer, outcome
 from harness.waiting import eventually
 from search.searcher import admin
+from teams.test_editing import Editor
 
 VIRUS = b"a harmless sample for the tests of the scan"
 
@@ -230,6 +233,43 @@ def test_an_infected_file_is_refused_on_every_path_and_reported(clamd, anna, ben
     assert anna.api("GET", f"files/{file}/download").endswith(VIRUS) and not quarantine(anna)
     assert ("quarantineReleased", f"{file}@1") in [(row["action"], row["name"]) for row in admin("audit", "list")]
     admin("user", "set", carl.name, "--administrator=false")
+
+
+def test_an_upload_cannot_reuse_the_chunks_of_an_infected_file(clamd, anna):
+    for last, state in (VIRUS, "infected"), (b"fine", "clean"):
+        chunks = {hashlib.sha256(chunk).hexdigest(): chunk for chunk in (os.urandom(4 * MIB), last)}
+        start = {"name": state, "parent_folder_id": "root", "size": 4 * MIB + len(last), "chunk_hashes": list(chunks)}
+        upload = anna.api("POST", "files/upload/init", start)["upload_id"]
+        for digest, chunk in chunks.items():
+            anna.api("PUT", f"files/upload/{upload}/chunks/{digest}", chunk)
+        assert verdict(anna, anna.api("POST", "files/upload/complete", {"upload_id": upload})["file_id"]) == state
+        missing = anna.api("POST", "files/check-hash", {"chunk_hashes": list(chunks)})["missing_chunks"]
+        assert missing == (list(chunks) if state == "infected" else [])
+
+
+def test_the_editor_replays_no_infected_text(clamd, anna):
+    file = anna.put("root", "a.txt", b"one")
+    editor, late = Editor(anna, file), Editor(anna, file)
+    editor.edit([VIRUS.decode()])
+    eventually(lambda: quarantine(anna))
+    anna.put("root", "a.txt", b"fine")
+    assert Editor(anna, file).text == "fine"
+    late.connect(1)
+    assert late.wait(lambda update: update["edits"]) == "revision_gone"
+
+
+def test_the_editor_shows_no_infected_text_while_a_lock_delays_its_merge(clamd, anna):
+    lock = '<lockinfo xmlns="DAV:"><lockscope><exclusive/></lockscope><locktype><write/></locktype></lockinfo>'
+    clamd.process.send_signal(signal.SIGSTOP)
+    try:
+        file = anna.put("root", "a.txt", VIRUS)
+        Editor(anna, file).edit(["unsaved\n"])
+        token = anna.dav("LOCK", "a.txt", lock).headers["Lock-Token"]
+    finally:
+        clamd.process.send_signal(signal.SIGCONT)
+    assert verdict(anna, file) == "infected"
+    assert anna.dav("PUT", "a.txt", b"fine", {"If": f"({token})"}).status == 204
+    assert VIRUS not in send(anna, "GET", f"files/{file}/editing/text").body
 
 
 def test_sync_keeps_its_copy_of_a_file_whose_new_version_is_infected(clamd, anna, ben):

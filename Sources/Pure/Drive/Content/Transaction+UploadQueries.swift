@@ -92,6 +92,7 @@ extension Transaction {
         let mark = try query.upload.map { (number) throws(Failure) in try upload(number).1 }
         let replaced = try latestVersions(of: editableFile(numbered: mark?.replaced))
             .suffix(Self.replacedVersionCount).filter { obstacle(to: $0) == nil }[...]
+        let infected = isOwner ? try infectedManifests() : nil
         var known: [UInt8] = []
         var rowCountLeft = limits.searchedRowCountMax
         for start in stride(from: 0, to: query.chunks.count, by: ChunkList.idByteCount) {
@@ -103,7 +104,8 @@ extension Transaction {
             } else if try isChunk(id, ofAny: replaced) {
                 known.append(1)
             } else {
-                known.append(isOwner ? try isSaved(id, &rowCountLeft) ? 1 : 0 : 0)
+                known.append(
+                    isOwner ? try isSaved(id, outside: infected, &rowCountLeft) ? 1 : 0 : 0)
             }
         }
         return KnownChunksAnswer(areKnown: known)
@@ -131,7 +133,7 @@ extension Transaction {
     /// name any chunk in one. Once the read budget is spent, a chunk may count as unknown, and the
     /// client sends it again.
     private func isSaved(
-        _ chunk: ArraySlice<UInt8>, _ rowCountLeft: inout Int
+        _ chunk: ArraySlice<UInt8>, outside infected: Set<UInt64>?, _ rowCountLeft: inout Int
     ) throws(Failure) -> Bool {
         var prefix = DriveKeys.references(to: chunk)
         prefix.append(fixed: keys.id)
@@ -147,6 +149,7 @@ extension Transaction {
                 isSaved = try obstacle(to: storedVersion(number, of: file)) == nil
             case .page:
                 guard let number = reader.ordered() else { throw damaged("a reference", prefix) }
+                guard let infected, !infected.contains(number) else { break }
                 let manifest = try manifest(number)
                 isSaved = manifest.versionCount > manifest.retainedCount ?? 0
                 // A manifest doesn't list its versions, so a single chunk may be a blocked file.

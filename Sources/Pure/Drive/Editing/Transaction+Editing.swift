@@ -10,7 +10,8 @@ internal import TextMerge
 // 3. After a save from outside, edits are paused until a gateway has merged that version. So the
 //    merged text is the text of a revision, and ordinary saves needn't know about sessions.
 // 4. Only saved edits are trimmed. If the unsaved ones fill the log, further edits are paused.
-// 5. Viewers read no saved edits, because they see no earlier versions either.
+// 5. Viewers read no saved edits, because they see no earlier versions either. Nor do editors while
+//    the file has an infected version, whose text the edits may contain.
 // 6. Each session has a job, which saves it and finally ends it (`Transaction+SavingEdits`).
 extension Transaction {
     func change(_ change: EditingChange) throws(Failure) -> DriveResult {
@@ -175,7 +176,11 @@ extension Transaction {
         let start = query.after ?? session.saved
         try requireKnown(start, in: session, of: walk.number)
         // Invariant 5.
-        guard mayEdit || start.number >= session.saved.number else { throw refusal(.revisionGone) }
+        if start.number < session.saved.number {
+            guard mayEdit, try !hasInfectedVersion(walk.number) else {
+                throw refusal(.revisionGone)
+            }
+        }
         session.editors.removeAll { isOver($0.expires) }
         // The shard's time is ahead of the query's after clocks were corrected.
         let isDue = jobDue(of: session) <= max(time, queue(of: .edit).changed)

@@ -81,14 +81,9 @@ extension Transaction {
 
     /// Leaves out deleted files, whose rows only wait for the sweep.
     func quarantine(_ query: QuarantineQuery) throws(Failure) -> JobsAnswer {
-        let prefix = keys.table(.quarantined)
-        let start = keys.quarantined(query.afterItem, query.afterVersion)[prefix.count...]
         var answer = JobsAnswer()
-        try scan(prefix, after: start) { (rest, _) throws(Failure) in
-            var reader = KeyReader(rest)
-            guard let file = reader.ordered(), let number = reader.ordered() else {
-                throw damaged("an infected version", prefix + rest)
-            }
+        try forEachInfected(after: (query.afterItem, query.afterVersion)) {
+            (file, number) throws(Failure) in
             let (walk, version) = (try walk(from: file), try storedVersion(number, of: file))
             guard let scan = version.scan, !walk.isDoomed else { return true }
             answer.quarantined.append(
@@ -98,6 +93,43 @@ extension Transaction {
             return answer.quarantined.count < limits.pageCountMax && hasPageBudget
         }
         return answer
+    }
+
+    func hasInfectedVersion(_ file: UInt64) throws(Failure) -> Bool {
+        var isFound = false
+        try forEachInfected(after: (file, 0)) { next, _ in
+            isFound = next == file
+            return false
+        }
+        return isFound
+    }
+
+    /// The manifests of the infected versions, or nil if there are too many to read for each upload.
+    func infectedManifests() throws(Failure) -> Set<UInt64>? {
+        guard let count = drive.infectedCount else { return [] }
+        guard count <= 100 else { return nil }
+        var manifests: Set<UInt64> = []
+        try forEachInfected(after: (0, 0)) { (file, number) throws(Failure) in
+            if let found = try storedVersion(number, of: file).manifest { manifests.insert(found) }
+            return true
+        }
+        return manifests
+    }
+
+    /// Visits the list in order, until `body` returns false.
+    private func forEachInfected(
+        after last: (file: UInt64, version: UInt64),
+        _ body: (_ file: UInt64, _ version: UInt64) throws(Failure) -> Bool
+    ) throws(Failure) {
+        let prefix = keys.table(.quarantined)
+        let start = keys.quarantined(last.file, last.version)[prefix.count...]
+        try scan(prefix, after: start) { (rest, _) throws(Failure) in
+            var reader = KeyReader(rest)
+            guard let file = reader.ordered(), let number = reader.ordered() else {
+                throw damaged("an infected version", prefix + rest)
+            }
+            return try body(file, number)
+        }
     }
 }
 

@@ -11,7 +11,8 @@ internal import Schema
 // 4. A file's job covers all its versions, so saving over a version doesn't save it from the scan.
 // 5. A verdict changes no revision, ETag or feed. Only a rescan or a release replaces it.
 // 6. The digest of a short file is the hash of its only chunk, and listings show it. So an upload
-//    can't use such a chunk without sending it, unless the actor may read it.
+//    can't use such a chunk without sending it, unless the actor may read it. Nor can it use any
+//    chunk that only infected versions have.
 extension Transaction {
     // MARK: Reading
 

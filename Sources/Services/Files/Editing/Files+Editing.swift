@@ -22,6 +22,11 @@ extension Files {
                 try? await saveSession(of: id)
                 state = try await unsavedEdits(of: id, caller)
             }
+            if state.hasOutsideSave {
+                // The drive has checked only the current version for a virus.
+                let owner = Caller(actingAsOwnerOf: id.drive)
+                _ = try await content(of: id, version: state.session.version, for: owner)
+            }
             let (base, edits) = (try await savedText(of: id, state.session.version), state.edits)
             let text = try await hashing.run(Int(id.number % 64)) {
                 let text = try TextEdit(composing: edits).applied(toKnown: base)
