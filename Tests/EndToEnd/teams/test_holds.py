@@ -186,3 +186,10 @@ def test_the_name_of_a_file_hides_no_words_from_an_auditor(auditor, anna):
     auditor.cairn("admin", "hold", "add", auditor.case, "--user", anna.name)
     file = anna.put("root", "mail.rtf", b"From: <merger@example.org> hello", "application/rtf")
     assert b"merger" in eventually(lambda: auditor.api("GET", auditor.version(file) + "?text=true"))
+
+
+@pytest.mark.parametrize("start, encoding", [(b"\xff\xfe", "utf-8"), (b"\xfe\xff", "latin-1"), (b"\xff", "utf-8")])
+def test_a_false_encoding_hides_no_words_from_an_auditor(auditor, anna, start, encoding):
+    auditor.cairn("admin", "hold", "add", auditor.case, "--user", anna.name)
+    file = anna.put("root", "plan.txt", start + " pay Müller".encode(encoding), "text/plain")
+    assert "Müller" in auditor.api("GET", auditor.version(file) + "?text=true").decode()

@@ -37,6 +37,7 @@ extension Files {
         let content = try content(page, in: id.drive)
         try recordRead(of: content, as: purpose, by: caller)
         var text = ""
+        var original: [UInt8]?
         if let stored = page.text {
             do {
                 let bytes = try await firstBytes(Limits.textByteCountMax, of: content, caller)
@@ -46,16 +47,18 @@ extension Files {
                 throw error
             }
         } else if let source = content.textSource, source.isDecodedDirectly {
-            text = try await decodedText(of: content, isHTML: source == .html, for: caller) ?? ""
+            original = try await textBytes(of: content, caller)
+            text = original.flatMap { Self.decode($0, isHTML: source == .html) } ?? ""
         }
-        // A user on hold could otherwise hide words from an auditor by passing them off as markup.
-        let isStripped =
-            page.text.map { $0.summary.pageCount == nil } ?? (content.textSource == .html)
-        if case .download = purpose, isStripped, !text.isEmpty {
-            let file = try await self.content(of: id, version: content.version, for: caller)
-            if let raw = try await decodedText(of: file, isHTML: false, for: caller) {
-                text += "\n" + raw
+        // A user on hold could otherwise hide words from an auditor by passing them off as markup,
+        // or as another encoding.
+        if case .download = purpose, page.text?.summary.pageCount == nil, !text.isEmpty {
+            if original == nil {
+                let file = try await self.content(of: id, version: content.version, for: caller)
+                original = try await textBytes(of: file, caller)
             }
+            let readings = original.map(PlainText.readings) ?? []
+            text = ([text] + readings.filter { $0 != text }).joined(separator: "\n")
         }
         return FileText(
             version: content.version, saved: content.saved, stamp: page.text?.extracted ?? 0,
@@ -77,13 +80,20 @@ extension Files {
     package func decodedText(of content: FileContent, isHTML: Bool, for caller: Caller)
         async throws -> String?
     {
+        try await textBytes(of: content, caller).flatMap { Self.decode($0, isHTML: isHTML) }
+    }
+
+    private func textBytes(of content: FileContent, _ caller: Caller) async throws -> [UInt8]? {
         // A look at its first bytes saves reading much of a large binary file.
         if content.byteCount > 16 * PlainText.probedByteCount,
             PlainText.isBinary(try await firstBytes(PlainText.probedByteCount, of: content, caller))
         {
             return nil
         }
-        let bytes = try await firstBytes(Limits.textByteCountMax, of: content, caller)
+        return try await firstBytes(Limits.textByteCountMax, of: content, caller)
+    }
+
+    private static func decode(_ bytes: [UInt8], isHTML: Bool) -> String? {
         guard let decoded = PlainText.utf8(of: bytes) else { return nil }
         let text = isHTML ? HTMLText.text(of: decoded) : decoded
         return String(decoding: PlainText.prefix(text, Limits.textByteCountMax), as: UTF8.self)

@@ -16,16 +16,27 @@ package enum PlainText {
             text = Array(String(decoding: units, as: UTF16.self).utf8)
         } else {
             text = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? Array(bytes.dropFirst(3)) : bytes
-            if let whole = wholeUTF8(text) {
-                text = whole
-            } else {
-                text = Array(String(decoding: text.map { UInt16($0) }, as: UTF16.self).utf8)
-            }
+            text = wholeUTF8(text) ?? utf8(ofLatin1: text)
         }
-        for index in text.indices where text[index] < 0x20 && text[index] != 0x0A {
-            text[index] = 0x20
-        }
-        return text
+        return blankingControls(text)
+    }
+
+    /// Returns the text in each encoding that it may have, because a false byte order mark or one
+    /// stray byte misleads `utf8(of:)`.
+    static func readings(of bytes: [UInt8]) -> [String] {
+        guard let likeliest = utf8(of: bytes) else { return [] }
+        var readings = [likeliest]
+        if wholeUTF8(bytes) == nil { readings.append(bytes) }
+        if hasUTF16Mark(bytes) { readings.append(utf8(ofLatin1: bytes)) }
+        return readings.map { String(decoding: blankingControls($0), as: UTF8.self) }
+    }
+
+    private static func utf8(ofLatin1 bytes: [UInt8]) -> [UInt8] {
+        Array(String(decoding: bytes.map { UInt16($0) }, as: UTF16.self).utf8)
+    }
+
+    private static func blankingControls(_ text: [UInt8]) -> [UInt8] {
+        text.map { $0 < 0x20 && $0 != 0x0A ? 0x20 : $0 }
     }
 
     /// Cuts valid UTF-8 between two characters.
