@@ -276,7 +276,14 @@ package enum FileCommands {
         let folder = UserConfigFolder()
         guard let token = settings[token] else {
             var login = try Login.read(from: folder)
-            if let url = settings[url] { login.gateway = trimmed(url) }
+            if let url = settings[url].map(trimmed) {
+                guard login.isSameCluster(as: url) else {
+                    throw FileCommandError(
+                        "you are logged in to \(login.gateway), but --url or CAIRN_URL names another "
+                            + "server; run `cairn login \(url)`, or set CAIRN_TOKEN")
+                }
+                login.gateway = url
+            }
             if let authority = settings[authority] { login.authority = authority }
             return login
         }
@@ -331,19 +338,24 @@ package enum FileCommands {
         return url.contains("://") ? url : "https://\(url)"
     }
 
-    static func logOut(_ settings: Settings) throws {
-        let login = try login(settings)
-        var failure: (any Error)?
-        do { try APIClient(login).call(API.LogOut()) } catch let refusal as APIClient.Refused
+    static func endSession(of login: Login, supervision: Supervision? = nil) throws {
+        let client = try APIClient(login)
+        if let supervision { client.supervision = supervision }
+        do { try client.call(API.LogOut()) } catch let refusal as APIClient.Refused
             where refusal.status == 401 && login.name != nil
         {
-            // The session has ended already.
-        } catch { failure = error }
+            // The saved session has ended already.
+        }
+    }
+
+    static func logOut(_ settings: Settings) throws {
+        let login = try login(settings)
+        let outcome = Result { try endSession(of: login) }
         if login.name != nil {
             // Without a login, `cairn vault lock` could no longer remove these keys.
             for vault in try KnownVaults(login).entries { try UnlockedKeys().remove(vault) }
         }
-        if let failure { throw failure }
+        try outcome.get()
         if login.name != nil { UserConfigFolder().removeLogin() }
         settings.sayDone("Logged out.")
     }

@@ -91,11 +91,8 @@ struct LoginCommand {
     /// Otherwise a running sync client would keep using the old session, even after `cairn logout`.
     private func logOut(_ replaced: Login) {
         do {
-            let client = try APIClient(replaced)
-            client.supervision = Supervision(silenceMax: .seconds(5))
-            try client.call(API.LogOut())
-        } catch let refusal as APIClient.Refused where refusal.status == 401 {
-            // The session has ended already.
+            try FileCommands.endSession(
+                of: replaced, supervision: Supervision(silenceMax: .seconds(5)))
         } catch {
             let warning =
                 "Warning: your previous session at \(replaced.gateway) could not be ended."

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from harness.proxy import Proxy
 from harness.waiting import eventually
 from teams.members import Member, admin_command, unique
 from teams.test_scim import SCIMClient, account
@@ -165,3 +166,11 @@ def test_the_scim_token_takes_over_no_account_and_no_group(provider, anna, admin
     scim("PUT", scim.path_of(anna), {"userName": anna.name, "externalId": subject})
     assert account(anna.name)["sso_subject"] == subject
     eventually(lambda: "linked to single sign-on" in notices(anna), seconds=15)
+
+
+def test_a_saved_session_is_not_sent_to_another_server(anna):
+    del anna.environment["CAIRN_TOKEN"]
+    anna.cairn("login", "--user", anna.name, "--password", anna.password)
+    anna.cairn("ls", "--url", f"https://127.0.0.1:{anna.port + 20}")
+    with Proxy(anna.login["CAIRN_URL"]) as other:
+        assert "another server" in anna.cairn("ls", "--url", other.endpoint, fails=True)

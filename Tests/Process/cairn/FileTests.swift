@@ -87,7 +87,7 @@ import World
             _ = try done("trash", "empty")
             #expect(try done("ls", "--trash") == "")
             let elsewhere = try anna.cairn("ls", "--url", "http://127.0.0.1:1")
-            #expect(elsewhere.code == 1, "the flag counts more than the log-in")
+            #expect(elsewhere.code == 1, "the login is for another server")
             _ = try done("logout")
             #expect(try anna.cairn("ls").talk.contains("cairn login"))
             #expect(server.stop() == 0)
