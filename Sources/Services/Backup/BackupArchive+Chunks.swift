@@ -26,7 +26,8 @@ extension BackupArchive {
                 ids.formUnion(Digest.split(try list.get()))
             }
             let lacking = try missing(of: ids.subtracting(absent).sorted().map(\.array))
-            return absent.union(lacking.map { Digest(array: $0) }).sorted()
+            // New chunks come first, so that the known absent ones don't use up the search for them.
+            return lacking.map { Digest(array: $0) }.sorted() + absent.sorted()
         }
         let needed = try chunks(of: manifest)
         let stored = try sums(where: needed.contains)

@@ -30,6 +30,8 @@ package struct ChunkBackup: Sendable {
         package fileprivate(set) var lost: [Digest] = []
         /// Chunks that no node has, and that no file needs any more.
         package fileprivate(set) var absent: [Digest] = []
+        /// How many of the absent chunks weren't searched for. A node may still have them.
+        package fileprivate(set) var skippedCount = 0
     }
 
     /// The result of one attempt to copy a batch of chunks.
@@ -72,6 +74,7 @@ package struct ChunkBackup: Sendable {
                 if turn == 0, absent.count >= searchedAbsentCountMax {
                     let answers = zip(part, try await source.areInFiles(part))
                     copied.absent += answers.filter { !$1 }.map(\.0)
+                    copied.skippedCount += answers.count { !$1 }
                     part = answers.filter { $1 }.map(\.0)
                 }
                 try await copy(part, turn + start / Self.batchCount) { attempt in

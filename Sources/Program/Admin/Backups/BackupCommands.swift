@@ -243,6 +243,12 @@ struct BackupCommands {
                 ("chunks_absent", number(chunks.absent.count)),
                 ("blobs_pruned", number(sweptCount)),
             ]))
+        if chunks.skippedCount > 0 {
+            Terminal.say(
+                "\(settings.command): warning: too many chunks were announced and never sent, so "
+                    + "\(chunks.skippedCount) were skipped; permanently deleted files may be missing\n"
+            )
+        }
         guard !chunks.lost.isEmpty else { return }
         Terminal.say(
             "\(chunks.lost.count) chunks can't be read on any node and are missing from this "

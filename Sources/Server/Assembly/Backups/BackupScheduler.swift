@@ -214,6 +214,11 @@ actor BackupScheduler {
     ) -> (rules: BackupRetention, protected: Set<String>)? {
         term?.timetable.backedUp(
             made.name, kind, lostCount: made.chunks.lost.count, from: start, to: node.date)
+        if made.chunks.skippedCount > 0 {
+            logger.warning(
+                "too many chunks were never sent; the backup may lack permanently deleted files",
+                ["backup": .text(made.name), "skipped": .number(made.chunks.skippedCount)])
+        }
         if kind == .full { logger.info("full backup created", ["backup": .text(made.name)]) }
         guard let term, term.timetable.mayPrune else { return nil }
         let names = [made.name, term.verification?.name, term.timetable.history.verification?.text]

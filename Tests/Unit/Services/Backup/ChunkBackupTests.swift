@@ -126,6 +126,7 @@ import World
         backup.searchedAbsentCountMax = 1_000
         let copied = try await backup.copy(for: &manifest)
         let searchedCount = source.searchedCount.load(ordering: .relaxed)
+        #expect(copied.skippedCount == 5_000 - 1_024)
         #expect(searchedCount == 1_025 && copied.absent == ids.sorted() && copied.lost.isEmpty)
         #expect(try fixture.archive.blob(Self.id.array) == Self.content)
     }
