@@ -21,7 +21,11 @@ def configure(cluster, **settings):
 
 
 def schedule(cluster, *words):
-    return json.loads(cluster.admin("backup", "schedule", *(words or ["show"]), "--json"))
+    if words:
+        return json.loads(cluster.admin("backup", "schedule", *words, "--json"))
+    run = cluster.attempt("backup", "schedule", "show", "--json")
+    assert '"state"' in run.stdout, run.stderr
+    return json.loads(run.stdout)
 
 
 def wait_for_state(cluster, *states):
@@ -58,7 +62,9 @@ def test_backups_end_with_their_node_and_every_status_says_so(start_cluster, tmp
     schedule(cluster, "set", "--backups", tmp_path / "archive", "--new", "--node", 2)
     cluster.run("remove", 2)
     assert "backups have ended" in cluster.attempt("status").stdout
-    assert "backups have ended" in cluster.attempt("backup", "schedule", "show").stdout
+    shown = cluster.attempt("backup", "schedule", "show")
+    assert "backups have ended" in shown.stdout and shown.returncode == 1
+    assert "backups have ended" in cluster.attempt("backup", "schedule", "run").stderr
     anna = cluster.user("anna")
     eventually(lambda: "backups have ended" in anna.api("GET", "admin/status")["summary"])
 

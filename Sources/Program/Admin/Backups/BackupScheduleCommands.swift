@@ -52,10 +52,10 @@ struct BackupScheduleCommands: ConnectedCommands {
                     scope, ClusterConnectionFlags.section,
                 ], action: perform { try await $0.set() }),
             Command(
-                "show", summary: "Show the schedule, the last backup and the last error.",
+                "show", summary: "Show the schedule and its state; exit code 1 if backups fail.",
                 examples: ["cairn admin backup schedule show"],
                 sections: [scope, ClusterConnectionFlags.section],
-                action: perform { try await $0.show() }),
+                action: perform { if try await $0.show().alarm != nil { Terminal.exit(.failed) } }),
             Command(
                 "run", summary: "Make a full backup now, and wait for it; exit code 1 if it fails.",
                 examples: ["cairn admin backup schedule run"],
@@ -204,12 +204,14 @@ struct BackupScheduleCommands: ConnectedCommands {
 
     // MARK: Showing
 
-    private func show() async throws {
+    @discardableResult
+    private func show() async throws -> BackupHealth {
         let schedule = try await admin.cluster.backupSchedule(of: region)
         let health = BackupHealth(schedule, among: try await admin.cluster.nodes())
         let policy = schedule.policy
         guard let destination = schedule.row.destination else {
-            return admin.say(health.summary, health.json)
+            admin.say(health.summary, health.json)
+            return health
         }
         func text(_ outcome: BackupOutcome?) -> String {
             outcome.map { "\(BackupTime.text(of: $0.time)) (\($0.text))" } ?? "none yet"
@@ -233,6 +235,7 @@ struct BackupScheduleCommands: ConnectedCommands {
         ]
         let problems = health.problems.map { "Problem: " + Terminal.escaped($0) }
         admin.say((lines + problems).joined(separator: "\n"), health.json)
+        return health
     }
 
     // MARK: Running now
@@ -241,6 +244,10 @@ struct BackupScheduleCommands: ConnectedCommands {
         guard schedule.row.destination != nil else {
             throw AdminCommands.Refused(
                 description: "no backups are scheduled; see `cairn admin backup schedule set`")
+        }
+        if let end = BackupHealth(schedule, among: try await admin.cluster.nodes()).end {
+            throw AdminCommands.Refused(
+                description: "\(end); see `cairn admin backup schedule set`")
         }
         if settings.isDryRun { return settings.plan(["make a full backup"]) }
         var history = try await request(isVerification: false, schedule)

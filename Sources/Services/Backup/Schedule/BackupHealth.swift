@@ -23,7 +23,7 @@ package struct BackupHealth: Sendable {
     package let age: UInt64?
 
     /// Says that the node which makes the backups has left the cluster.
-    private let end: String?
+    package let end: String?
 
     /// - Parameter nodes: The cluster's nodes. Empty if they aren't known.
     package init(
