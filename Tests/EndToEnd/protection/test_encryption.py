@@ -518,3 +518,12 @@ def test_a_cluster_is_converted_node_by_node_while_it_serves_and_crashes(start_c
     cluster.run("down")
     for node in 1, 2, 3:
         check_disk(cluster.data(node), key)
+
+
+def test_the_status_reports_a_renewal_that_waits_for_a_restart(start_cluster, tmp_path):
+    key = new_key(tmp_path / "key")
+    cluster = start_cluster(LOCAL_KEY_FILE=key)
+    cairn("admin", "key", "renew", "--data", cluster.data(1), "--key-file", key)
+    assert "renewed data key" in cluster.attempt("status").stdout
+    cluster.kill_and_restart(1)
+    assert "renewed data key" not in cluster.attempt("status").stdout

@@ -277,6 +277,12 @@ extension DataFolder {
         return isRocksDB && !path.hasPrefix("search/") ? .ctr : .xts
     }
 
+    /// Whether the data key was renewed since the node started. This call blocks.
+    var isRenewalPending: Bool {
+        guard let encryption, let keyring = try? KeyringFile(in: path).read() else { return false }
+        return keyring.currentKeyID != encryption.keys.current.id
+    }
+
     /// Runs step 3, once the outdated volumes are gone. Returns false while a missing disk with
     /// replicas may still come back. This call blocks.
     func finishConversion() throws -> Bool {

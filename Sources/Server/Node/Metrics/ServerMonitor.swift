@@ -71,6 +71,10 @@ final class ServerMonitor: NodeMonitor {
                     "encryption can't finish, because volumes are missing on \(missing.disk); the "
                         + "node's log says what to do")
             }
+            if folder.isRenewalPending {
+                look.maintenanceProblems.append(
+                    "the renewed data key isn't in use yet; restart the node")
+            }
             look.maintenanceFailureCount = failures.count
             look.coldProblems = await storage.maintenance.coldProblems
             look.edgeCache = storage.client.edgeCache?.statistics
