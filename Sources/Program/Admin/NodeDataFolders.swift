@@ -82,7 +82,7 @@ package enum InitFlags {
     package static let data = Key(
         required: "data", .path, help: "The first node's data folder.")
     package static let name = Key(
-        "name", .string, default: "node-1",
+        "name", .name, default: "node-1",
         help: "The node's name: lowercase letters, digits and hyphens.")
     /// The key of a data folder, for `cairn init` and `cairn server`.
     package static let key = UnlockKeyFlags(purpose: "encrypts the data folder")

@@ -5,6 +5,17 @@ extension Kind<String> {
         Kind("TEXT", noun: "a string", parse: { $0 }, write: { JSONValue(.string($0)) })
     }
 
+    /// The name of a node or a host. Messages limit it as DNS does.
+    package static var name: Kind {
+        Kind(
+            "TEXT", noun: "a string",
+            parse: { text throws(Refusal) in
+                guard text.utf8.count <= 253 else { throw Refusal("must be at most 253 bytes") }
+                return text
+            },
+            write: { JSONValue(.string($0)) })
+    }
+
     /// A file system path. Its existence isn't checked.
     package static var path: Kind {
         Kind(

@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 
+from harness.machine import CAIRN
 from harness.waiting import eventually
 
 PTRACE_DETACH, PTRACE_SEIZE, PTRACE_INTERRUPT, WAIT_FOR_THREADS = 17, 0x4206, 0x4207, 0x40000000
@@ -131,3 +132,10 @@ def test_a_stopping_node_closes_all_ports_and_finishes_a_running_upload(server):
     assert user.dav("PUT", "late.txt", body()).status == 201
     assert not server.start()
     assert user.dav("GET", "late.txt").body == b"first half, second half"
+
+
+@pytest.mark.parametrize("flag", ["--name", "--advertise"])
+def test_a_name_that_is_too_long_is_a_usage_error(tmp_path, flag):
+    listen = [f"--{kind}-listen=127.0.0.1:0" for kind in ("client", "node", "admin", "storage", "metrics")]
+    run = subprocess.run([CAIRN, "server", "--data", tmp_path / "data", *listen, flag, "a" * 254], capture_output=True, timeout=60)
+    assert run.returncode == 64 and b"253 bytes" in run.stderr

@@ -128,7 +128,7 @@ enum ServerConfigKeys {
         help: "Address for /metrics and /health/deep (plain HTTP, no login). Defaults to "
             + "\(GatewaySettings.defaultMetricsListen), if that is free.")
     static let advertise = Key(
-        optional: "advertise", .string,
+        optional: "advertise", .name,
         help: "Host name or IP address at which other machines reach this node. Defaults to "
             + "the listen address.")
     static let publicURL = Key(
@@ -150,7 +150,7 @@ enum ServerConfigKeys {
         optional: "token", .string, help: "A join token from `cairn admin join-token create`.",
         reach: .outsideFile, isSecret: true)
     static let name = Key(
-        optional: "name", .string,
+        optional: "name", .name,
         help: "Name of a new node: lowercase letters, digits and hyphens.")
 
     static let roles = Key(
