@@ -10,6 +10,8 @@ package struct UnfinishedTransfer {
     /// The destination folder and name of the copy.
     package let folder: String
     package let name: String
+    /// The copy's path, as the user has named it.
+    package let path: RemotePath
     package let key: String
     private let began: Int
     private let file: String
@@ -20,15 +22,15 @@ package struct UnfinishedTransfer {
 
     /// Records a new transfer. `command` holds the values by which a later run recognizes the same
     /// CLI command.
-    package init(beginning command: [String], folder: String, name: String) {
-        (self.folder, self.name) = (folder, name)
+    package init(beginning command: [String], folder: String, name: String, path: RemotePath) {
+        (self.folder, self.name, self.path) = (folder, name, path)
         (key, began, file) = (APIClient.newIdempotencyKey(), Self.now, Self.file(of: command))
         // If the configuration folder isn't writable, the transfer still works, but can't be
         // resumed.
         try? UserConfigFolder().write(
             object([
                 ("folder", .string(folder)), ("name", .string(name)), ("key", .string(key)),
-                ("began", number(began)),
+                ("began", number(began)), ("path", .string(path.text)),
             ]), to: file)
     }
 
@@ -38,9 +40,11 @@ package struct UnfinishedTransfer {
             let value = try? JSONValue(
                 parsing: Array(text.utf8), limits: JSONLimits(byteCountMax: 1 << 16, depthMax: 4)),
             let folder = value["folder"]?.string, let name = value["name"]?.string,
-            let key = value["key"]?.string, let began = value["began"]?.integer
+            let key = value["key"]?.string, let began = value["began"]?.integer,
+            let path = value["path"]?.string
         else { return nil }
         (self.folder, self.name, self.key, self.began) = (folder, name, key, max(0, began))
+        self.path = RemotePath(path)
     }
 
     package func forget() { _ = unsafe unlink(UserConfigFolder().path(file)) }

@@ -74,7 +74,8 @@ struct TreeCommands {
                 let item = try client.item(at: source)
                 let command = [user, verb, item.id, destination]
                 if let begun = try interrupted(command) {
-                    return try run(request(item.id, begun.folder, begun.name), as: begun)
+                    try run(request(item.id, begun.folder, begun.name), as: begun)
+                    return try vaults.follow(RemotePath(source), to: begun.path, isMove: isMove)
                 }
                 let (folder, newName) = try target(destination, mayRename: sources.count == 1)
                 var name = newName ?? item.name
@@ -94,6 +95,7 @@ struct TreeCommands {
                 let above =
                     newName == nil ? RemotePath(destination) : RemotePath(destination).parent
                 try client.refuseVault(folder, at: above)
+                let path = above.appending(name)
                 // An item's ID begins with the ID of its drive. A move within a drive is atomic.
                 if isMove,
                     item.id.prefix(while: { $0 != "-" }) == folder.id.prefix(while: { $0 != "-" })
@@ -106,9 +108,10 @@ struct TreeCommands {
                     }
                     try run(
                         operation,
-                        as: UnfinishedTransfer(beginning: command, folder: folder.id, name: name))
+                        as: UnfinishedTransfer(
+                            beginning: command, folder: folder.id, name: name, path: path))
                 }
-                try vaults.follow(RemotePath(source), to: above.appending(name), isMove: isMove)
+                try vaults.follow(RemotePath(source), to: path, isMove: isMove)
             }
         }
         operands.finish()

@@ -384,3 +384,15 @@ def test_a_logout_locks_the_vaults(anna):
     assert not os.listdir(anna.home / "run" / "cairn-vaults")
     anna.run("login", "--user", anna.user.name)
     anna.fails("locked vault", "ls", "/v")
+
+
+def test_a_vault_is_known_at_the_end_of_a_resumed_transfer(anna):
+    def lose_answer(method, path, forward):
+        answer = forward()
+        return answer if method == "GET" else Response(401)
+
+    anna.proxy.fault = lose_answer
+    assert anna.attempt("cp", "/v", "/w").returncode != 0
+    anna.proxy.fault = None
+    assert b"Continuing" in anna.attempt("cp", "/v", "/w").stderr
+    assert "/w" in anna.run("vault", "list").decode().split()
