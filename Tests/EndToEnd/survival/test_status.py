@@ -5,6 +5,7 @@ import ctypes
 import json
 import os
 import re
+import resource
 import signal
 import socket
 import ssl
@@ -139,3 +140,13 @@ def test_a_name_that_is_too_long_is_a_usage_error(tmp_path, flag):
     listen = [f"--{kind}-listen=127.0.0.1:0" for kind in ("client", "node", "admin", "storage", "metrics")]
     run = subprocess.run([CAIRN, "server", "--data", tmp_path / "data", *listen, flag, "a" * 254], capture_output=True, timeout=60)
     assert run.returncode == 64 and b"253 bytes" in run.stderr
+
+
+def test_silent_connections_do_not_fill_the_admin_port(start_cluster):
+    cluster = start_cluster()
+    resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
+    with contextlib.ExitStack() as stack:
+        links = [stack.enter_context(socket.create_connection(("127.0.0.1", cluster.port + 12))) for _ in range(1100)]
+        # A command alone would pass by retrying until the silent connections time out.
+        ssl._create_unverified_context().wrap_socket(links[-1]).close()
+        cluster.admin("node", "list")

@@ -28,6 +28,8 @@ internal import World
     private var event: LoopEvent?
     private var timer: (any LaneTimer)?
     private var connectionCount = 0
+    /// The streams in their TLS handshake, oldest first.
+    private var unopened: [SocketStream] = []
     private var isClosed = false
 
     init(
@@ -76,6 +78,7 @@ internal import World
     func loopWillStop() {
         event = nil
         timer = nil
+        unopened = []
     }
 
     private func acceptSome() {
@@ -84,16 +87,21 @@ internal import World
                 unsafe accept4(descriptor, $0, $1, socketFlags)
             }
             guard accepted >= 0 else { return acceptFailed(errno) }
-            guard connectionCount < settings.connectionCountMax else {
+            let isFull = connectionCount >= settings.connectionCountMax
+            if isFull, !unopened.isEmpty {
+                // Otherwise silent connections could keep all other clients out.
+                unopened.removeFirst().abort()
+            } else if isFull {
                 Glibc.close(accepted)
                 refused(
                     remote.endpoint, .tooManyConnections(countMax: settings.connectionCountMax))
                 continue
             }
             connectionCount += 1
-            _ = SocketStream(
+            let stream = SocketStream(
                 accepted: accepted, from: remote.endpoint, settings: settings,
                 tls: tls?.current, loop: loop, listener: self)
+            if !stream.isOpened { unopened.append(stream) }
         }
     }
 
@@ -112,11 +120,13 @@ internal import World
     // MARK: Stream callbacks
 
     func accept(_ stream: SocketStream) -> (any StreamHandler)? {
-        isClosed ? nil : acceptStream(stream)
+        unopened.removeAll { $0 === stream }
+        return isClosed ? nil : acceptStream(stream)
     }
 
     func ended(_ stream: SocketStream, _ reason: NetworkError, isRefused: Bool) {
         connectionCount -= 1
+        if !stream.isOpened { unopened.removeAll { $0 === stream } }
         if isRefused { refused(stream.remote, reason) }
     }
 

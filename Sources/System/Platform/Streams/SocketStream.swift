@@ -61,7 +61,7 @@ internal import World
     private var output: OutputQueue
     /// Bytes that the handler hasn't consumed yet.
     private var unread: [UInt8] = []
-    private var isOpened = false
+    private(set) var isOpened = false
     /// The peer has finished sending.
     private var isAtEnd = false
     private var wantsDrained = false
