@@ -104,6 +104,9 @@ package final class NodeServices: Sendable {
                 supervisor.start { await access.carryChanges() },
                 supervisor.start { await access.carryNotices() },
                 supervisor.start { await self.usage.run() },
+                supervisor.start { [log] in
+                    while await supervisor.sleep(.seconds(30)) { log.sweep() }
+                },
                 supervisor.start { [files] in
                     await supervisor.run("auditing downloads", every: .seconds(30)) {
                         try files.checkAuditedReads()

@@ -108,7 +108,7 @@ package final class Log: Sendable {
     // MARK: - Writing
 
     /// Writes the summaries of suppressed repeats that are due, as writing any line does too. Call
-    /// this every few seconds, so that a message that no longer repeats gets its summary too.
+    /// this periodically, so that a message that no longer repeats gets its summary too.
     package func sweep() {
         deliver { queue in
             finishRepeats(&queue) { $0.nextFinished(at: clock.now()) }
