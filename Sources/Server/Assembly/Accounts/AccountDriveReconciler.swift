@@ -30,6 +30,8 @@ actor AccountDriveReconciler {
     /// The cluster's times for the trash and old versions, as of the last check of all accounts.
     private var retentionTimes = DrivePolicy()
     private var unsettled: Set<UInt64> = []
+    /// The unfinished erasures that this pass has found. They come last, because they need all shards.
+    private var erasing: Set<UInt64> = []
     /// The shards that haven't answered in this pass.
     private var silentShards: Set<UInt64> = []
     private var slots = SlotMap.initial
@@ -73,6 +75,7 @@ actor AccountDriveReconciler {
         (silentShards, failure, checkedIndex) = ([], nil, nil)
         try await look()
         await settleUnsettled()
+        try await finishErasures()
         if let failure { throw failure }
         checkedIndex = index
     }
@@ -113,6 +116,15 @@ actor AccountDriveReconciler {
                 let found = try await control.ask(AccountQuery(account: account))
                 try await settle(found.account, found.byteCountMax, found.rewindTime)
             }
+        }
+    }
+
+    private func finishErasures() async throws {
+        let accounts = exchange(&erasing, with: [])
+        guard !accounts.isEmpty else { return }
+        do { try await retention.erase(accounts.sorted()) } catch {
+            unsettled.formUnion(accounts)
+            throw error
         }
     }
 
@@ -190,6 +202,7 @@ actor AccountDriveReconciler {
     private func settle(_ account: AccountInfo, _ quota: UInt64, _ rewindTime: UInt64) async throws
     {
         let drive = SharedWithMeDrives.drive(ofAccount: account.account)
+        if account.row.erasure?.examined != nil { erasing.insert(account.account) }
         // The shard counts as silent unless it answers.
         silentShards.insert(shard(of: account.account))
         let answer = try await replicas.client.query(

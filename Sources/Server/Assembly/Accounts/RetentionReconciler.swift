@@ -16,7 +16,6 @@ struct RetentionReconciler {
     private var deadline: Instant { replicas.now + .seconds(10) }
 
     func settle(_ account: AccountInfo, _ quota: UInt64, _ rewindTime: UInt64) async throws {
-        if account.row.erasure?.examined != nil { try await erase(account.account) }
         let id = SharedWithMeDrives.drive(ofAccount: account.account)
         if let drive = try await drive(of: account.account) {
             // Any command makes a drive notice that the date was set back.
@@ -40,22 +39,22 @@ struct RetentionReconciler {
             ))
     }
 
-    private func erase(_ erased: UInt64) async throws {
-        var query = AccountsQuery(after: 0, countMax: 1_000)
-        while case .accounts(let page) = try await control.ask(.accounts(query)),
-            let last = page.accounts.last
-        {
-            for account in page.accounts.map(\.account) {
+    /// Tells all drives about erased accounts, and then finishes the erasures.
+    func erase(_ erased: [UInt64]) async throws {
+        var pass = try await DrivePass(replicas)
+        for account in try await control.allAccounts().map(\.account) {
+            await pass.attempt(account) {
                 let row = try await drive(of: account)
-                guard row?.auditNext != nil || row?.downloadNext != nil else { continue }
-                try await send(
-                    SetRetention(
-                        drive: SharedWithMeDrives.drive(ofAccount: account), erased: erased))
+                guard row?.auditNext != nil || row?.downloadNext != nil else { return }
+                let id = SharedWithMeDrives.drive(ofAccount: account)
+                for user in erased { try await send(SetRetention(drive: id, erased: user)) }
             }
-            query.after = last.account
         }
-        let advance = EraseData(step: .advance, account: erased)
-        while try await control.command(.eraseData(advance)).count == 1 {}
+        if let failure = pass.failure { throw failure }
+        try await erased.attemptEach { account in
+            let advance = EraseData(step: .advance, account: account)
+            while try await control.command(.eraseData(advance)).count == 1 {}
+        }
     }
 
     // MARK: Full disks

@@ -32,20 +32,19 @@ struct LossNotifier {
 
     /// One account's failure holds up no other account.
     private func report(_ known: [Digest], of storage: NodeStorage) async throws {
-        var accounts = try await LocalControlClient(replicas).allAccounts().map(\.account)
-        var failure: (any Error)?
+        let accounts = try await LocalControlClient(replicas).allAccounts().map(\.account)
+        var pass = try await DrivePass(replicas)
         var search = StorageMaintenance.LossSearch(reported: known)
         while let lost = try await storage.maintenance.nextLostChunks(&search) {
             for batch in lost.batches(countMax: StorageNode.lostCountMax) {
                 for account in accounts {
-                    do { try await report(batch.flatMap(\.array), to: account) } catch {
-                        failure = error
-                        accounts.removeAll { $0 == account }
+                    await pass.attempt(account) {
+                        try await report(batch.flatMap(\.array), to: account)
                     }
                 }
             }
         }
-        if let failure { throw failure }
+        if let failure = pass.failure { throw failure }
         if search.hasGaps { throw Failure.notDone(.notNow, "a node or a group didn't answer") }
     }
 
