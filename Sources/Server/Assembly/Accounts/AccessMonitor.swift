@@ -1,6 +1,8 @@
+internal import Cluster
 internal import Identity
 internal import Schema
 internal import Supervisor
+internal import Synchronization
 internal import World
 
 /// Carries changes of accounts to the drives, on the node that leads the control group: security
@@ -14,23 +16,70 @@ struct AccessMonitor: Sendable {
     let node: RunningNode
     let authenticator: Authenticator
 
+    /// The passes over the shards. Each shard has its own task, so a silent one holds up no other.
+    private final class Passes: Sendable {
+        let failures = Mutex<[UInt64: any Error]>([:])
+        /// The shards with a running pass, and whether another pass has to follow it.
+        private let running = Mutex<[UInt64: Bool]>([:])
+
+        /// Returns false if a pass is running, whose task then makes another.
+        func begin(_ shard: UInt64) -> Bool {
+            running.withLock { $0.updateValue($0[shard] != nil, forKey: shard) == nil }
+        }
+
+        /// Returns whether another pass has to follow.
+        func end(_ shard: UInt64) -> Bool {
+            running.withLock {
+                $0[shard] = $0[shard] == true ? false : nil
+                return $0[shard] != nil
+            }
+        }
+    }
+
     /// Runs until it is cancelled. It reads only after the control group has changed.
     func carryChanges() async {
+        await withDiscardingTaskGroup { await carryChanges(in: &$0) }
+    }
+
+    private func carryChanges(in tasks: inout DiscardingTaskGroup) async {
         var (seenIndex, changed, applied) = (nil, nil, nil) as (UInt64?, UInt64?, UInt64?)
-        var secondPass: Instant?
-        await node.supervisor.run("carrying changes of access", backoffMax: Self.retryDelay) {
+        var (lastPass, secondPass) = (node.now, nil as Instant?)
+        let passes = Passes()
+        await node.supervisor.run("carrying changes of access") {
             let found = await node.replicas.readIfControlChanged(since: &seenIndex) {
                 await node.alerts(after: .max)
             }
             if let found { changed = found.log.accessChanged }
             let now = node.now
             let isPassDue = changed != applied || secondPass.map { now >= $0 } == true
-            guard isPassDue, await node.leadsControlGroup else { return }
-            try await authenticator.delegators.updateDelegators()
-            secondPass = changed == applied ? nil : now + Self.secondPassDelay
-            applied = changed
+            let failure = passes.failures.withLock { $0.min { $0.key < $1.key }?.value }
+            guard isPassDue || failure != nil, await node.leadsControlGroup else { return }
+            // A retry covers all shards, because a drive may have left the one that failed.
+            if isPassDue || now - lastPass >= Self.retryDelay {
+                try await beginPass(passes, in: &tasks)
+                if isPassDue { secondPass = changed == applied ? nil : now + Self.secondPassDelay }
+                (applied, lastPass) = (changed, now)
+            }
+            if let failure { throw failure }
         } pause: {
             await node.replicas.pause(.milliseconds(500))
+        }
+    }
+
+    private func beginPass(_ passes: Passes, in tasks: inout DiscardingTaskGroup) async throws {
+        let shards = try await authenticator.directory.shards().filter { $0.row.slotCount > 0 }.map(
+            \.shard)
+        passes.failures.withLock { $0 = $0.filter { shards.contains($0.key) } }
+        for shard in shards where passes.begin(shard) {
+            tasks.addTask {
+                repeat {
+                    var failure: (any Error)?
+                    do { try await authenticator.delegators.updateDelegators(in: shard) } catch {
+                        failure = error
+                    }
+                    passes.failures.withLock { [failure] in $0[shard] = failure }
+                } while passes.end(shard) && !Task.isCancelled
+            }
         }
     }
 

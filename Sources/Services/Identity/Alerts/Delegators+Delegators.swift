@@ -7,17 +7,9 @@ internal import Schema
 //
 // 1. A pass compares all that the drives have stored with the accounts. So it can be repeated, and it
 //    needs no list of changes.
-// 2. A shard or a drive that fails doesn't keep the others from being updated.
+// 2. A drive that fails doesn't keep the others from being updated.
 extension Delegators {
-    package func updateDelegators() async throws {
-        let shards = try await authenticator.directory.shards().filter { $0.row.slotCount > 0 }
-        try await withThrowingTaskGroup(of: Void.self) { tasks in
-            for shard in shards { tasks.addTask { try await updateDelegators(in: shard.shard) } }
-            try await tasks.waitForAll()
-        }
-    }
-
-    private func updateDelegators(in shard: UInt64) async throws {
+    package func updateDelegators(in shard: UInt64) async throws {
         var accounts: [UInt64: DelegatorRow] = [:]
         var failed: (drive: UInt64, error: any Error)?
         var next: DelegatorsQuery? = DelegatorsQuery(first: 0)
