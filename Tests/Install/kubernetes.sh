@@ -100,8 +100,9 @@ helm() {
 admin() { kubectl exec cairn-1 -- cairn admin "$@"; }
 has_nodes() {
     admin status --json | jq -e --argjson count "$1" '.healthy and (.nodes | length) == $count and
-        all(.nodes[]; .state == "active") and all(.groups[]; (.voters | length) >= 3)' > /dev/null &&
-        admin node list --json | jq -e 'all(.zone == "attic")' > /dev/null
+        all(.nodes[]; .state == "active") and all(.groups[]; (.voters | length) >= 3)' > /dev/null || return 1
+    local pod
+    for pod in $(seq 0 $(($1 - 1))); do [ "$(admin node show "cairn-$pod" --json | jq -r .zone)" = attic ] || return 1; done
 }
 any_pod() { echo "http://$(shuf -n 1 ready):7400"; }
 put() { curl --fail --silent --show-error --max-time 20 --output /dev/null --user "admin:$token" -T "written/$1" "$(any_pod)/dav/written/"; }
