@@ -4,7 +4,7 @@ import { h } from "../base/dom.js";
 import { plural } from "../base/messages.js";
 import { moveItems, trashItems } from "./operations.js";
 import { collectDrop, handlesOfDrop } from "../uploads/collect-files.js";
-import { startUpload } from "../uploads/uploads.js";
+import { showReadError, startUpload } from "../uploads/uploads.js";
 import { downloadURL } from "../api/client.js";
 import { state } from "../base/state.js";
 
@@ -28,6 +28,11 @@ function startDrag(event) {
     const index = Number(row.dataset.index);
     if (!state.selection.has(state.listing.items[index])) state.selection.only(index);
     draggedItems = state.selection.list;
+    // The event doesn't reach the document if the row has been redrawn or removed meanwhile.
+    row.addEventListener("dragend", () => {
+        draggedItems = [];
+        highlight(null);
+    }, { once: true });
     const [first] = draggedItems;
     const badge = h(
         "div.drag-badge",
@@ -73,10 +78,6 @@ function targetOf(event) {
 // `canChange` returns whether the user may add files to the current folder.
 export function listenToDrops(canChange) {
     document.addEventListener("dragstart", startDrag);
-    document.addEventListener("dragend", () => {
-        draggedItems = [];
-        highlight(null);
-    });
     document.addEventListener("dragover", (event) => {
         const target = canChange() ? targetOf(event) : null;
         highlight(target);
@@ -104,8 +105,8 @@ export function listenToDrops(canChange) {
             const [found, handles] = await Promise.all([
                 collectDrop(event.dataTransfer),
                 handlesOfDrop(event.dataTransfer),
-            ]);
-            startUpload(found, drop, name, handles);
+            ]).catch(showReadError) || [];
+            if (found) startUpload(found, drop, name, handles);
         }
     });
 }

@@ -121,6 +121,11 @@ export function isRoot(id) {
     return id === "root" || id === rootID;
 }
 
+// Replaces "root" with its ID, because "root" means the drive of whoever is logged in.
+export function resolveRoot(id) {
+    return id === "root" ? rootID ?? id : id;
+}
+
 // Returns whether a folder is in the user's own drive, rather than shared from another user's.
 export async function isOwn(id) {
     if (id === "root") return true;

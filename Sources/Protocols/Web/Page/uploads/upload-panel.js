@@ -230,12 +230,10 @@ function progressText(upload) {
     }
 }
 
-let isAskingAboutConflicts = false;
-
 // Asks once for all name conflicts of an upload.
 function askAboutConflicts(upload) {
-    if (isAskingAboutConflicts) return;
-    isAskingAboutConflicts = true;
+    if (upload.hasAsked) return;
+    upload.hasAsked = true;
     const { conflictCount, conflictNames } = upload.progress;
     let choice = "skip";
     const choose = (name, close) => () => {
@@ -274,10 +272,7 @@ function askAboutConflicts(upload) {
             ),
         ],
     );
-    dialog.addEventListener("close", () => {
-        isAskingAboutConflicts = false;
-        controlUpload(upload.id, "choose", choice);
-    });
+    dialog.addEventListener("close", () => controlUpload(upload.id, "choose", choice));
 }
 
 export function choiceButton(title, text, onclick, isFirst = false) {

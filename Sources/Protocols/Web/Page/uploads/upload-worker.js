@@ -146,6 +146,7 @@ class Upload {
     async run() {
         try {
             const files = await this.#prepare();
+            if (this.isCancelled) return;
             this.report({ state: "sending" });
             const { batches, others } = batchFiles(files);
             await Promise.all([
@@ -204,6 +205,8 @@ class Upload {
             return placed;
         }
         if (choice === "keep") {
+            // The other files of this upload need their names too.
+            for (const item of placed) item.items.set(item.name, item);
             for (const item of conflicts) {
                 item.name = uniqueName(item.name, item.items);
                 item.items.set(item.name, item);

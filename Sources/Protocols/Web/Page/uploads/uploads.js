@@ -4,6 +4,8 @@ import { confirmAction } from "../base/dialogs.js";
 import { t } from "../base/messages.js";
 import { workerURL } from "../assets.js";
 import { state } from "../base/state.js";
+import { showError } from "../base/toasts.js";
+import { resolveRoot } from "../list/folder-cache.js";
 import { deleteSavedUpload, interruptedUploads, openHandles, saveUpload } from "./upload-store.js";
 
 // Maps IDs to { id, title, folder, folderName, progress, speed }, in starting order.
@@ -59,7 +61,7 @@ function receiveProgress({ id, progress, changed }) {
 // resume after the tab is closed.
 export function startUpload(found, folder, folderName, handles = []) {
     if (found.files.length === 0 && found.folders.length === 0) return;
-    const start = () => beginUpload(found, folder, folderName, handles);
+    const start = () => beginUpload(found, resolveRoot(folder), folderName, handles);
     if (state.place?.id !== folder || !state.listing?.isVault) return start();
     confirmAction(
         t("Upload without encryption?"),
@@ -81,6 +83,7 @@ function beginUpload({ files, folders }, folder, folderName, handles) {
         folder,
         folderName,
         files,
+        folders,
         speed: 0,
         measuredAt: performance.now(),
         measuredByteCount: 0,
@@ -105,11 +108,15 @@ function beginUpload({ files, folders }, folder, folderName, handles) {
     changeHandler(uploads.get(id));
 }
 
+export function showReadError(error) {
+    showError(t("Nothing was uploaded."), error);
+}
+
 // Calls `offer(upload, resume, discard)` for each upload that a closed tab left unfinished.
 export async function offerInterrupted(offer) {
     for (const upload of await interruptedUploads(state.user.user_id)) {
         offer(upload, async () => {
-            const found = await openHandles(upload);
+            const found = await openHandles(upload).catch(showReadError);
             await deleteSavedUpload(upload);
             if (found) startUpload(found, upload.folder, upload.folderName, upload.handles);
         }, () => deleteSavedUpload(upload));
@@ -117,12 +124,12 @@ export async function offerInterrupted(offer) {
 }
 
 // Only the first failures are listed. With more, the user is asked about the files that exist.
-export function retryUpload({ id, files, folder, folderName, progress }) {
+export function retryUpload({ id, files, folders, folder, folderName, progress }) {
     const failed = new Set(progress.failures.map(({ path }) => path));
     const listed = files.filter(({ path }) => failed.has(path));
     uploads.delete(id);
     const again = listed.length === progress.failureCount ? listed : files;
-    beginUpload({ files: again, folders: [] }, folder, folderName, []);
+    beginUpload({ files: again, folders: again === files ? folders : [] }, folder, folderName, []);
 }
 
 // `type` is "pause", "resume", "cancel", or "choose" with a `choice` for name conflicts.
