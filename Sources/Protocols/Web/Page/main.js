@@ -8,7 +8,7 @@ import { canWriteHere } from "./actions/file-commands.js";
 import { listenForShortcuts, run } from "./base/commands.js";
 import { t } from "./base/messages.js";
 import { connectionBanner, showLoadError, watchConnection } from "./api/connection.js";
-import { detailsPane, setUpDetails } from "./list/details.js";
+import { detailsPane, setUpDetails, showDetails } from "./list/details.js";
 import { listenToDrops } from "./actions/drag-and-drop.js";
 import { breadcrumbs, filesView, leaveFiles, setUpFiles, showFiles } from "./list/file-browser.js";
 import { refreshFolders } from "./list/folder-cache.js";
@@ -85,14 +85,20 @@ function show(place, response = null) {
     showPlaces();
     showSearch();
     const shown = isPanel(place) ? showPanel(place) : showFiles(place, response);
+    showDetails();
     if (state.user) followPlace();
     return shown;
+}
+
+function closeDialogs() {
+    for (const dialog of document.querySelectorAll("dialog")) dialog.close();
 }
 
 function listenToLinks() {
     addEventListener("popstate", () => {
         const place = placeOf(location);
         if (closeViewer() || urlOf(place) === urlOf(state.place)) return;
+        closeDialogs(); // they would act on the new place
         leaveFiles();
         show(place);
     });
@@ -106,7 +112,7 @@ function listenToLinks() {
 
 function listenToPaste() {
     document.addEventListener("paste", (event) => {
-        if (event.target.closest?.("input, textarea") || !canWriteHere()) return;
+        if (event.target.closest?.("input, textarea, dialog") || !canWriteHere()) return;
         const files = event.clipboardData?.files;
         // Local files on the clipboard take precedence over items copied in the page.
         if (files?.length > 0) {
@@ -139,7 +145,11 @@ function setUp() {
     watch(["section", "teams"], showPlaces);
     watch(["user"], () => {
         if (!state.user) return void showLogin();
-        lastUserID = state.user.user_id;
+        lastUserID ??= state.user.user_id;
+        const isAnother = lastUserID !== state.user.user_id;
+        document.body.classList.toggle("logged-out", isAnother || isShowingLogin);
+        // Reload, so that this user can't see data that the previous user loaded.
+        if (isAnother) return location.assign("/drive");
         showAccount();
     });
     document.body.append(sidebar, mainView, detailsPane, drawer, toastArea);
@@ -234,17 +244,17 @@ async function showLogin() {
     if (isShowingLogin) return;
     isShowingLogin = true;
     clearSessionData();
+    closeDialogs(); // even a hidden one would block the login form
     document.body.classList.add("logged-out");
     const login = await import("./account/login.js")
         .catch(() => showLoadError(t("Couldn't load the login page.")));
     if (!login) return;
     await login.logIn();
-    document.body.classList.remove("logged-out");
     isShowingLogin = false;
-    const user = await request("GET", "me");
-    // Reload, so that this user can't see data that the previous user loaded.
-    if (lastUserID && lastUserID !== user.user_id) return location.assign("/drive");
+    const user = await request("GET", "me").catch(() => null);
+    if (!user) return location.reload();
     update({ user });
+    if (user.user_id !== lastUserID) return;
     await show(state.place);
     await finishStartup();
 }

@@ -5,7 +5,7 @@ import { api } from "../api/client.js";
 import { errorMessage, request } from "../api/request.js";
 import { form } from "../base/dialogs.js";
 import { t } from "../base/messages.js";
-import { clearSessionData } from "../api/offline-cache.js";
+import { clearAccountData, clearSessionData } from "../api/offline-cache.js";
 import { logIn } from "./login.js";
 
 customElements.define(
@@ -60,6 +60,7 @@ customElements.define(
             };
             const switchAccount = async () => {
                 await request("POST", "logout").catch(() => {});
+                await clearAccountData();
                 this.#start();
             };
             const deny = () => this.#show(t("Access not granted"), t("You can close this window."));

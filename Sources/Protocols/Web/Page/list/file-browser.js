@@ -122,6 +122,7 @@ function showAs(view) {
     leaveFiles();
     scrollTops.delete(urlOf(place));
     showFiles(place);
+    showDetails();
 }
 
 function sortBy(by) {
@@ -184,7 +185,6 @@ export function showFiles(place, response = null) {
     restoreCursor(url);
     update({ permissionLoaded: showBreadcrumbs(place) });
     showSearchSummary();
-    showDetails();
     warmSoon(place, listing);
     // Focusing the grid forces a layout, so that waits until the grid has content.
     if (listing.isLoaded) focusList();
@@ -361,10 +361,11 @@ function showMessage() {
     const { listing, place } = state;
     const kind = placeKinds[place.kind];
     const isEmpty = listing.isLoaded && listing.count === 0;
-    message.hidden = !listing.error && listing.count > 0;
+    const hasFailed = listing.error && !listing.isLoaded;
+    message.hidden = !hasFailed && listing.count > 0;
     setAttributes(grid.element, { "aria-busy": !listing.isLoaded && !listing.error });
     message.className = "message";
-    if (listing.error && !listing.isLoaded) {
+    if (hasFailed) {
         // A file's URL also names its folder. Request access to the file only.
         const id = new URLSearchParams(location.search).get("view") ?? place.id;
         const action = accessRequest(id, listing.error) ??

@@ -77,6 +77,8 @@ export class Listing {
         } catch (error) {
             if (refresh !== this.#refreshCount) return;
             this.error = error;
+            // The folder was deleted, or the user has lost access.
+            if ([403, 404].includes(error.status)) [this.items, this.isLoaded] = [[], false];
             this.onchange();
             return;
         }
