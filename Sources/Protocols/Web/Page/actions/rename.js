@@ -4,6 +4,7 @@ import { t } from "../base/messages.js";
 import { errorMessage } from "../api/request.js";
 import { renameItem } from "./operations.js";
 import { state } from "../base/state.js";
+import { showError } from "../base/toasts.js";
 
 // If the name is rejected, the editor reopens with the user's input and the error message.
 export function editName(grid, item, typed = item.name, reason = "") {
@@ -28,7 +29,9 @@ export function editName(grid, item, typed = item.name, reason = "") {
         try {
             await renameItem(item, name);
         } catch (error) {
-            editName(grid, item, name, errorMessage(error));
+            const isShown = state.listing?.indexOf(item.file_id) >= 0;
+            if (isShown) editName(grid, item, name, errorMessage(error));
+            else showError(t("Couldn't save the change."), error);
         }
     };
     input.addEventListener("keydown", (event) => {

@@ -4,6 +4,7 @@ import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
 import { h, replaceKeepingFocus } from "../base/dom.js";
 import { t } from "../base/messages.js";
 import { api } from "../api/client.js";
+import { showError } from "../base/toasts.js";
 
 const button = (title, onclick) => h("button.command.outlined", { type: "button", onclick }, title);
 
@@ -55,8 +56,7 @@ export function singleSignOnSection() {
             result,
         ]);
     };
-    // The status section shows why requests fail.
-    load().catch(() => {});
+    load().catch((error) => showError(t("Couldn't load this page."), error));
     return section;
 }
 

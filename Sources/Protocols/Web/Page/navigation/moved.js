@@ -9,7 +9,7 @@ import { urlOf } from "./places.js";
 
 // Returns an item from its new drive, or null if it hasn't moved.
 export function movedItem(id) {
-    return api("GET", `files/${id}/moved`).catch(() => null);
+    return api("GET", `files/${encodeURIComponent(id)}/moved`).catch(() => null);
 }
 
 // The links that Nextcloud's apps make have only an item's number.

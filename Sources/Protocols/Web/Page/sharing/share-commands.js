@@ -55,7 +55,7 @@ async function decline(items) {
         Promise.all(
             items.map((item) => api("PATCH", `shared-with-me/${item.file_id}`, { is_declined })),
         )
-            .finally(() => state.listing.refresh());
+            .finally(() => state.listing?.refresh());
     try {
         await set(true);
         const undo = () => set(false).catch((error) => showError(t("Couldn't undo that."), error));

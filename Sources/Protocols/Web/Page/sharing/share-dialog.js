@@ -280,7 +280,7 @@ function shareRow(share, item, { isOwnDrive, onchanged, editLink }) {
     ].filter((entry) => entry === null || entry);
     const showOrigin = ({ target }) => {
         target.closest("dialog").close();
-        openSharing({ file_id: share.resource_id, name: share.resource_name });
+        openSharing({ file_id: share.resource_id, name: share.resource_name, type: "folder" });
     };
     const name = isLink ? t("Anyone with the link") : nameOfShare(share);
     const role = share.is_ended ? t("Ended") : names[share.permission];

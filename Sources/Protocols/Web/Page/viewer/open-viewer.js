@@ -55,7 +55,7 @@ export function closeViewer() {
 export async function viewFromURL() {
     const id = new URLSearchParams(location.search).get("view");
     try {
-        if (id) view(await api("GET", `files/${id}`));
+        if (id) view(await api("GET", `files/${encodeURIComponent(id)}`));
     } catch (error) {
         showError(t("Couldn't open this file."), error, accessRequest(id, error));
     }

@@ -554,6 +554,8 @@ export class Viewer extends HTMLElement {
         this.#rendering.abort();
         const leave = () => this.#show();
         const save = async () => {
+            if (editor.readOnly) return;
+            editor.readOnly = true; // text that is typed during the request would be lost
             this.alert.textContent = "";
             try {
                 const body = new Blob([editor.value], { type: item.mime_type });
@@ -562,15 +564,16 @@ export class Viewer extends HTMLElement {
                     access: state.access,
                     headers: etag ? { "If-Match": etag } : {},
                 });
-                this.#items[this.#index] = saved;
+                Object.assign(item, saved);
                 updateInListings(saved.file_id, saved);
-                leave();
+                if (editor.isConnected) leave();
                 announce(t("Saved."));
             } catch (error) {
                 this.alert.textContent = error.code === "changed"
                     ? t("Someone else has changed this file. Save again to overwrite their version; it stays in the version history.")
                     : errorMessage(error);
                 if (error.code === "changed") etag = null;
+                editor.readOnly = false;
             }
         };
         editor.addEventListener("input", () => {
