@@ -46,5 +46,3 @@ export async function confirmLogin() {
         );
     });
 }
-
-// This bundle is loaded on demand, so it can't have exports.

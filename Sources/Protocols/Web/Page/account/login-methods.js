@@ -1,14 +1,12 @@
 // The settings for passkeys and single sign-on.
 import { confirmAction, promptForText } from "../base/dialogs.js";
-import { h, replaceKeepingFocus } from "../base/dom.js";
+import { h, outlinedButton, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
 import { t } from "../base/messages.js";
 import { canUsePasskeys, createPasskey } from "./passkeys.js";
 import { goToProvider } from "./provider-login.js";
 import { api } from "../api/client.js";
 import { showError } from "../base/toasts.js";
-
-const button = (title, onclick) => h("button.command.outlined", { type: "button", onclick }, title);
 
 // Returns the sections for all ways to log in. An account without a password doesn't see
 // `passwordSections`.
@@ -82,7 +80,7 @@ function passkeyParts(options, methods, reload) {
         ),
         h("ul.panel-list", {}, methods.passkeys.map(row)),
         canUsePasskeys(options)
-            ? button(
+            ? outlinedButton(
                 t("Add a passkey"),
                 () =>
                     promptForText(
@@ -120,10 +118,12 @@ function providerParts(options, methods, reload) {
     const parts = [h("h2", {}, t("Single sign-on")), h("p.hint", {}, text)];
     if (!methods.has_sso) {
         parts.push(
-            options.url === location.origin ? button(t("Link account"), link) : elsewhere(options),
+            options.url === location.origin
+                ? outlinedButton(t("Link account"), link)
+                : elsewhere(options),
         );
     } else if (methods.has_password && !options.is_sso_required) {
-        parts.push(button(t("Unlink"), unlink));
+        parts.push(outlinedButton(t("Unlink"), unlink));
     }
     return parts;
 }

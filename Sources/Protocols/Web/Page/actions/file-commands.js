@@ -7,8 +7,9 @@ import {
     deletePermanently,
     moveItems,
     restoreItems,
+    starItems,
+    trashItems,
 } from "./operations.js";
-import { starItems, trashItems } from "./operations.js";
 import { defineCommands, listShortcuts, shortcutText } from "../base/commands.js";
 import { h } from "../base/dom.js";
 import { extensionOf, itemsText } from "../base/format.js";

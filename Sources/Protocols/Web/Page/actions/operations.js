@@ -315,11 +315,10 @@ export async function createFolder(name, parent) {
     selectItems([folder]);
 }
 
-// A name without an extension gets that of Markdown.
 export async function createEmptyFile(name, parent) {
     if (name.includes("/")) throw { code: "name_slash" };
-    const fullName = encodeURIComponent(name);
-    const file = await requestWithRetry("PUT", `folders/${parent}/files/${fullName}`, {
+    const encodedName = encodeURIComponent(name);
+    const file = await requestWithRetry("PUT", `folders/${parent}/files/${encodedName}`, {
         body: new Blob([]),
         access: state.access,
         headers: { "If-None-Match": "*" },

@@ -27,7 +27,7 @@ import { backupsSection } from "./backups.js";
 import { inviteSeveral } from "./invitations.js";
 import { clusterStatus } from "./cluster-status.js";
 
-// Creates a button for a table row. `subject` completes its label for screen readers.
+// Creates a button for a table row. `label` is its name for screen readers.
 function rowButton(title, label, onclick) {
     return h(
         "button.command",

@@ -2,15 +2,13 @@
 import { api } from "../api/client.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
-import { h, replaceKeepingFocus } from "../base/dom.js";
+import { h, outlinedButton, replaceKeepingFocus } from "../base/dom.js";
 import { t } from "../base/messages.js";
 import { card } from "./cluster-status.js";
 import { backupHealth, backupSchedules } from "./health.js";
 
 export function backupsSection() {
     const element = h("section", {});
-    const button = (title, onclick) =>
-        h("button.command.outlined", { type: "button", onclick }, title);
     const stop = () =>
         confirmAction(
             t("Turn off backups?"),
@@ -36,9 +34,9 @@ export function backupsSection() {
             h(
                 "p.button-row",
                 {},
-                button(t("Back up to a folder"), () => setUp(folderFields(), refresh)),
-                button(t("Back up to S3"), () => setUp(bucketFields(), refresh)),
-                isOn && button(t("Turn off"), stop),
+                outlinedButton(t("Back up to a folder"), () => setUp(folderFields(), refresh)),
+                outlinedButton(t("Back up to S3"), () => setUp(bucketFields(), refresh)),
+                isOn && outlinedButton(t("Turn off"), stop),
             ),
         ];
     };

@@ -1,7 +1,7 @@
 // The cluster's settings, and the list of what a new cluster still lacks.
 import { api } from "../api/client.js";
 import { workerURL } from "../assets.js";
-import { h, iconButton, replaceKeepingFocus } from "../base/dom.js";
+import { h, iconButton, outlinedButton, replaceKeepingFocus } from "../base/dom.js";
 import { backupSchedules } from "./health.js";
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
@@ -194,8 +194,6 @@ function settingRow({ name, value, summary, revision, default: standard }, title
 
 function mailParts(settings, onchanged) {
     const [server, sender] = ["mail.server", "mail.from"].map((name) => settings.get(name).value);
-    const button = (title, onclick) =>
-        h("button.command.outlined", { type: "button", onclick }, title);
     const plain = { autocapitalize: "none", spellcheck: "false" };
     const fields = () => [
         field(t("Server, such as smtp://mail.example.org:587"), {
@@ -250,11 +248,11 @@ function mailParts(settings, onchanged) {
             {},
             server
                 ? [
-                    button(t("Change"), edit),
-                    button(t("Send a test mail"), test),
-                    button(t("Turn off"), remove),
+                    outlinedButton(t("Change"), edit),
+                    outlinedButton(t("Send a test mail"), test),
+                    outlinedButton(t("Turn off"), remove),
                 ]
-                : button(t("Set up mail"), edit),
+                : outlinedButton(t("Set up mail"), edit),
         ),
     ];
 }

@@ -1,16 +1,12 @@
 // Security alerts, containing an account, and the SCIM token, for the administration page.
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, openDialog } from "../base/dialogs.js";
-import { h, replaceKeepingFocus } from "../base/dom.js";
+import { h, outlinedButton, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
 import { plural, t } from "../base/messages.js";
 import { table } from "./table.js";
 import { api } from "../api/client.js";
 import { showError } from "../base/toasts.js";
-
-function button(title, onclick) {
-    return h("button.command.outlined", { type: "button", onclick }, title);
-}
 
 function copyField(label, value) {
     return field(label, { value, readonly: true, onfocus: (event) => event.target.select() });
@@ -41,7 +37,9 @@ export function securityAlerts(actionFor) {
         replaceKeepingFocus(element, [
             h("h2", {}, t("Security alerts")),
             table(t("Security alerts"), [t("Time"), t("Alert"), t("Action")], rows),
-            ...hasMore ? [h("p.button-row", {}, button(t("Show older alerts"), showMore))] : [],
+            ...hasMore
+                ? [h("p.button-row", {}, outlinedButton(t("Show older alerts"), showMore))]
+                : [],
         ]);
     }
     return { element, refresh };
@@ -90,7 +88,7 @@ export function provisioningSection() {
     };
     const revoke = () => api("DELETE", "admin/scim-token");
     const action = (verb, title, question, text, run) =>
-        button(title, () => confirmAction(question, text, verb, run));
+        outlinedButton(title, () => confirmAction(question, text, verb, run));
     return h(
         "section",
         {},

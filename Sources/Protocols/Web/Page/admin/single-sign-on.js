@@ -1,12 +1,10 @@
 // The section of the administration page that sets up single sign-on.
 import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
-import { h, replaceKeepingFocus } from "../base/dom.js";
+import { h, outlinedButton, replaceKeepingFocus } from "../base/dom.js";
 import { t } from "../base/messages.js";
 import { api } from "../api/client.js";
 import { showError } from "../base/toasts.js";
-
-const button = (title, onclick) => h("button.command.outlined", { type: "button", onclick }, title);
 
 export function singleSignOnSection() {
     const section = h("section", { hidden: true });
@@ -42,11 +40,11 @@ export function singleSignOnSection() {
             : t("Let users log in through your OpenID Connect provider.");
         const buttons = provider.issuer
             ? [
-                button(t("Edit provider"), edit),
-                button(t("Test connection"), check),
-                button(t("Turn off"), turnOff),
+                outlinedButton(t("Edit provider"), edit),
+                outlinedButton(t("Test connection"), check),
+                outlinedButton(t("Turn off"), turnOff),
             ]
-            : [button(t("Set up single sign-on"), edit)];
+            : [outlinedButton(t("Set up single sign-on"), edit)];
         result.textContent = "";
         section.hidden = false;
         replaceKeepingFocus(section, [

@@ -29,7 +29,6 @@ export function usageSections() {
         }
         element.append(forecastSection(forecast), reportSection(forecast.history));
     }, (error) => {
-        // The status section shows that the user is no administrator.
         element.append(note(errorMessage(error)));
     });
     return element;

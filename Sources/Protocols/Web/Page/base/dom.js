@@ -122,3 +122,7 @@ export function iconButton(name, title, onclick, attributes = {}) {
         ...attributes,
     }, icon(name));
 }
+
+export function outlinedButton(title, onclick) {
+    return h("button.command.outlined", { type: "button", onclick }, title);
+}

@@ -20,7 +20,7 @@ async function allComments(path) {
 
 // Groups comments, which are in the order of their creation, under the first one of their thread. The
 // replies to a deleted comment stay together.
-export function threadsOf(comments) {
+function threadsOf(comments) {
     const threads = new Map(); // by the ID of each of their comments
     for (const comment of comments) {
         const first = comment.reply_to ?? comment.comment_id;

@@ -88,7 +88,7 @@ async function loadFullPage(url) {
 
 // MARK: View preferences per folder
 
-export function savedOrder(place) {
+function savedOrder(place) {
     const { time } = placeKinds[place.kind];
     const isByTime = time === "trashed_at";
     const { order } = loadPreference("folders", {})[urlOf(place)] ?? {};
@@ -112,7 +112,7 @@ export function saveFolderPreferences(url, changes) {
 
 // MARK: Folder paths
 
-export function cacheFolder(item) {
+function cacheFolder(item) {
     useTeamTitle(item);
     if (item.type === "folder") cachedFolders.set(item.file_id, item);
 }

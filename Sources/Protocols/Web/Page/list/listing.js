@@ -9,7 +9,7 @@
 const nameOrder = new Intl.Collator("en", { numeric: true, sensitivity: "accent" });
 
 // An order is { by: "name", "time" or "size", isDescending, time: the field with the time }.
-export function compareItems({ by, isDescending, time }) {
+function compareItems({ by, isDescending, time }) {
     const key = { time, size: "size" }[by];
     const sign = isDescending ? -1 : 1;
     return (a, b) => {

@@ -13,7 +13,7 @@ import { downloadURL, thumbnailURL } from "../api/client.js";
 const previewByteCountMax = 4_000_000;
 
 // Long names are truncated in the middle, because names often differ at the end.
-export function nameLabel(name) {
+function nameLabel(name) {
     if (name.length < 20) return h("span.label", {}, h("span", {}, name));
     const end = name.length - name.slice(-9).trimStart().length;
     return h(

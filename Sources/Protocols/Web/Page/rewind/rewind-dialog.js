@@ -241,8 +241,7 @@ function itemRow({ path, action, skipped, message }) {
     return h("li", {}, h("div", {}, h("p", {}, path), h("p.hint", {}, note)));
 }
 
-// This bundle is loaded on demand, so it can't have exports. With a `request`, the dialog skips
-// the choice of a time.
+// With a `request`, the dialog skips the choice of a time.
 export function openRewind(id, title, request) {
     const dialog = new RewindDialog(id, title);
     dialog.attempt(() => request ? dialog.begin(request) : dialog.chooseTime());

@@ -75,5 +75,3 @@ export function openAuditLog(title, path) {
     openDialog(title, [list, status, end]);
     load();
 }
-
-// This bundle is loaded on demand, so it can't have exports.

@@ -204,10 +204,7 @@ customElements.define(
                 t("Username (all managers will be notified)"),
                 "",
                 t("Appoint"),
-                async (user) => {
-                    await api("POST", `teams/${name}/managers`, { user });
-                    this.#load();
-                },
+                (user) => this.#change("POST", `teams/${name}/managers`, { user }),
             );
         }
 

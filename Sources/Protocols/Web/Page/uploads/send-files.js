@@ -63,7 +63,7 @@ export async function sendFile(item, api, onsent, discard) {
     const { file } = item;
     // Web Crypto is available only in secure contexts.
     if (!crypto.subtle) return sendWhole(item, api, onsent);
-    const metadata = await metadataOf(item);
+    const metadata = metadataOf(item);
     let counted = 0;
     for (let attempt = 1;; attempt += 1) {
         let id;

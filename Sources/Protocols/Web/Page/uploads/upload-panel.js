@@ -275,7 +275,7 @@ function askAboutConflicts(upload) {
     dialog.addEventListener("close", () => controlUpload(upload.id, "choose", choice));
 }
 
-export function choiceButton(title, text, onclick, isFirst = false) {
+function choiceButton(title, text, onclick, isFirst = false) {
     return h(
         "button.choice",
         { type: "button", autofocus: isFirst, onclick },
