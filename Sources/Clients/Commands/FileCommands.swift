@@ -258,9 +258,9 @@ package enum FileCommands {
     private static let moveRules =
         "A single source gets the path DEST, unless that is a folder or ends in a slash. Otherwise "
         + "the sources go into the folder DEST, which is created if it is missing. Either side "
-        + "may be shared with you, as in USER:NAME. A move to another user's drive copies the "
-        + "current content, and then moves the original to its owner's trash. Old versions, even kept "
-        + "ones, and comments stay with the original, and are deleted with it. A name that is taken "
+        + "may be shared with you, as in USER:NAME. A move to another drive takes old versions and "
+        + "comments along, so the people there can see them; a copy doesn't. The original goes to "
+        + "its owner's trash. A name that is taken "
         + "is refused. After an interruption, run the same command again to continue."
 
     private static let destinationRules =
