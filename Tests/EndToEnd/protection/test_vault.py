@@ -396,3 +396,11 @@ def test_a_vault_is_known_at_the_end_of_a_resumed_transfer(anna):
     anna.proxy.fault = None
     assert b"Continuing" in anna.attempt("cp", "/v", "/w").stderr
     assert "/w" in anna.run("vault", "list").decode().split()
+
+
+def test_a_download_reports_an_unencrypted_file_in_a_vaults_folder(anna):
+    anna.run("put", "-", "/v/secret", input=b"secret")
+    file = anna.user.put(anna.stored("/v")["id"], "photo", b"plain")
+    anna.fails(f"`cairn get id:{file}`", "get", "/", "all")
+    anna.run("get", f"id:{file}")
+    assert [(anna.home / path).read_bytes() for path in ("all/v/secret", "photo")] == [b"secret", b"plain"]

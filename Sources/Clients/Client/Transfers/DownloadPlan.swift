@@ -188,7 +188,14 @@ extension Transfers {
             ?? client.listing(of: folder, at: path)
         for problem in listing.problems { report(.failed(path.text, problem)) }
         if APIClient.isVault(holding: listing.items) {
-            report(.warning(path.text, message: "this vault is downloaded as ciphertext"))
+            let advice = past == nil ? "; run `cairn vault unlock` first to get its files" : ""
+            report(.warning(path.text, message: "this vault is downloaded as ciphertext\(advice)"))
+        }
+        for item in past == nil ? try client.unencryptedItems(in: folder, at: path) : [] {
+            let error = VaultAccessError(
+                "it is in the vault's folder, but not encrypted; `cairn get id:\(item.id)` downloads it"
+            )
+            report(.failed(path.appending(item.name).text, error))
         }
         return listing.items.compactMap { item in
             let source = path.appending(item.name)

@@ -48,6 +48,16 @@ extension APIClient {
         return try listing(of: open(folder))
     }
 
+    /// The items that other clients have put beside the ciphertext, if the folder is a vault's root.
+    func unencryptedItems(in folder: RemoteItem, at path: RemotePath) throws -> [API.Item] {
+        guard let vault = try entering(folder, at: path).vault, vault.isRoot else { return [] }
+        // Cryptomator's apps leave a note, backups of the key files, and `c` from a test of the disk.
+        return try list(API.ListFolder { $0.id = vault.tree.folderID }).filter {
+            ![VaultNames.dataFolder, "c", "IMPORTANT.rtf"].contains($0.name)
+                && !$0.name.contains(".cryptomator") && !$0.name.hasPrefix(Self.stagingPrefix)
+        }
+    }
+
     /// Creates the folder and any missing folders above it, through a vault if there is one.
     package func resolveOrMakeFolders(at text: String) throws -> RemoteItem {
         let path = RemotePath(text)
