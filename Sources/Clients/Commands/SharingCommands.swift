@@ -268,6 +268,9 @@ extension API.SharePermission {
 
 extension API.Share {
     fileprivate var expiryText: String {
-        isEnded == true ? "ended" : blockedBy.map { "blocked by \($0)" } ?? expires?.text ?? ""
+        if isEnded == true { return "ended" }
+        if isDisabled == true { return "disabled" }
+        if case let limit?? = downloadLimit, downloadCount ?? 0 >= limit { return "used up" }
+        return blockedBy.map { "blocked by \($0)" } ?? expires?.text ?? ""
     }
 }
