@@ -31,6 +31,10 @@ package final class ChunkReader: @unchecked Sendable {
         fileCountMax = settings.openVolumeCountMax
     }
 
+    /// An open file stays readable after it was deleted, or has lost its encryption header. The next
+    /// reads find such damage.
+    package func closeFiles() { open = [] }
+
     package func state(of id: Digest) throws(ChunkError) -> StoredChunk {
         let (entry, deleted) = (try index.entry(of: id), try index.deletedChunk(id))
         return StoredChunk(

@@ -122,7 +122,12 @@ extension ChunkStore {
         } catch let error as ChunkError {
             throw error
         } catch let error as FileError {
-            throw .disk(error)
+            guard error.kind == .inputOutput || error.kind == .corrupt else { throw .disk(error) }
+            let advice = "to start without this file's chunks, move it off the node"
+            throw .disk(
+                FileError(
+                    kind: error.kind, operation: error.operation, path: error.path,
+                    reason: "\(error.reason); \(advice)"))
         } catch { preconditionFailure("\(error)") }
         try index.write(
             changes, through: ChunkIndex.Position(volume: number, blockCount: UInt32(end)))

@@ -99,7 +99,6 @@ package final class ChunkStore {
     /// The chunks that are marked as damaged. A full disk may have kept a mark out of the index.
     package private(set) var damaged: Set<Digest> = []
     private let markNumbers: DeletionMarkNumbers
-    private lazy var ownReader = reader()
 
     /// Opens the store in `files`, or creates one. `index` has to be the store of this disk's
     /// index, or an empty one. `time` becomes the last use of the chunks that have none.
@@ -188,7 +187,7 @@ package final class ChunkStore {
     /// Checks the stored replica when a chunk is written again, which is a chance to repair it.
     private func isIntact(_ chunk: ChunkBuffer) throws(ChunkError) -> Bool {
         do throws(ChunkError) {
-            let stored = try ownReader.read(chunk.id) { AlignedBuffer(capacity: $0) }
+            let stored = try reader().read(chunk.id) { AlignedBuffer(capacity: $0) }
             return stored?.checksum == chunk.checksum
         } catch {
             guard case .damaged = error else { throw error }
@@ -247,13 +246,14 @@ package final class ChunkStore {
 
     /// Records durably that a read of the chunk has failed.
     package func markDamaged(_ id: Digest) throws(ChunkError) {
+        leaveUnreadableVolume()
         try mark(id, isDamaged: true)
     }
 
     /// Reads a chunk that is marked as damaged, and clears the mark if the fault has passed.
     package func recheck(_ id: Digest) throws(ChunkError) {
         guard damaged.contains(id),
-            (try? ownReader.read(id, into: { AlignedBuffer(capacity: $0) })) != nil
+            (try? reader().read(id, into: { AlignedBuffer(capacity: $0) })) != nil
         else { return }
         try mark(id, isDamaged: false)
     }
@@ -373,6 +373,7 @@ package final class ChunkStore {
 
     /// Flushes the index, so that the next `init` doesn't have to scan earlier records.
     package func checkpoint() throws(ChunkError) {
+        leaveUnreadableVolume()
         try catchUp()
         let pending = try index.pendingHoles()
         // A hole may lack a removal record. The index must not fall back to its location then.
@@ -465,6 +466,15 @@ package final class ChunkStore {
             }
             throw error.kind == .full ? .full(byteCountFree: 0) : noting(.disk(error))
         }
+    }
+
+    /// An open file still accepts writes after it was deleted, or has lost its encryption header.
+    private func leaveUnreadableVolume() {
+        guard let volume = current, volume.byteCount > 0 else { return }
+        let block = AlignedBuffer(capacity: RecordHeader.blockByteCount)
+        guard (try? open(volume.number).read(into: block, at: 0)) == nil else { return }
+        current = nil
+        if let tail = volume.tail { try? discard(tail) }
     }
 
     /// Updates the index for records that are durable.

@@ -527,3 +527,34 @@ def test_the_status_reports_a_renewal_that_waits_for_a_restart(start_cluster, tm
     assert "renewed data key" in cluster.attempt("status").stdout
     cluster.kill_and_restart(1)
     assert "renewed data key" not in cluster.attempt("status").stdout
+
+
+def destroy_header(volume):
+    with volume.open("r+b") as file:
+        file.write(random.randbytes(4096))
+
+
+@pytest.mark.parametrize("destroy", [destroy_header, Path.unlink])
+def test_a_scrub_finds_that_an_open_volume_is_lost(start_cluster, tmp_path, destroy):
+    cluster = start_cluster(LOCAL_KEY_FILE=new_key(tmp_path / "key"))
+    anna, content = cluster.user("anna"), random.randbytes(100_000)
+    anna.put("root", "a", content, "application/octet-stream")
+    cluster.admin("storage", "scrub")
+    destroy(cluster.data(1) / "chunks/volumes/00000001.volume")
+    scrub = cluster.attempt("storage", "scrub")
+    assert "no damage found" not in scrub.stdout and "damaged" in scrub.stdout
+    anna.put("root", "b", content, "application/octet-stream")
+    cluster.run("restart", 1)
+    assert anna.dav("GET", "a").body == content
+
+
+def test_a_node_starts_without_a_volume_that_it_cannot_recover(start_cluster, tmp_path):
+    key = new_key(tmp_path / "key")
+    cluster = start_cluster(LOCAL_KEY_FILE=key)
+    cluster.user("anna").put("root", "photo", random.randbytes(100_000), "application/octet-stream")
+    server = Server(cluster, 1)
+    destroy_header(volume := cluster.data(1) / "chunks/volumes/00000001.volume")
+    assert "move it" in cairn(*Server(cluster, 1).words, "--key-file", key, code=1)
+    volume.rename(tmp_path / "volume")
+    cluster.run("restart", 1)
+    eventually(lambda: "/photo" in cluster.attempt("storage", "lost-file", "list").stdout)

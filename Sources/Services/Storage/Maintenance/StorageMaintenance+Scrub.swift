@@ -49,6 +49,7 @@ extension StorageMaintenance {
     ) async throws(StorageError) -> [(Digest, PieceKind, Int)] {
         var pieces: [(Digest, PieceKind, Int)] = []
         for kind in node.kinds {
+            _ = try await node.query(kind, for: .maintenance) { $0.closeFiles() }
             let page = try await node.list(
                 after: last, countMax: limits.scrubbedCountMax, kind: kind)
             pieces += page.map { ($0, kind, $1) }

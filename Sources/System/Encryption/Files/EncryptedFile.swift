@@ -113,7 +113,13 @@ final class EncryptedFile: File, @unchecked Sendable {
     }
 
     func byteCount() throws(FileError) -> Int {
-        switch try content() {
+        // A bad sector in the header must not fail this call. Whole sectors have the same size in
+        // both modes.
+        if known == nil, !files.mayBePlain(path) {
+            let count = try stored.byteCount() - FileHeader.byteCount
+            if count > 0, count % Self.sector == 0 { return count }
+        }
+        return switch try content() {
         case .empty: 0
         case .plain: try stored.byteCount()
         case .encrypted(let cipher): try byteCount(cipher.header.mode)
