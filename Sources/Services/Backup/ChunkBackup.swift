@@ -32,6 +32,11 @@ package struct ChunkBackup: Sendable {
         package fileprivate(set) var absent: [Digest] = []
         /// How many of the absent chunks weren't searched for. A node may still have them.
         package fileprivate(set) var skippedCount = 0
+
+        package mutating func addCounts(of other: Self) {
+            count += other.count
+            byteCount += other.byteCount
+        }
     }
 
     /// The result of one attempt to copy a batch of chunks.

@@ -39,8 +39,8 @@ package struct ClusterBackup: Sendable {
         package let name: String
         package let manifest: BackupManifest
         /// The bytes that this backup added to the archive, not counting file contents.
-        package let byteCountNew: Int
-        package let chunks: ChunkBackup.ChunkCopyResult
+        package fileprivate(set) var byteCountNew: Int
+        package fileprivate(set) var chunks: ChunkBackup.ChunkCopyResult
     }
 
     /// With `fallsBack`, a log that can't be continued leads to a full backup, and not to an error.
@@ -88,17 +88,63 @@ package struct ClusterBackup: Sendable {
             throw ClientError.refused(.notDone(.notNow, "no node has reported its cluster ID"))
         }
         if let promotion = try archive.promotion(of: id) { throw promotion }
+        let fetched = try await carryOut(nextRun(of: id, isLogOnly: isLogOnly), members)
+        let log =
+            isLogOnly || isFallback ? nil : try await closeGap(before: fetched.manifest, members)
+        var created = try await finish(fetched, isFallback: isFallback)
+        if let log {
+            created.byteCountNew += log.byteCountNew
+            created.chunks.addCounts(of: log.chunks)
+        }
+        return created
+    }
+
+    /// Continues the last backup's logs up to a full backup that isn't published yet, so that the
+    /// moments between them can be restored. A failure doesn't prevent the full backup.
+    private func closeGap(
+        before full: BackupManifest, _ members: BackupReplicaPreference<Endpoint>
+    ) async throws -> CreatedBackup? {
+        guard let last = try archive.lastReadable(), last.time + 1 < full.time else { return nil }
+        do {
+            var log = try await carryOut(nextRun(of: full.cluster, isLogOnly: true), members)
+            // Any earlier cut is consistent too. This one leaves the full backup as the newest.
+            log.manifest.time = min(log.manifest.time, full.time - 1)
+            return try await finish(log, isFallback: false)
+        } catch BackupRun.Failure.needsStates, BackupRun.Failure.otherShards {
+            say("The last backup can't be continued, so the moments since then can't be restored.")
+        } catch {
+            try Task.checkCancellation()
+            say("The moments since the last backup can't be restored: \(error)")
+        }
+        return nil
+    }
+
+    private func nextRun(of id: FixedBytes<16>, isLogOnly: Bool) async throws -> BackupRun {
         let groupNext = try await cluster.cluster().shardNext
-        let run = try archive.next(
+        return try archive.next(
             of: id, try await groups(), groupNext: groupNext, isLogOnly: isLogOnly,
             made: cluster.lane.clock.wallTime().stored, region: region
         )
-        return try await carryOut(run, members, isFallback: isFallback)
+    }
+
+    /// A backup whose states and logs are stored, but not yet its chunks or its manifest.
+    private struct FetchedBackup {
+        var manifest: BackupManifest
+        let written: [[UInt8]]
+        let byteCountNew: Int
+    }
+
+    private func finish(_ fetched: FetchedBackup, isFallback: Bool) async throws -> CreatedBackup {
+        var manifest = fetched.manifest
+        let chunks = try await copyChunks(for: &manifest)
+        let name = try publish(manifest, fetched.written, isFallback: isFallback)
+        return CreatedBackup(
+            name: name, manifest: manifest, byteCountNew: fetched.byteCountNew, chunks: chunks)
     }
 
     private func carryOut(
-        _ run: BackupRun, _ members: BackupReplicaPreference<Endpoint>, isFallback: Bool
-    ) async throws -> CreatedBackup {
+        _ run: BackupRun, _ members: BackupReplicaPreference<Endpoint>
+    ) async throws -> FetchedBackup {
         try await withThrowingTaskGroup {
             (asking: inout ThrowingTaskGroup<CompletedRequest, any Error>) in
             var run = run
@@ -112,11 +158,9 @@ package struct ClusterBackup: Sendable {
                 written += try archive.put(all: effects.blobs)
                 byteCountNew += effects.blobs.reduce(0) { $0 + $1.count }
                 if let failure = effects.failure { throw failure }
-                if var manifest = effects.manifest {
-                    let chunks = try await copyChunks(for: &manifest)
-                    let name = try publish(manifest, written, isFallback: isFallback)
-                    return CreatedBackup(
-                        name: name, manifest: manifest, byteCountNew: byteCountNew, chunks: chunks)
+                if let manifest = effects.manifest {
+                    return FetchedBackup(
+                        manifest: manifest, written: written, byteCountNew: byteCountNew)
                 }
                 // Send requests in FIFO order, so that a node doesn't have to keep a group's
                 // snapshot open for long.

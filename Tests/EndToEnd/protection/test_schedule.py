@@ -6,6 +6,7 @@ import os
 import ssl
 import subprocess
 import threading
+import time
 
 import pytest
 
@@ -95,6 +96,18 @@ def test_a_scheduled_backup_restores_every_file_and_the_new_cluster_leaves_the_a
     assert len(hashes) == 2 and restored_hashes(cluster, anna, "--backups", archive) == hashes
     assert schedule(cluster)["state"] == "off"
     assert "backups of cluster" in cluster.attempt("backup", "schedule", "set", "--backups", archive, "--new").stderr
+
+
+def test_a_moment_between_two_full_backups_is_restored(start_cluster, tmp_path):
+    cluster, archive = start_cluster(), ("--backups", tmp_path / "archive")
+    anna = cluster.user("anna")
+    cluster.admin("backup", "create", *archive, "--new")
+    upload(anna, "new")
+    hashes, moment = anna.hashes("root"), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    time.sleep(1.1)  # The moment lasts until the end of its second.
+    anna.cairn("rm", "/new", "--permanent")
+    cluster.admin("backup", "create", *archive)
+    assert restored_hashes(cluster, anna, *archive, "--at", moment) == hashes
 
 
 def test_mistakes_with_an_archive_get_advice_that_fits(start_cluster, tmp_path):
