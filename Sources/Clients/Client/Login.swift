@@ -112,7 +112,7 @@ package struct UserConfigFolder: Sendable {
     }
 
     /// Returns the cached failover gateways that `gateway` has listed. The list is stale after a
-    /// minute.
+    /// minute. An empty list allows no failover, so it is stale after a second.
     func gateways(knownTo gateway: String) -> (list: [String], isFresh: Bool) {
         let path = path(listName(of: gateway))
         guard let text = try? SmallFile.text(at: path),
@@ -121,7 +121,8 @@ package struct UserConfigFolder: Sendable {
         else { return ([], false) }
         let now = SystemClock.shared.wallTime().nanosecondsSince1970
         let written = (try? LocalPath(root: path).status())?.modified.nanosecondsSince1970 ?? 0
-        return (value.items.compactMap(\.string), now - written < 60 * 1_000_000_000)
+        let list = value.items.compactMap(\.string)
+        return (list, now - written < (list.isEmpty ? 1 : 60) * 1_000_000_000)
     }
 
     func remember(_ gateways: [String], knownTo gateway: String) {

@@ -1,6 +1,7 @@
 """Clients go on while a node dies, and nothing that happens to the cluster changes an ETag."""
 
 import json
+import time
 
 import pytest
 
@@ -168,6 +169,15 @@ def test_a_gateway_that_never_served_a_drive_knows_where_it_has_moved(start_clus
     # The nodes that index the drive have followed it anyway.
     for node in 1, 3, 4, 5:
         eventually(lambda: anna.api("GET", "gateways", node=node)["nearest"] == [f"https://127.0.0.1:{anna.port + 20}"])
+
+
+def test_a_command_soon_learns_that_a_single_node_is_no_longer_alone(anna):
+    anna.cairn("ls")
+    [known] = anna.home.rglob("gateways-*.json")
+    known.write_text("[]")  # A cluster of one node leaves this list.
+    time.sleep(1.1)
+    anna.cairn("ls")
+    assert json.loads(known.read_text())
 
 
 def move_slot_of(account, cluster=cluster):
