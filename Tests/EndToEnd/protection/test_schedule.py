@@ -105,7 +105,7 @@ def test_a_moment_between_two_full_backups_is_restored(start_cluster, tmp_path):
     upload(anna, "new")
     hashes, moment = anna.hashes("root"), time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     time.sleep(1.1)  # The moment lasts until the end of its second.
-    anna.cairn("rm", "/new", "--permanent")
+    upload(anna, "later")
     cluster.admin("backup", "create", *archive)
     assert restored_hashes(cluster, anna, *archive, "--at", moment) == hashes
 
