@@ -554,7 +554,7 @@ def test_a_node_starts_without_a_volume_that_it_cannot_recover(start_cluster, tm
     cluster.user("anna").put("root", "photo", random.randbytes(100_000), "application/octet-stream")
     server = Server(cluster, 1)
     destroy_header(volume := cluster.data(1) / "chunks/volumes/00000001.volume")
-    assert "move it" in cairn(*Server(cluster, 1).words, "--key-file", key, code=1)
+    assert "move it" in cairn(*server.words, "--key-file", key, code=1)
     volume.rename(tmp_path / "volume")
     cluster.run("restart", 1)
     eventually(lambda: "/photo" in cluster.attempt("storage", "lost-file", "list").stdout)
