@@ -12,12 +12,12 @@ def url(node=1):
     return f"https://127.0.0.1:{PORT + 10 * node}"
 
 
-def drop(page, paths):
+def drop(page, paths, x=600, y=500):
     """Drops files and folders of this machine on the list, as a file manager does."""
     connection = page.context.new_cdp_session(page)
     data = {"items": [], "files": [str(path) for path in paths], "dragOperationsMask": 1}
     for kind in ("dragEnter", "dragOver", "drop"):
-        connection.send("Input.dispatchDragEvent", {"type": kind, "x": 600, "y": 500, "data": data})
+        connection.send("Input.dispatchDragEvent", {"type": kind, "x": x, "y": y, "data": data})
 
 
 def names(page):

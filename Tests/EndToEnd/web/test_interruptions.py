@@ -125,3 +125,24 @@ def test_a_folder_that_is_gone_says_so(page, user):
 def test_an_address_cannot_choose_the_path_of_a_request(page, user):
     page.goto(f"{url()}/drive?view={user.file}/download")
     expect(page.get_by_text("Couldn't open this file.")).to_be_visible()
+
+
+def test_a_drop_onto_the_row_of_a_vault_can_be_declined(page, user, tmp_path):
+    vault = user.create_folder("Vault")
+    user.put(vault, "vault.cryptomator", b"configuration")
+    (tmp_path / "secret.txt").write_text("secret")
+    page.reload(wait_until="networkidle")
+    box = row(page, "Vault").bounding_box()
+    drop(page, [tmp_path], y=box["y"] + 10)
+    page.get_by_role("dialog", name="Upload without encryption?").get_by_role("button", name="Cancel").click()
+    expect(page.get_by_role("heading", name="Upload cancelled")).to_be_visible()
+    assert user.names(vault) == ["vault.cryptomator"]
+
+
+def test_a_folder_that_cannot_be_created_fails_only_its_files(page, user, tmp_path):
+    (tmp_path / "a.txt").mkdir()
+    for name in ("a.txt/1", "a.txt/2", "b.txt"):
+        (tmp_path / name).write_text(name)
+    drop(page, tmp_path.iterdir())
+    expect(page.locator(".drawer h2")).to_have_text("2 files not uploaded")
+    assert user.names("root") == ["a.txt", "b.txt"]

@@ -143,6 +143,6 @@ def test_a_vault_is_pointed_out_and_an_upload_into_it_must_be_confirmed(open_pag
     drop(page, [tmp_path / "secret.txt"])
     confirm = page.get_by_role("button", name="Upload unencrypted")
     expect(confirm).to_be_visible()
-    expect(page.locator(".upload-state")).to_have_count(0)
+    assert anna.names(folder) == ["vault.cryptomator"]
     confirm.click()
     expect_uploaded(page, 1)

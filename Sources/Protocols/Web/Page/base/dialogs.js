@@ -105,7 +105,7 @@ export function promptForText(title, label, value, buttonTitle, send) {
 
 // Asks for confirmation before an action that can't be undone.
 export function confirmAction(title, text, buttonTitle, run) {
-    openDialog(title, (close) => [
+    return openDialog(title, (close) => [
         h("p", {}, text),
         form([], buttonTitle, async () => {
             await run();

@@ -2,7 +2,7 @@
 import { errorMessage } from "../api/request.js";
 import { h, icon, iconButton, setAttributes } from "../base/dom.js";
 import { durationText, sizeText } from "../base/format.js";
-import { openDialog } from "../base/dialogs.js";
+import { confirmAction, openDialog } from "../base/dialogs.js";
 import { numberText, plural, t, tParts } from "../base/messages.js";
 import { announce } from "../base/toasts.js";
 import { controlUpload, isFinished, retryUpload, uploads } from "./uploads.js";
@@ -67,6 +67,7 @@ export function showUploads(changed) {
         uploadList.prepend(row.element);
     }
     showProgress(uploadRows.get(changed.id), changed);
+    if (changed.progress.isVault) askAboutVault(changed);
     if (changed.progress.state === "asking") askAboutConflicts(changed);
 }
 
@@ -228,6 +229,18 @@ function progressText(upload) {
             return `${done} · ${t("{part} of {total}", sizes)}${rest}`;
         }
     }
+}
+
+function askAboutVault(upload) {
+    if (upload.hasWarned || isFinished(upload)) return;
+    upload.hasWarned = true;
+    let answer = "cancel";
+    confirmAction(
+        t("Upload without encryption?"),
+        t("This page can’t encrypt. The server could read these files, and they wouldn’t appear in the vault."),
+        t("Upload unencrypted"),
+        () => answer = "choose",
+    ).addEventListener("close", () => controlUpload(upload.id, answer));
 }
 
 // Asks once for all name conflicts of an upload.

@@ -3,6 +3,7 @@
 // The page posts { type: "start", id, folder, access, files: [{ path, file }], folders: [path] }.
 // Later it may post "pause", "resume", "cancel", or "choose" with a `choice` for name conflicts:
 // "replace", "keep" or "skip". The worker posts an upload's progress whenever it changes.
+// An upload into a vault reports `isVault`, and waits for "choose" or "cancel".
 import { requestWithRetry } from "../api/request.js";
 import { RemoteFolders, uniqueName } from "./remote-folders.js";
 import { batchFiles, sendBatch, sendFile } from "./send-files.js";
@@ -89,6 +90,14 @@ class Upload {
         this.report();
     }
 
+    #ask(question) {
+        this.#stop.signal.throwIfAborted();
+        return new Promise((resolve) => {
+            this.choose = resolve;
+            this.report(question);
+        });
+    }
+
     // MARK: Commands from the page
 
     pause() {
@@ -165,7 +174,17 @@ class Upload {
     async #prepare() {
         const { folder, files, folders: paths } = this.#job;
         const folders = new RemoteFolders(folder, this.api);
-        await forEachConcurrently(paths, requestCountMax, (path) => folders.at(path));
+        const target = await folders.at("").catch(() => null); // each file reports the error below
+        if (target?.items.has("vault.cryptomator")) await this.#ask({ isVault: true });
+        await forEachConcurrently(paths, requestCountMax, async (path) => {
+            try {
+                await folders.at(path);
+            } catch (error) {
+                if (this.isCancelled) throw error;
+                // A folder's files fail below, so only a folder without files counts here.
+                if (!files.some((file) => file.path.startsWith(`${path}/`))) this.fail(path, error);
+            }
+        });
         if (paths.length > 0) this.#changed.add(folder);
         const placed = [];
         const conflicts = [];
@@ -191,9 +210,10 @@ class Upload {
         }
         if (conflicts.length === 0) return placed;
         const names = conflicts.slice(0, 5).map(({ path }) => path);
-        const choice = await new Promise((resolve) => {
-            this.choose = resolve;
-            this.report({ state: "asking", conflictCount: conflicts.length, conflictNames: names });
+        const choice = await this.#ask({
+            state: "asking",
+            conflictCount: conflicts.length,
+            conflictNames: names,
         });
         if (choice === "skip") {
             this.report({

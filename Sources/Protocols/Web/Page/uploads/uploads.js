@@ -1,6 +1,5 @@
 // Starts and controls uploads, and tracks the progress that the worker reports.
 import { showLoadError } from "../api/connection.js";
-import { confirmAction } from "../base/dialogs.js";
 import { t } from "../base/messages.js";
 import { workerURL } from "../assets.js";
 import { state } from "../base/state.js";
@@ -61,14 +60,7 @@ function receiveProgress({ id, progress, changed }) {
 // resume after the tab is closed.
 export function startUpload(found, folder, folderName, handles = []) {
     if (found.files.length === 0 && found.folders.length === 0) return;
-    const start = () => beginUpload(found, resolveRoot(folder), folderName, handles);
-    if (state.place?.id !== folder || !state.listing?.isVault) return start();
-    confirmAction(
-        t("Upload without encryption?"),
-        t("This page can’t encrypt. The server could read these files, and they wouldn’t appear in the vault."),
-        t("Upload unencrypted"),
-        start,
-    );
+    beginUpload(found, resolveRoot(folder), folderName, handles);
 }
 
 function beginUpload({ files, folders }, folder, folderName, handles) {
@@ -132,7 +124,7 @@ export function retryUpload({ id, files, folders, folder, folderName, progress }
     beginUpload({ files: again, folders: again === files ? folders : [] }, folder, folderName, []);
 }
 
-// `type` is "pause", "resume", "cancel", or "choose" with a `choice` for name conflicts.
+// `type` is "pause", "resume", "cancel", or "choose" with a `choice` that answers a question.
 export function controlUpload(id, type, choice) {
     postToWorker({ type, id, choice });
 }
