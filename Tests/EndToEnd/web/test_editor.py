@@ -15,7 +15,7 @@ from harness.cluster import cluster
 from harness.machine import ROOT
 from harness.random_edits import random_edit, random_text, steps_of
 from harness.waiting import until_done
-from web.pages import url
+from web.pages import row, url
 
 TEXT = "document.querySelector('.CodeMirror').CodeMirror.getValue()"
 
@@ -221,3 +221,35 @@ def test_three_browsers_type_while_the_leader_is_killed(open_editor, anna, folde
     for page in pages:
         expect_text(page, "\n".join(lines))
     assert finish(pages[0], anna, file) == "\n".join(lines)
+
+
+def test_a_draft_that_the_browser_cannot_store_is_offered_for_download(open_editor, anna, folder):
+    network = Network()
+    page = open_editor(anna.put(folder, "plan.txt", b"plan"), network=network)
+    page.evaluate("""() => {
+        const { put } = IDBObjectStore.prototype;
+        IDBObjectStore.prototype.put = function (row) {
+            const request = put.call(this, row);
+            request.addEventListener("success", () => this.transaction.abort());
+            return request;
+        };
+    }""")
+    network.is_down = True
+    page.keyboard.type("my ")
+    page.get_by_role("button", name="Done").click()
+    expect(page.locator(".toast")).to_contain_text("couldn't be saved")
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Download my text").click()
+    assert download.value.path().read_text() == "my plan"
+
+
+def test_a_guest_keeps_line_ends_and_the_byte_order_mark(open_page, anna, folder):
+    file = anna.put(folder, "plan.txt", "\ufeffb\r\nc\r\n".encode())
+    link = anna.api("POST", "shares/public", {"resource_id": folder, "permission": "write"})
+    page = open_page(link["share_link"], user=None)
+    row(page, "plan.txt").dblclick()
+    page.get_by_role("button", name="Edit").click()
+    page.keyboard.type("a\n")
+    page.keyboard.press("Control+s")
+    expect(page.get_by_role("button", name="Edit")).to_be_visible()
+    assert anna.api("GET", f"files/{file}/download") == "\ufeffa\r\nb\r\nc\r\n".encode()

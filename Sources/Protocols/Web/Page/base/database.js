@@ -8,7 +8,11 @@ export async function withObjectStore(databaseName, storeName, mode, run) {
         const database = await resultOf(opening);
         const request = run(database.transaction(storeName, mode).objectStore(storeName));
         database.close();
-        return await resultOf(request);
+        // A full disk aborts the transaction after its request has succeeded.
+        return await new Promise((resolve, reject) => {
+            request.transaction.oncomplete = () => resolve(request.result);
+            request.transaction.onabort = reject;
+        });
     } catch {
         return null;
     }

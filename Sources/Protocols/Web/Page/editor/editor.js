@@ -38,6 +38,7 @@ customElements.define(
         #onsaved = null;
         #draftTimer = 0;
         #hasStoredDraft = false;
+        #hasStoreFailed = false;
         #previewed = null;
         #isPreviewing = false;
 
@@ -136,6 +137,15 @@ customElements.define(
                 await this.#storeDraft();
                 this.#closed.resolve();
                 if (!this.session.hasUnsent) return;
+                if (this.#hasStoreFailed) {
+                    return void showToast(
+                        t("Your latest changes to “{name}” couldn't be saved.", {
+                            name: this.item.name,
+                        }),
+                        { title: t("Download my text"), run: () => this.#download() },
+                        true,
+                    );
+                }
                 showToast(
                     t(
                         "Your latest changes to “{name}” are only in this browser. Edit the file again to send them.",
@@ -152,13 +162,14 @@ customElements.define(
             if (this.session.hasUnsent) event.preventDefault();
         };
 
-        #storeDraft() {
+        async #storeDraft() {
             const { hasUnsent, draft } = this.session;
             clearTimeout(this.#draftTimer);
             this.#draftTimer = 0;
             if (!hasUnsent && !this.#hasStoredDraft) return;
             this.#hasStoredDraft = hasUnsent;
-            return (hasUnsent ? saveDraft : deleteDraft)(draft);
+            this.#hasStoreFailed = await (hasUnsent ? saveDraft : deleteDraft)(draft) === null;
+            this.status.textContent = this.#statusText;
         }
 
         #refresh() {
@@ -191,6 +202,7 @@ customElements.define(
             const { hasUnsent, problem, canEdit, isConnected } = this.session;
             if (problem) return hasUnsent ? t("Not saved") : "";
             if (!isConnected) {
+                if (hasUnsent && this.#hasStoreFailed) return t("Not saved");
                 return hasUnsent ? t("Offline: changes are kept here") : t("Connecting…");
             }
             if (hasUnsent) return t("Saving…");

@@ -458,7 +458,8 @@ export class Viewer extends HTMLElement {
             const bytes = new Uint8Array(await response.arrayBuffer());
             if (this.item !== item) return;
             try {
-                const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+                const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+                const text = decoder.decode(bytes);
                 return void this.#fillText(item, text, response.headers.get("ETag"));
             } catch {
                 // Such a text can't be edited, because saving would change its encoding.
@@ -480,7 +481,7 @@ export class Viewer extends HTMLElement {
     }
 
     async #fillText(item, text, etag) {
-        this.#fillReadOnly(item, text);
+        this.#fillReadOnly(item, text.replace(/^\uFEFF/, ""));
         const startsEditing = this.#startsEditing;
         const { signal } = this.#rendering;
         const canWrite = await state.permissionLoaded.then(canWriteHere);
@@ -546,11 +547,15 @@ export class Viewer extends HTMLElement {
 
     // A guest's editor. The server rejects the save if another user has saved the file meanwhile.
     #edit(item, text, etag) {
+        const byteOrderMark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
+        // A text area turns every line end into LF. Saving restores that of the first line.
+        const lineEnd = text.match(/\r\n?|\n/)?.[0] ?? "\n";
         const editor = h("textarea.editor", {
-            value: text,
+            value: text.slice(byteOrderMark.length),
             "aria-label": item.name,
             spellcheck: "false",
         });
+        const initialValue = editor.value;
         this.#rendering.abort();
         const leave = () => this.#show();
         const save = async () => {
@@ -558,7 +563,8 @@ export class Viewer extends HTMLElement {
             editor.readOnly = true; // text that is typed during the request would be lost
             this.alert.textContent = "";
             try {
-                const body = new Blob([editor.value], { type: item.mime_type });
+                const edited = byteOrderMark + editor.value.replaceAll("\n", lineEnd);
+                const body = new Blob([this.#isDirty ? edited : text], { type: item.mime_type });
                 const saved = await requestWithRetry("PUT", `files/${item.file_id}/content`, {
                     body,
                     access: state.access,
@@ -577,7 +583,7 @@ export class Viewer extends HTMLElement {
             }
         };
         editor.addEventListener("input", () => {
-            this.#isDirty = editor.value !== text;
+            this.#isDirty = editor.value !== initialValue;
         });
         editor.addEventListener("keydown", (event) => {
             if (event.key.toLowerCase() !== "s" || !(event.ctrlKey || event.metaKey)) return;
