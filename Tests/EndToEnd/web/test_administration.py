@@ -136,3 +136,16 @@ def test_the_administration_page_shows_the_storage_tiers(open_page, anna):
     expect(page.get_by_text("4.5 GB of disk space saved. Files survive the loss of 2 nodes or a zone.")).to_be_visible()
     expect(page.get_by_role("row").filter(has_text="Fragments (4+2)")).to_contain_text("4.5 GB")
     assert Axe().run(page).response["violations"] == []
+
+
+def test_saving_a_secret_setting_untouched_changes_nothing(open_page, anna):
+    settings, changes = anna.api("GET", "admin/settings"), []
+    settings["items"].append({"name": "a.secret", "value": "(hidden)", "default": "", "revision": 1, "summary": ""})
+    page = open_page("/drive/settings", service_workers="block")
+    page.route("**/api/v1/admin/settings", lambda route: route.fulfill(json=settings))
+    page.route("**/a.secret*", lambda route: changes.append(route.request.method) or route.fulfill(status=204))
+    page.goto(page.url.replace("settings", "admin/settings"))
+    page.get_by_role("button", name="Change a.secret").click()
+    page.get_by_role("button", name="Save").click()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    assert changes == []

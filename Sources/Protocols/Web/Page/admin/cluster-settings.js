@@ -161,9 +161,10 @@ function settingRow({ name, value, summary, revision, default: standard }, title
                     [" ", t("Leave it empty for the default, {value}.", { value: standard })],
             ),
             form(
-                [field(t("Value"), { name: "text", value: isSecret ? "" : value })],
+                [field(t("Value"), { name: "text", value })],
                 t("Save"),
                 async ({ text }) => {
+                    if (isSecret && text.trim() === value) return close();
                     // The revision keeps two administrators from overwriting each other's change unseen.
                     try {
                         if (!text.trim()) {
