@@ -472,7 +472,8 @@ package final class ChunkStore {
     private func leaveUnreadableVolume() {
         guard let volume = current, volume.byteCount > 0 else { return }
         let block = AlignedBuffer(capacity: RecordHeader.blockByteCount)
-        guard (try? open(volume.number).read(into: block, at: 0)) == nil else { return }
+        try? open(volume.number).read(into: block, at: 0)
+        guard block.byteCount < RecordHeader.blockByteCount else { return }
         current = nil
         if let tail = volume.tail { try? discard(tail) }
     }

@@ -36,6 +36,7 @@ package struct ChunkBackup: Sendable {
         package mutating func addCounts(of other: Self) {
             count += other.count
             byteCount += other.byteCount
+            skippedCount += other.skippedCount
         }
     }
 

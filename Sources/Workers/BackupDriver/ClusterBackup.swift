@@ -100,7 +100,7 @@ package struct ClusterBackup: Sendable {
     }
 
     /// Continues the last backup's logs up to a full backup that isn't published yet, so that the
-    /// moments between them can be restored. A failure doesn't prevent the full backup.
+    /// moments between them can be restored. After a failure, the full backup is still tried.
     private func closeGap(
         before full: BackupManifest, _ members: BackupReplicaPreference<Endpoint>
     ) async throws -> CreatedBackup? {
@@ -109,7 +109,11 @@ package struct ClusterBackup: Sendable {
             var log = try await carryOut(nextRun(of: full.cluster, isLogOnly: true), members)
             // Any earlier cut is consistent too. This one leaves the full backup as the newest.
             log.manifest.time = min(log.manifest.time, full.time - 1)
-            return try await finish(log, isFallback: false)
+            let created = try await finish(log, isFallback: false)
+            if !created.chunks.lost.isEmpty {
+                say("The moments since the last backup lack chunks that no node can read.")
+            }
+            return created
         } catch BackupRun.Failure.needsStates, BackupRun.Failure.otherShards {
             say("The last backup can't be continued, so the moments since then can't be restored.")
         } catch {
