@@ -346,7 +346,8 @@ def test_chunks_that_only_a_stale_listing_has_are_stored_again(remote, proxy, mi
     first, = remote.names()
     second = remote.json("create")["backup"]
     stale = minio.request("GET", **{"list-type": 2, "prefix": f"{remote.prefix}/blobs/"})
-    assert remote.json("delete", second)["blobs_pruned"] > 0
+    log, = set(remote.names()) - {first, second}
+    assert all(remote.json("delete", name)["blobs_pruned"] > 0 for name in (second, log))
     proxy.fault = on_listings("blobs", lambda body: stale)
     assert remote.json("create")["chunks_new"] == 1
     remote.require_all_files(tmp_path / "files")

@@ -190,7 +190,8 @@ def test_damage_is_found_stops_pruning_and_is_repaired(start_cluster, tmp_path):
     eventually(lambda: schedule(cluster)["last_verification"])
     first = names()
     made = [schedule(cluster, "run")["last_backup"]["backup"] for _ in range(3)]
-    assert names() == first + made[1:]
+    *older, log_before_last, last = names()
+    assert [*older, last] == first + made[1:]
 
     chunk = max((path for path in archive.glob("blobs/*/*")), key=lambda path: path.stat().st_size)
     content = chunk.read_bytes()
@@ -199,10 +200,10 @@ def test_damage_is_found_stops_pruning_and_is_repaired(start_cluster, tmp_path):
     assert schedule(cluster)["state"] == "unverified" and cluster.attempt("status").returncode == 1
     before = names()
     schedule(cluster, "run")
-    assert chunk.read_bytes() == content and names()[:-1] == before
+    assert chunk.read_bytes() == content and names()[:-2] == before
     assert schedule(cluster, "run", "--verify")["state"] == "healthy"
     schedule(cluster, "run")
-    assert len(names()) == 2
+    assert len(names()) == 3
 
     assert schedule(cluster, "disable")["state"] == "off"
     assert "no backups are scheduled" in cluster.attempt("backup", "schedule", "run").stderr
