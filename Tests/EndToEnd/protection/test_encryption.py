@@ -163,7 +163,8 @@ def store_markers(cluster, home, is_short=False):
         return marker(feature)
 
     def content(feature, size=0):
-        return f"{word(feature)} ".encode() + random.randbytes(size).hex(" ", 4).encode()
+        # Compression would hide the marker in a chunk of text.
+        return f"{word(feature)} ".encode() + random.randbytes(2 * size)
 
     folder = anna.create_folder(word("folder"))
     file = anna.put(folder, word("name") + ".txt", content("small"))
