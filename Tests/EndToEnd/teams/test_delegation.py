@@ -610,3 +610,11 @@ def test_an_administrator_finds_and_revokes_the_links_of_teams(admin, anna):
         page = admin.api("GET", f"admin/links?limit=1000&cursor={page['cursor']}")
     admin.api("DELETE", link.replace("shares", "admin/links"))
     assert guest_status(anna, f"links/{code}") == 404
+
+
+def test_a_link_list_shows_that_a_link_is_used_up(anna):
+    file = anna.put("root", "notes.txt", b"notes")
+    link = anna.api("POST", "shares/public", {"resource_id": file, "download_limit": 1})["share_link"]
+    assert "used up" not in anna.cairn("link", "list")
+    anna.cairn("cat", link)
+    assert "used up" in anna.cairn("link", "list")

@@ -104,6 +104,18 @@ def test_a_deleted_team_leaves_shared_with_me(admin, anna, ben, team, setting):
     assert counts() == [0, 1]
 
 
+def test_a_contained_account_is_released_before_it_becomes_a_team(anna):
+    leaver = Member()
+    file = leaver.put("root", "notes.txt", b"notes")
+    convert = "user", "delete", leaver.name, "--to-team", unique("archive"), "--manager", anna.name, "--yes"
+    admin_command("user", "contain", leaver.name)
+    with pytest.raises(AssertionError, match="is contained"):
+        admin_command(*convert)
+    admin_command("user", "contain", leaver.name, "--undo")
+    admin_command(*convert)
+    eventually(lambda: anna.refusal("GET", f"files/{file}/download") is None)
+
+
 def test_a_removed_users_drive_keeps_its_ids_and_shares(anna, ben):
     leaver, name = Member(), unique("archive")
     own, foreign = leaver.put("root", "notes.txt", b"notes"), ben.put("root", "plan.txt", b"plan")

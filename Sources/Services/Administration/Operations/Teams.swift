@@ -50,6 +50,16 @@ extension API.ConvertAccountToTeam: AdminOperation {
             guard heir != account else {
                 throw ServiceError.badField("\(manager) is being removed; choose another manager")
             }
+            // During a containment, the drive would take the manager's membership for an intruder's.
+            if let containment = try await request.account(user).account.row.containment {
+                guard !containment.isActive else {
+                    throw ServiceError(
+                        .conflict, "account_contained",
+                        "\(user) is contained; release the account with `cairn admin user contain --undo`"
+                    )
+                }
+                try await request.authenticator.delegators.updateOwnDrive(of: account)
+            }
             return .createTeam(CreateTeam(name: team, manager: heir, account: account))
         }
         return API.NoContent()
