@@ -539,14 +539,14 @@ def destroy_header(volume):
 def test_a_scrub_finds_that_an_open_volume_is_lost(start_cluster, tmp_path, destroy):
     cluster = start_cluster(LOCAL_KEY_FILE=new_key(tmp_path / "key"))
     anna, content = cluster.user("anna"), random.randbytes(100_000)
-    anna.put("root", "a", content, "application/octet-stream")
+    file = anna.put("root", "a", content, "application/octet-stream")
     cluster.admin("storage", "scrub")
     destroy(cluster.data(1) / "chunks/volumes/00000001.volume")
     scrub = cluster.attempt("storage", "scrub")
     assert "no damage found" not in scrub.stdout and "damaged" in scrub.stdout
     anna.put("root", "b", content, "application/octet-stream")
     cluster.run("restart", 1)
-    assert anna.dav("GET", "a").body == content
+    assert anna.api("GET", f"files/{file}/download") == content
 
 
 def test_a_node_starts_without_a_volume_that_it_cannot_recover(start_cluster, tmp_path):
