@@ -75,7 +75,7 @@ import Testing
     }
 
     private func retryWithFixedRelease(_ three: RunningCluster) throws {
-        #expect(try three.cairn("kv", "put", "a", Self.poison, "--timeout", "2s").code == 1)
+        #expect(try three.cairn("kv", "put", "a", Self.poison, "--timeout", "10s").code == 1)
         try three.supervise([0, 1, 2], until: "group \(Self.map) is halted")
         let entry = try haltedEntry(of: Self.map, in: three, at: [0, 1, 2])
         three.program = "cairn"
