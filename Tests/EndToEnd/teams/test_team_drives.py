@@ -1,6 +1,7 @@
 """Team drives through the command line and the API. Tests/EndToEnd/sync, Tests/EndToEnd/clients and Tests/EndToEnd/web have the other clients."""
 
 import json
+import time
 
 import pytest
 
@@ -112,6 +113,7 @@ def test_a_contained_account_is_released_before_it_becomes_a_team(anna):
     with pytest.raises(AssertionError, match="is contained"):
         admin_command(*convert)
     admin_command("user", "contain", leaver.name, "--undo")
+    time.sleep(3)  # The drive hears of the release in the background.
     admin_command(*convert)
     eventually(lambda: anna.refusal("GET", f"files/{file}/download") is None)
 

@@ -156,6 +156,7 @@ def test_a_search_in_a_huge_drive_shows_hits_while_typing(browser, session_of, a
     report(f"from a key to the first hit in {ENTRY_COUNT}", times, 100)
 
 
+@pytest.mark.timing
 @pytest.mark.parametrize("leader_dies", [False, True])
 def test_ten_thousand_dropped_files_arrive(open_page, tmp_path, leader_dies):
     user = User(f"dropper-{uuid.uuid4().hex[:8]}")

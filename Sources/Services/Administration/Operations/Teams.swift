@@ -51,14 +51,11 @@ extension API.ConvertAccountToTeam: AdminOperation {
                 throw ServiceError.badField("\(manager) is being removed; choose another manager")
             }
             // During a containment, the drive would take the manager's membership for an intruder's.
-            if let containment = try await request.account(user).account.row.containment {
-                guard !containment.isActive else {
-                    throw ServiceError(
-                        .conflict, "account_contained",
-                        "\(user) is contained; release the account with `cairn admin user contain --undo`"
-                    )
-                }
-                try await request.authenticator.delegators.updateOwnDrive(of: account)
+            guard try await !request.account(user).account.row.isContained else {
+                throw ServiceError(
+                    .conflict, "account_contained",
+                    "\(user) is contained; release the account with `cairn admin user contain --undo`"
+                )
             }
             return .createTeam(CreateTeam(name: team, manager: heir, account: account))
         }
