@@ -535,7 +535,23 @@ def destroy_header(volume):
         file.write(random.randbytes(4096))
 
 
-@pytest.mark.parametrize("destroy", [destroy_header, Path.unlink])
+def destroy_both_headers(volume):
+    destroy_header(volume)
+    destroy_header(Path(f"{volume}.header"))
+
+
+@pytest.mark.smoke
+def test_a_volume_survives_the_loss_of_its_first_block(start_cluster, tmp_path):
+    cluster = start_cluster(LOCAL_KEY_FILE=new_key(tmp_path / "key"))
+    anna, content = cluster.user("anna"), random.randbytes(100_000)
+    file = anna.put("root", "a", content, "application/octet-stream")
+    for name in "00000001.volume", "00000001.volume.header", "00000001.volume":
+        destroy_header(cluster.data(1) / "chunks/volumes" / name)
+        cluster.kill_and_restart(1)
+        assert anna.api("GET", f"files/{file}/download") == content
+
+
+@pytest.mark.parametrize("destroy", [destroy_both_headers, Path.unlink])
 def test_a_scrub_finds_that_an_open_volume_is_lost(start_cluster, tmp_path, destroy):
     cluster = start_cluster(LOCAL_KEY_FILE=new_key(tmp_path / "key"))
     anna, content = cluster.user("anna"), random.randbytes(100_000)
@@ -554,7 +570,7 @@ def test_a_node_starts_without_a_volume_that_it_cannot_recover(start_cluster, tm
     cluster = start_cluster(LOCAL_KEY_FILE=key)
     cluster.user("anna").put("root", "photo", random.randbytes(100_000), "application/octet-stream")
     server = Server(cluster, 1)
-    destroy_header(volume := cluster.data(1) / "chunks/volumes/00000001.volume")
+    destroy_both_headers(volume := cluster.data(1) / "chunks/volumes/00000001.volume")
     assert "move it" in cairn(*server.words, "--key-file", key, code=1)
     volume.rename(tmp_path / "volume")
     cluster.run("restart", 1)

@@ -112,21 +112,24 @@ extension DataFolder {
 
     func volumes(on disk: ChunkDisk, outdated: Set<String>) throws(FileError) -> any FileSystem {
         let plain = Self.hasMarker(path) ? outdated : []
-        return try files(at: disk.path + "/volumes") { plain.contains($0) }
+        return try files(at: disk.path + "/volumes", keepsSpareHeaders: true) { plain.contains($0) }
     }
 
     /// The volumes of a disk, whether or not a conversion has reached them.
     func anyVolumes(on disk: ChunkDisk) throws(FileError) -> any FileSystem {
         let isConverting = Self.hasMarker(path)
-        return try files(at: disk.path + "/volumes") { _ in isConverting }
+        return try files(at: disk.path + "/volumes", keepsSpareHeaders: true) { _ in isConverting }
     }
 
     func files(
-        at root: String, mayBePlain: @escaping @Sendable (String) -> Bool = { _ in false }
+        at root: String, keepsSpareHeaders: Bool = false,
+        mayBePlain: @escaping @Sendable (String) -> Bool = { _ in false }
     ) throws(FileError) -> any FileSystem {
         let base = try OSFileSystem(root: root)
         guard let keys = encryption?.keys else { return base }
-        return EncryptedFileSystem(base, keys: keys, random: SystemRandom(), mayBePlain: mayBePlain)
+        return EncryptedFileSystem(
+            base, keys: keys, random: SystemRandom(), keepsSpareHeaders: keepsSpareHeaders,
+            mayBePlain: mayBePlain)
     }
 
     /// The settings from which those of each RocksDB store in this folder must start.
@@ -254,7 +257,7 @@ extension DataFolder {
         let volumes = try disk.list("volumes").filter { $0 != "lost+found" }.flatMap { name in
             folders.contains(name)
                 ? try disk.list("volumes/" + name).map { "\(name)/\($0)" } : [name]
-        }
+        }.filter { !$0.hasSuffix(EncryptedFileSystem.spareHeaderSuffix) }
         return Set(try volumes.filter { try !disk.isUnderCurrentKey("volumes/" + $0) })
     }
 

@@ -4,7 +4,7 @@ internal import World
 ///
 /// Invariants:
 /// 1. The header is durable before the file grows beyond it, and never changes while there is
-///    content. So a crash can't leave content without its salt.
+///    content. So a crash can't leave content without its salt. The same holds for a spare header.
 /// 2. Content is written with XTS, in whole sectors. A sector decrypts without its neighbours, and
 ///    unchanged bytes stay the same. So a torn write damages nothing that it didn't cover.
 /// 3. The stored size alone gives the content's size, and always includes the whole last sector. So
@@ -28,6 +28,7 @@ final class EncryptedFile: File, @unchecked Sendable {
     let stored: any File
     private let path: String
     private let files: EncryptedFileSystem
+    private let isReadOnly: Bool
     /// Nil while the file is empty or its header can't be read, because both may change.
     private var known: Content?
     private var isHeaderDurable = false
@@ -36,6 +37,7 @@ final class EncryptedFile: File, @unchecked Sendable {
         stored = try files.base.open(path, mode)
         self.path = path
         self.files = files
+        isReadOnly = mode.isReadOnly
         // Users expect a bad sector to fail a read, and not the opening.
         do { _ = try content() } catch {
             guard error.kind == .inputOutput || error.kind == .corrupt else { throw error }
@@ -48,12 +50,8 @@ final class EncryptedFile: File, @unchecked Sendable {
         if let known { return known }
         let byteCount = try stored.byteCount()
         guard byteCount > 0 else { return .empty }
-        let block = AlignedBuffer(capacity: FileHeader.byteCount)
-        try stored.read(into: block, at: 0)
         let content: Content
-        switch FileHeader.examine(
-            block, fileByteCount: byteCount, keys: files.keys, mayBePlain: files.mayBePlain(path))
-        {
+        switch try examineHeader(fileByteCount: byteCount) {
         case .empty: return .empty
         case .plain: content = .plain
         case .damaged: content = .damaged
@@ -68,6 +66,30 @@ final class EncryptedFile: File, @unchecked Sendable {
         }
         (known, isHeaderDurable) = (content, byteCount > FileHeader.byteCount)
         return content
+    }
+
+    /// Falls back to the spare header. A writer also repairs each header from the other. If that
+    /// fails, the file is still readable, and the next writer tries again.
+    private func examineHeader(fileByteCount: Int) throws(FileError) -> FileHeader.Finding {
+        let own = Result<FileHeader.Finding, FileError> { () throws(FileError) in
+            let block = AlignedBuffer(capacity: FileHeader.byteCount)
+            try stored.read(into: block, at: 0)
+            return FileHeader.examine(
+                block, fileByteCount: fileByteCount, keys: files.keys,
+                mayBePlain: files.mayBePlain(path))
+        }
+        switch own {
+        case .success(.header(let header)):
+            if !isReadOnly, files.spareHeader(of: path) != header {
+                try? files.writeSpare(header, of: path)
+            }
+        case .success(.damaged), .success(.plain), .failure:
+            guard let spare = files.spareHeader(of: path) else { break }
+            if !isReadOnly { try? stored.write([spare.block], at: 0) }
+            return .header(spare)
+        case .success: break
+        }
+        return try own.get()
     }
 
     /// Returns the cipher for new content, once the header is durable (invariant 1).
@@ -85,6 +107,7 @@ final class EncryptedFile: File, @unchecked Sendable {
             throw error(.unsupported, "write", "it is plain, or it belongs to RocksDB")
         case .damaged: throw damage("write")
         }
+        try files.writeSpare(cipher.header, of: path)
         try stored.write([cipher.header.block], at: 0)
         try stored.syncData()
         (known, isHeaderDurable) = (.encrypted(cipher), true)

@@ -12,18 +12,22 @@ package final class EncryptedFileSystem: FileSystem {
     package let keys: DataKeys
     let base: any FileSystem
     let random: any RandomSource
+    let keepsSpareHeaders: Bool
     let mayBePlain: @Sendable (_ path: String) -> Bool
 
     /// `random` provides the salts. `mayBePlain` names the files that may be left from the time
     /// before encryption. It should be as exact as possible: such a file passes for plain if both
-    /// copies of its header are destroyed.
+    /// copies of its header are destroyed. `keepsSpareHeaders` is for large files that are never
+    /// renamed or converted.
     package init(
         _ base: any FileSystem, keys: DataKeys, random: any RandomSource,
+        keepsSpareHeaders: Bool = false,
         mayBePlain: @escaping @Sendable (_ path: String) -> Bool = { _ in false }
     ) {
         self.base = base
         self.keys = keys
         self.random = random
+        self.keepsSpareHeaders = keepsSpareHeaders
         self.mayBePlain = mayBePlain
     }
 
@@ -42,9 +46,13 @@ package final class EncryptedFileSystem: FileSystem {
 
     package func makeFolder(_ path: String) throws(FileError) { try base.makeFolder(path) }
     package func list(_ folder: String) throws(FileError) -> [String] { try base.list(folder) }
-    package func remove(_ path: String) throws(FileError) { try base.remove(path) }
     package func syncFolder(_ path: String) throws(FileError) { try base.syncFolder(path) }
     package func byteCountFree() throws(FileError) -> Int { try base.byteCountFree() }
+
+    package func remove(_ path: String) throws(FileError) {
+        try removeSpareHeader(of: path)
+        try base.remove(path)
+    }
 
     package func rename(_ source: String, to target: String) throws(FileError) {
         try base.rename(source, to: target)

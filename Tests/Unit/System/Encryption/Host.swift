@@ -25,9 +25,13 @@ final class Host {
     var disk: VirtualDisk { machine.disk }
 
     /// The first of `keys` is the current one.
-    func files(_ keys: [DataKey] = [key(0)], mayBePlain: Bool = false) -> EncryptedFileSystem {
+    func files(
+        _ keys: [DataKey] = [key(0)], mayBePlain: Bool = false, keepsSpareHeaders: Bool = false
+    ) -> EncryptedFileSystem {
         let keys = DataKeys(current: keys[0], older: Array(keys.dropFirst()))
-        return EncryptedFileSystem(disk, keys: keys, random: salts) { _ in mayBePlain }
+        return EncryptedFileSystem(
+            disk, keys: keys, random: salts, keepsSpareHeaders: keepsSpareHeaders
+        ) { _ in mayBePlain }
     }
 
     /// Runs `body` for at most `callCount` calls to the disk. Returns whether it has finished.

@@ -1,0 +1,39 @@
+import Encryption
+import Testing
+import VirtualWorld
+import World
+
+@Suite struct SpareHeaderTests {
+    private func destroyHeader(of path: String, on host: Host) throws {
+        try host.disk.open(path, OpenMode(.mustExist)).write([buffer(text(4_096))], at: 0)
+    }
+
+    @Test(arguments: [false, true])
+    func `a writer repairs each header from the other`(mayBePlain: Bool) throws {
+        let host = Host()
+        try host.files().put(text(10_000), in: "file")
+        let files = host.files(mayBePlain: mayBePlain, keepsSpareHeaders: true)
+        for path in ["file", "file.header", "file"] {
+            _ = try files.open("file", OpenMode(.mustExist))
+            try destroyHeader(of: path, on: host)
+            #expect(try files.content(of: "file") == text(10_000))
+        }
+        try files.remove("file")
+        #expect(try files.list(".").isEmpty)
+    }
+
+    @Test func `no crash leaves content without its spare header`() throws {
+        try atEveryStep { host, callCount in
+            let files = host.files(keepsSpareHeaders: true)
+            let isFinished = try host.run(callCount: callCount) {
+                try files.put(text(8_192), in: "file")
+            }
+            host.restart()
+            if let content = try? files.content(of: "file"), !content.isEmpty {
+                try destroyHeader(of: "file", on: host)
+                #expect(try files.content(of: "file") == content)
+            }
+            return isFinished
+        }
+    }
+}
