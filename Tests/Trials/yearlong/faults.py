@@ -2,6 +2,7 @@
 
 import contextlib
 import os
+import random
 import signal
 import subprocess
 import time
@@ -133,13 +134,15 @@ def rolling_upgrade(cluster, _):
 
 def schedule(count, dice):
     """Yields faults for ever. Those that restart all nodes come first."""
+    # The number of other draws depends on timing, and must not change the order of later rounds.
+    order = random.Random(dice.random())
     yield from (rolling_upgrade, key_rotation)
     passing, restarting = [freeze, wrong_clock], [kill, full_disk, damaged_metadata]
     if count >= 3:
         passing += [partition, partition, damaged_chunks]
         restarting += [replaced_node]
     while True:
-        yield from dice.sample(passing + restarting, len(passing + restarting))
+        yield from order.sample(passing + restarting, len(passing + restarting))
         # Garbage collection begins anew after a restart or a new placement. It takes four minutes here, which stand for two days.
         end = time.monotonic() + 270
         while time.monotonic() < end:
