@@ -112,8 +112,8 @@ def test_a_contained_account_is_released_before_it_becomes_a_team(anna):
     admin_command("user", "contain", leaver.name)
     with pytest.raises(AssertionError, match="is contained"):
         admin_command(*convert)
+    time.sleep(3)  # The drive hears of the containment in the background.
     admin_command("user", "contain", leaver.name, "--undo")
-    time.sleep(3)  # The drive hears of the release in the background.
     admin_command(*convert)
     eventually(lambda: anna.refusal("GET", f"files/{file}/download") is None)
 

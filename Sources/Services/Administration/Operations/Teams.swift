@@ -45,17 +45,22 @@ extension API.CreateTeam: AdminOperation {
 extension API.ConvertAccountToTeam: AdminOperation {
     package func run(_ request: AdminRequest) async throws -> API.NoContent {
         _ = try await request.changeTeam {
-            let account = try await request.number(ofAccount: user)
+            let found = try await request.account(user).account
+            let account = found.account
             let heir = try await request.authenticator.manager(named: manager).rawValue
             guard heir != account else {
                 throw ServiceError.badField("\(manager) is being removed; choose another manager")
             }
             // During a containment, the drive would take the manager's membership for an intruder's.
-            guard try await !request.account(user).account.row.isContained else {
+            guard !found.row.isContained else {
                 throw ServiceError(
                     .conflict, "account_contained",
                     "\(user) is contained; release the account with `cairn admin user contain --undo`"
                 )
+            }
+            // The drive may not have heard of the release yet.
+            if found.row.containment != nil {
+                try await request.authenticator.delegators.updateOwnDrive(of: account)
             }
             return .createTeam(CreateTeam(name: team, manager: heir, account: account))
         }

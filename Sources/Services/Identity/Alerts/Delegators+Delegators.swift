@@ -35,7 +35,7 @@ extension Delegators {
     }
 
     /// A drive keeps a row for its own account only once that has been contained.
-    func updateOwnDrive(of account: UInt64) async throws {
+    package func updateOwnDrive(of account: UInt64) async throws {
         let drive = SharedWithMeDrives.drive(ofAccount: account)
         try await send(SetDelegator(drive: drive, user: account, row: delegator(account)))
     }
