@@ -31,6 +31,13 @@ extension RESTService: ProtocolService {
             return try await authenticator.admit(
                 credentials, needing: requirement, firstRead: firstRead)
         } handle: { caller, ticket in
+            if let expected = request.header("Cairn-Account"), caller.account != .guest,
+                expected != "\(caller.account)"
+            {
+                throw HTTPError(
+                    status: 401, code: "account_changed",
+                    message: "this request is for another account; log in to that account again")
+            }
             var caller = caller
             caller.device = request.header("Cairn-Device").flatMap { UInt64($0, radix: 16) }
             if route.mayBePartial { caller.skippedRegions = SkippedRegions() }

@@ -76,6 +76,29 @@ def test_a_waiting_upload_stays_out_of_the_next_users_drive(page, bob, tmp_path)
     assert "private.txt" not in bob.names("root")
 
 
+def test_an_upload_before_the_drive_is_known_waits_for_its_user(page, user, bob, tmp_path):
+    user.api("DELETE", f"files/{user.file}")
+    page.route("**/api/v1/files/root", lambda route: None)  # only this names an empty drive
+    page.reload()
+    expect(page.locator("body")).to_contain_text(user.name, ignore_case=True)
+    page.route("**/api/v1/me", lambda route: None)  # the page doesn't notice the login yet
+    log_in_elsewhere(page, bob)
+    drop_texts(page, tmp_path, "early.txt")
+    expect(page.get_by_role("region", name="Uploads")).to_contain_text("Your session has expired.")
+    log_in_elsewhere(page, user)
+    expect(page.get_by_role("heading", name="Upload complete")).to_be_visible()
+    assert user.names("root") == ["early.txt"]
+    assert "early.txt" not in bob.names("root")
+
+
+def test_a_request_is_refused_under_another_users_login(page, bob):
+    page.route("**/api/v1/me", lambda route: None)
+    log_in_elsewhere(page, bob)
+    with page.expect_response("**/api/v1/starred?*") as answer:
+        page.get_by_role("link", name="Starred").click()
+    assert answer.value.json()["error"]["code"] == "account_changed"
+
+
 def test_a_tab_reloads_after_another_users_login(page, user, bob):
     with page.expect_event("load"):
         log_in_elsewhere(page, bob)

@@ -1,7 +1,7 @@
 // The entry point: assembles the page, and handles navigation and login.
 import { initialListing, initialPlace, initialUser } from "./navigation/preload.js";
 import { clearSessionData, watchAccount } from "./api/offline-cache.js";
-import { request } from "./api/request.js";
+import { bindAccount, boundAccount, request } from "./api/request.js";
 import { h, iconButton, logo } from "./base/dom.js";
 import { workerURL } from "./assets.js";
 import { canWriteHere } from "./actions/file-commands.js";
@@ -145,8 +145,8 @@ function setUp() {
     watch(["section", "teams"], showPlaces);
     watch(["user"], () => {
         if (!state.user) return void showLogin();
-        lastUserID ??= state.user.user_id;
-        const isAnother = lastUserID !== state.user.user_id;
+        bindAccount(state.user.user_id);
+        const isAnother = boundAccount !== state.user.user_id;
         document.body.classList.toggle("logged-out", isAnother || isShowingLogin);
         // Reload, so that this user can't see data that the previous user loaded.
         if (isAnother) return location.assign("/drive");
@@ -173,7 +173,7 @@ async function start() {
     } catch (error) {
         if (error.status === 401) return; // startup continues after the login
         // The page has opened without an account, so it reloads when the server is reachable again.
-        watch(["isConnected"], () => state.isConnected && !lastUserID && location.reload());
+        watch(["isConnected"], () => state.isConnected && !boundAccount && location.reload());
     }
     await initialListing;
     await finishStartup();
@@ -238,7 +238,6 @@ async function showStandaloneScreen() {
 }
 
 let isShowingLogin = false;
-let lastUserID = null;
 
 async function showLogin() {
     if (isShowingLogin) return;
@@ -254,7 +253,7 @@ async function showLogin() {
     const user = await request("GET", "me").catch(() => null);
     if (!user) return location.reload();
     update({ user });
-    if (user.user_id !== lastUserID) return;
+    if (user.user_id !== boundAccount) return;
     await show(state.place);
     await finishStartup();
 }

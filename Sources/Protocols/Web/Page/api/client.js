@@ -21,9 +21,15 @@ export async function api(method, path, body) {
             return api(method, path, body);
         }
         if (error.code === "unauthorized" && !state.access) update({ user: null });
+        if (error.code === "account_changed") followAccountChange();
         if (error.isOutage) loseConnection(error);
         throw error;
     }
+}
+
+async function followAccountChange() {
+    const user = await request("GET", "me").catch(() => null);
+    if (user && user.user_id !== state.user?.user_id) update({ user });
 }
 
 // Don't retry when the server is known to be unreachable, so that errors appear at once.

@@ -1,4 +1,4 @@
-// Sends HTTP requests to the API. This module has no state, so the upload worker can use it too.
+// Sends HTTP requests to the API. The upload worker uses this module too.
 import { t } from "../base/messages.js";
 
 // An error response, or a network failure (status 0).
@@ -42,6 +42,7 @@ const errorMessages = {
     node_drained: t("This server is out of service. Use another one, or try again later."),
     changed: t("Someone else has changed this item. Reload it and try again."),
     unauthorized: t("Your session has expired. Log in again."),
+    account_changed: t("Your session has expired. Log in again."),
     wrong_password: t("Incorrect password. Try again."),
     upload_unreadable: t("This file was moved or modified during the upload. Upload it again."),
 };
@@ -54,10 +55,24 @@ export function errorMessage(error) {
     return text[0].toUpperCase() + text.slice(1) + (/[.!?]$/.test(text) ? "" : ".");
 }
 
+// All tabs share the session's cookie, so a login can replace it at any time. Requests therefore
+// name the page's first account, and the server refuses them under any other.
+export let boundAccount = null;
+// These requests find out or change who is logged in.
+const unboundRequests = /^(GET me$|POST logout$|\w+ login\b)/;
+
+export function bindAccount(id) {
+    boundAccount ??= id;
+}
+
 // Sends one request below /api/v1/ and returns the response's JSON. A plain object as `body` is
 // sent as JSON. `access` holds the query parameters that authorize a guest of a link.
 export async function request(method, path, options = {}) {
-    const { body, headers = {}, access = "", signal } = options;
+    const { body, access = "", signal } = options;
+    const headers = { ...options.headers };
+    if (boundAccount && !unboundRequests.test(`${method} ${path}`)) {
+        headers["Cairn-Account"] = boundAccount;
+    }
     const isObject = body?.constructor === Object;
     const url = `/api/v1/${path}${access && (path.includes("?") ? "&" : "?")}${access}`;
     let response;

@@ -3,8 +3,9 @@
 // The page posts { type: "start", id, folder, access, files: [{ path, file }], folders: [path] }.
 // Later it may post "pause", "resume", "cancel", or "choose" with a `choice` for name conflicts:
 // "replace", "keep" or "skip". The worker posts an upload's progress whenever it changes.
+// Each message names the page's `account`, which is null for a guest.
 // An upload into a vault reports `isVault`, and waits for "choose" or "cancel".
-import { requestWithRetry } from "../api/request.js";
+import { bindAccount, requestWithRetry } from "../api/request.js";
 import { RemoteFolders, uniqueName } from "./remote-folders.js";
 import { batchFiles, sendBatch, sendFile } from "./send-files.js";
 
@@ -308,6 +309,7 @@ function reasonOf({ code, message }) {
 const runningUploads = new Map();
 
 addEventListener("message", ({ data }) => {
+    bindAccount(data.account);
     if (data.type === "start") runningUploads.set(data.id, new Upload(data));
     else if (data.type === "choose") runningUploads.get(data.id)?.choose(data.choice);
     else runningUploads.get(data.id)?.[data.type]();

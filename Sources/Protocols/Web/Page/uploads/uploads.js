@@ -1,10 +1,12 @@
 // Starts and controls uploads, and tracks the progress that the worker reports.
 import { showLoadError } from "../api/connection.js";
+import { boundAccount } from "../api/request.js";
 import { t } from "../base/messages.js";
 import { workerURL } from "../assets.js";
 import { state } from "../base/state.js";
 import { showError } from "../base/toasts.js";
 import { resolveRoot } from "../list/folder-cache.js";
+import { initialUser } from "../navigation/preload.js";
 import { deleteSavedUpload, interruptedUploads, openHandles, saveUpload } from "./upload-store.js";
 
 // Maps IDs to { id, title, folder, folderName, progress, speed }, in starting order.
@@ -27,7 +29,7 @@ function postToWorker(message) {
         worker.addEventListener("message", ({ data }) => receiveProgress(data));
         worker.addEventListener("error", cancelWithoutWorker);
     }
-    worker.postMessage(message);
+    worker.postMessage({ ...message, account: boundAccount });
 }
 
 // An error without a message means that the worker's script failed to load, so nothing was sent.
@@ -60,7 +62,10 @@ function receiveProgress({ id, progress, changed }) {
 // resume after the tab is closed.
 export function startUpload(found, folder, folderName, handles = []) {
     if (found.files.length === 0 && found.folders.length === 0) return;
-    beginUpload(found, resolveRoot(folder), folderName, handles);
+    const begin = () => beginUpload(found, resolveRoot(folder), folderName, handles);
+    // An upload can outlast its session, so it must know its account.
+    if (initialUser && !boundAccount) initialUser.then(begin, showReadError);
+    else begin();
 }
 
 function beginUpload({ files, folders }, folder, folderName, handles) {
@@ -82,7 +87,7 @@ function beginUpload({ files, folders }, folder, folderName, handles) {
         title: topLevelNames.size === 1 ? first : null,
         tops: [...topLevelNames],
         forget: saveUpload(
-            { account: state.user?.user_id, folder, folderName, tops: [...topLevelNames] },
+            { account: boundAccount, folder, folderName, tops: [...topLevelNames] },
             handles,
         ),
         progress: {
