@@ -116,6 +116,22 @@ def test_a_session_that_ends_behind_a_dialog_can_log_in_again(page, user):
     expect(row(page, "New")).to_be_visible()
 
 
+def test_an_unsent_comment_outlasts_its_session(page, user):
+    def open_comment():
+        row(page, "a.txt").dblclick()
+        page.get_by_role("button", name="Details and comments").click()
+        return page.get_by_role("textbox", name="Comment")
+
+    open_comment().fill("Half a thought")
+    page.context.clear_cookies()
+    user.create_folder("New")
+    page.get_by_label("Username").fill(user.name)
+    page.get_by_label("Password").fill(user.password)
+    page.get_by_role("button", name="Log in").click()
+    expect(row(page, "New")).to_be_visible()
+    expect(open_comment()).to_have_value("Half a thought")
+
+
 def test_going_back_cancels_the_emptying_of_a_trash(page, anna, user):
     team, _ = create_team(anna, user)
     user.api("DELETE", f"files/{user.file}")

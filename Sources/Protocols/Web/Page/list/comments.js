@@ -8,6 +8,10 @@ import { timeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
 import { t } from "../base/messages.js";
 
+// The fields with unsent text, which outlasts a viewer that closes at the end of a session. Another
+// user's login reloads the page.
+const unsentInputs = new Map();
+
 async function allComments(path) {
     const comments = [];
     for (let query = ""; query !== null;) {
@@ -53,7 +57,7 @@ export async function commentsSection(item) {
             change("POST", "", { text, reply_to: thread[0].comment_id }, t("Reply added."));
         const reply = h("button.quiet", {
             type: "button",
-            onclick: () => editInPlace(reply, t("Reply"), "", send),
+            onclick: () => editInPlace(reply, `${path}/${id}/reply`, t("Reply"), "", send),
         }, t("Reply"));
         const { comment_id: id, resolved_by_name: resolver, text } = thread[0];
         const toggle = h("button.quiet", {
@@ -85,7 +89,7 @@ export async function commentsSection(item) {
             {
                 title: t("Edit"),
                 icon: "pencil",
-                run: () => editInPlace(body, t("Save"), text, save),
+                run: () => editInPlace(body, `${path}/${id}`, t("Save"), text, save),
             },
             (isOwn || item.permissions.includes("owner")) && {
                 title: t("Delete"),
@@ -114,21 +118,22 @@ export async function commentsSection(item) {
         {},
         h("h3", {}, t("Comments")),
         list,
-        canComment && commentForm(t("Comment"), "", add),
+        canComment && commentForm(path, t("Comment"), "", add),
     );
     await show();
     return canComment || list.children.length > 0 ? section : null;
 }
 
-function commentForm(action, value, send) {
+function commentForm(draftKey, action, value, send) {
     const input = h("textarea", {
         name: "text",
-        value,
+        value: unsentInputs.get(draftKey)?.value ?? value,
         rows: 2,
         "aria-label": action === t("Save") ? t("Comment text") : action,
         placeholder: action === t("Comment")
             ? t("Add a comment. Type @ to mention someone.")
             : null,
+        oninput: ({ target }) => unsentInputs.set(draftKey, target),
         onkeydown: ({ key, ctrlKey, metaKey }) => {
             if (key === "Enter" && (ctrlKey || metaKey)) input.form.requestSubmit();
         },
@@ -136,6 +141,7 @@ function commentForm(action, value, send) {
     return form([input, mentionChoices(input)], action, async ({ text }) => {
         if (!text.trim()) throw { message: t("Enter a comment.") };
         await send(text.trim());
+        unsentInputs.delete(draftKey);
         input.value = "";
     });
 }
@@ -169,9 +175,10 @@ function mentionChoices(input) {
 }
 
 // Shows a form in place of an element.
-function editInPlace(element, action, value, send) {
-    const editor = commentForm(action, value, send);
+function editInPlace(element, draftKey, action, value, send) {
+    const editor = commentForm(draftKey, action, value, send);
     const cancel = () => {
+        unsentInputs.delete(draftKey);
         editor.replaceWith(element);
         element.focus();
     };
