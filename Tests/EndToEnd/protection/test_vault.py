@@ -404,3 +404,14 @@ def test_a_download_reports_an_unencrypted_file_in_a_vaults_folder(anna):
     anna.fails(f"`cairn get id:{file}`", "get", "/", "all")
     anna.run("get", f"id:{file}")
     assert [(anna.home / path).read_bytes() for path in ("all/v/secret", "photo")] == [b"secret", b"plain"]
+
+
+def test_a_download_ignores_cryptomators_note_in_any_language(anna):
+    anna.run("put", "-", "/v/secret", input=b"secret")
+    folder = anna.stored("/v")["id"]
+    for name in ("IMPORTANT.rtf", "WICHTIG.rtf", "重要.rtf"):
+        anna.user.put(folder, name, b"note")
+    anna.run("get", "/", "all")
+    assert [path.name for path in (anna.home / "all/v").iterdir()] == ["secret"]
+    file = anna.user.put(folder, "SEHR WICHTIG.rtf", b"plain")
+    anna.fails(f"`cairn get id:{file}`", "get", "/", "again")

@@ -33,12 +33,7 @@ extension APIClient {
     {
         let vault = try readVault(at: path, passphrase: passphrase)
         try remember(path, vault.configuration, vault.key)
-        let own = [
-            MasterkeyFile.name, VaultConfiguration.name, "IMPORTANT.rtf", Self.stagingPrefix,
-        ]
-        return try items(inFolder: vault.folder).map(\.name).filter { name in
-            name != VaultNames.dataFolder && !own.contains { name.hasPrefix($0) }
-        }
+        return try items(inFolder: vault.folder).map(\.name).filter { Self.isUnencrypted(name: $0) }
     }
 
     /// Wraps the vault's keys under a new passphrase, and deletes the file's earlier versions.

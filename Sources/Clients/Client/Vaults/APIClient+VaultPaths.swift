@@ -1,4 +1,5 @@
 internal import APIModel
+internal import Names
 internal import Vault
 
 // Paths that may lead into vaults. The functions here describe the items of a vault in plain, while
@@ -51,11 +52,14 @@ extension APIClient {
     /// The items that other clients have put beside the ciphertext, if the folder is a vault's root.
     func unencryptedItems(in folder: RemoteItem, at path: RemotePath) throws -> [API.Item] {
         guard let vault = try entering(folder, at: path).vault, vault.isRoot else { return [] }
-        // Cryptomator's apps leave a note, backups of the key files, and `c` from a test of the disk.
         return try list(API.ListFolder { $0.id = vault.tree.folderID }).filter {
-            ![VaultNames.dataFolder, "c", "IMPORTANT.rtf"].contains($0.name)
-                && !$0.name.contains(".cryptomator") && !$0.name.hasPrefix(Self.stagingPrefix)
+            Self.isUnencrypted(name: $0.name)
         }
+    }
+
+    /// Whether an item in a vault's top folder is no part of the vault.
+    static func isUnencrypted(name: String) -> Bool {
+        !VaultContents.isOwnItem(named: name) && !name.hasPrefix(stagingPrefix)
     }
 
     /// Creates the folder and any missing folders above it, through a vault if there is one.
