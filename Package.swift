@@ -143,7 +143,7 @@ let package = Package(
             "Client", in: "Clients",
             uses: [
                 "APIModel", "CCurl", "Chunking", "CLinuxFiles", "Coding", "Crypto", "Descriptors",
-                "IgnoreRules", "JSON", "Outbound", "Platform", "Vault", "World",
+                "IgnoreRules", "JSON", "Names", "Outbound", "Platform", "Vault", "World",
             ]),
         module(
             "Commands", in: "Clients", optimize: .none,
