@@ -21,7 +21,8 @@ package protocol ChunkSource: Sendable {
 ///
 /// Users can announce any number of chunks without sending them, and the search for each takes
 /// several requests. So after `searchedAbsentCountMax` absent chunks, a backup only asks for those
-/// that a file refers to. The others count as absent, and the next backup considers them again.
+/// that a file refers to, or that are stored and not yet marked as garbage. The others count as
+/// absent, and the next backup considers them again.
 package struct ChunkBackup: Sendable {
     package struct ChunkCopyResult: Sendable {
         package fileprivate(set) var count = 0
@@ -30,7 +31,7 @@ package struct ChunkBackup: Sendable {
         package fileprivate(set) var lost: [Digest] = []
         /// Chunks that no node has, and that no file needs any more.
         package fileprivate(set) var absent: [Digest] = []
-        /// How many of the absent chunks weren't searched for. A node may still have them.
+        /// How many of the absent chunks weren't searched for. They may be among the garbage.
         package fileprivate(set) var skippedCount = 0
 
         package mutating func addCounts(of other: Self) {
@@ -56,6 +57,8 @@ package struct ChunkBackup: Sendable {
     private static let batchCount = 64
     private static let batchCountAtOnce = 4
     private static let checkedCountMax = 1_024
+    /// The number of chunks that fit into `ClientReadChunks`.
+    private static let readCountMax = 256
     private static let attemptCountMax = 4
 
     package init(from source: any ChunkSource, to archive: BackupArchive, isVerified: Bool) {
@@ -78,7 +81,7 @@ package struct ChunkBackup: Sendable {
             for start in stride(from: 0, to: wanted.count, by: Self.checkedCountMax) {
                 var part = Array(wanted[start...].prefix(Self.checkedCountMax))
                 if turn == 0, absent.count >= searchedAbsentCountMax {
-                    let answers = zip(part, try await source.areInFiles(part))
+                    let answers = zip(part, try await mayExist(part))
                     copied.absent += answers.filter { !$1 }.map(\.0)
                     copied.skippedCount += answers.count { !$1 }
                     part = answers.filter { $1 }.map(\.0)
@@ -102,6 +105,20 @@ package struct ChunkBackup: Sendable {
         try archive.note(absent: copied.absent, in: &manifest)
         if copied.lost.isEmpty { try archive.noteComplete(manifest) }
         return copied
+    }
+
+    /// Whether a file refers to each chunk, or it is stored. True if that isn't known.
+    private func mayExist(_ chunks: [Digest]) async throws -> [Bool] {
+        var answers = try await source.areInFiles(chunks)
+        for start in stride(from: 0, to: chunks.count, by: Self.readCountMax) {
+            let batch = chunks[start...].prefix(Self.readCountMax)
+            let read = ClientReadChunks(chunks: batch.flatMap(\.array), offset: .max)
+            var found = try await source.contents(of: read, turn: 0).chunks[...]
+            for place in batch.indices where found.popFirst()?.byteCount != 0 {
+                answers[place] = true
+            }
+        }
+        return answers
     }
 
     /// Users can announce many chunks without sending them, so this asks in batches.

@@ -246,7 +246,7 @@ struct BackupCommands {
         if chunks.skippedCount > 0 {
             Terminal.say(
                 "\(settings.command): warning: too many chunks were announced and never sent, so "
-                    + "\(chunks.skippedCount) were skipped; permanently deleted files may be missing\n"
+                    + "\(chunks.skippedCount) were skipped; collected garbage wasn't searched for them\n"
             )
         }
         guard !chunks.lost.isEmpty else { return }

@@ -216,7 +216,7 @@ actor BackupScheduler {
             made.name, kind, lostCount: made.chunks.lost.count, from: start, to: node.date)
         if made.chunks.skippedCount > 0 {
             logger.warning(
-                "too many chunks were never sent; the backup may lack permanently deleted files",
+                "too many chunks were never sent; the backup has skipped collected garbage",
                 ["backup": .text(made.name), "skipped": .number(made.chunks.skippedCount)])
         }
         if kind == .full { logger.info("full backup created", ["backup": .text(made.name)]) }

@@ -9,6 +9,9 @@ internal import World
 extension StorageClient {
     /// Reads as many of these chunks as fit in one answer, in order. `duration` is the timeout of
     /// each step.
+    ///
+    /// The largest offset asks only for lengths. For several chunks, that takes one batch of requests,
+    /// and gives 0 for those that have too few replicas or are marked for deletion.
     package func contents(of read: ClientReadChunks, within duration: Duration) async
         -> ChunkContents
     {
@@ -19,6 +22,11 @@ extension StorageClient {
         -> ChunkContents
     {
         let ids = [Digest](splitting: read.chunks) ?? []
+        if read.offset == .max, ids.count > 1 {
+            let counts = (try? await storedByteCounts(of: ids, until: now + duration)) ?? []
+            return ChunkContents(
+                chunks: counts.map { ChunkContent(byteCount: UInt32($0 ?? 0), data: []) })
+        }
         let stored = try? await replicatedByteCounts(of: ids, until: now + duration)
         var reading: [(byteCount: Int, bytes: PendingChunkRead?)] = []
         var (offset, room) = (Int(read.offset), limits.answeredByteCountMax)

@@ -96,21 +96,36 @@ import World
         #expect(copied.absent == ids.sorted() && copied.lost.isEmpty && queryCount == 4)
     }
 
-    /// Has one chunk, which a file refers to.
+    /// Has one chunk. Either a file refers to it, or it has enough replicas.
     private final class CountingSource: ChunkSource {
         let searchedCount = Atomic(0)
+        let isInFile: Bool
+
+        init(isInFile: Bool) { self.isInFile = isInFile }
 
         func contents(of read: ClientReadChunks, turn: Int) -> ChunkContents {
+            guard read.offset != .max else {
+                let areStored = stride(from: 0, to: read.chunks.count, by: 32).map {
+                    !isInFile && read.chunks[$0...].starts(with: ChunkBackupTests.id.array)
+                }
+                return ChunkContents(
+                    chunks: areStored.map { ChunkContent(byteCount: $0 ? 1 : 0, data: []) })
+            }
             searchedCount.add(1, ordering: .relaxed)
             let isThere = read.chunks.starts(with: ChunkBackupTests.id.array)
             return ChunkContents(chunks: [isThere ? ChunkBackupTests.whole : ChunkBackupTests.none])
         }
 
-        func areInFiles(_ chunks: [Digest]) -> [Bool] { chunks.map { $0 == ChunkBackupTests.id } }
+        func areInFiles(_ chunks: [Digest]) -> [Bool] {
+            chunks.map { isInFile && $0 == ChunkBackupTests.id }
+        }
         func pause() {}
     }
 
-    @Test func `a backup stops searching for chunks that were never sent, but copies all files`()
+    @Test(arguments: [true, false])
+    func `a backup stops searching for chunks that were never sent, but copies all files`(
+        isInFile: Bool
+    )
         async throws
     {
         let fixture = BackupArchiveTests.BackupFixture()
@@ -121,7 +136,7 @@ import World
         }
         let list = try fixture.archive.put((ids + [Self.id]).flatMap(\.array))
         manifest.groups[0].chunks = [BackupBlob(sum: FixedBytes { list[$0] }, byteCount: 160_032)]
-        let source = CountingSource()
+        let source = CountingSource(isInFile: isInFile)
         var backup = ChunkBackup(from: source, to: fixture.archive, isVerified: true)
         backup.searchedAbsentCountMax = 1_000
         let copied = try await backup.copy(for: &manifest)
