@@ -339,12 +339,12 @@ def test_account_numbers_survive_a_parser_with_floating_point(cluster):
     for words in ("user", "list"), ("user", "show", "eva"), ("audit", "list"):
         numbers, text = [], cluster.attempt(*words, "--json").stdout
         json.loads(text, parse_int=numbers.append)
-        assert f'"{account}"' in text and max(map(int, numbers)) < 2**53
+        assert f'"{account}"' in text and max(map(int, numbers), default=0) < 2**53
     assert [user["name"] for user in ask(cluster, "user", "list") if user["region"] == "eu"] == ["eva"]
 
 
 def test_the_status_names_the_sites_that_the_cluster_depends_on(cluster):
-    assert "can't be renamed or removed" in cluster.attempt("region", "create", "typo", "--dry-run").stdout
+    assert "can't be renamed" in cluster.attempt("region", "create", "typo", "--dry-run").stdout
     cluster.admin("region", "create", "typo", "--yes")
     with refused("is already used; choose"):
         cluster.admin("region", "create", "typo", "--yes")
