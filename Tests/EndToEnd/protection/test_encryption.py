@@ -551,6 +551,22 @@ def test_a_volume_survives_the_loss_of_its_first_block(start_cluster, tmp_path):
         assert anna.api("GET", f"files/{file}/download") == content
 
 
+def test_a_scrub_repairs_each_header_of_a_volume_or_reports_why_not(start_cluster, tmp_path):
+    cluster = start_cluster(LOCAL_KEY_FILE=new_key(tmp_path / "key"))
+    cluster.user("anna").put("root", "a", random.randbytes(100_000), "application/octet-stream")
+    cluster.run("restart", 1)
+    volume, spare = sorted(cluster.data(1).glob("chunks/volumes/00000001.*"))
+    for path in volume, spare:
+        destroy_header(path)
+        cluster.admin("storage", "scrub")
+        assert data_key(path)
+    assert "rewrote a damaged or missing" in (cluster.folder / "1/log").read_text()
+    spare.unlink()
+    spare.mkdir()
+    cluster.admin("storage", "scrub")
+    assert "cannot repair the encryption header" in cluster.attempt("status").stdout
+
+
 @pytest.mark.parametrize("destroy", [destroy_both_headers, Path.unlink])
 def test_a_scrub_finds_that_an_open_volume_is_lost(start_cluster, tmp_path, destroy):
     cluster = start_cluster(LOCAL_KEY_FILE=new_key(tmp_path / "key"))

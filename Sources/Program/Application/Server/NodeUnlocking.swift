@@ -58,6 +58,7 @@ extension DataFolder {
                 Self.device(of: $0) == device
             }
         }
+        folder.logRepairs(to: logger)
         guard try folder.isNodes else { return folder }
         let damaged = try folder.convert { logger.info("converting files to the current data key") }
         for file in damaged {

@@ -9,6 +9,7 @@ internal import Replication
 internal import RocksDB
 internal import Storage
 internal import Synchronization
+package import Telemetry
 package import World
 
 /// The keys of an encrypted data folder, and the progress of its conversion.
@@ -20,6 +21,9 @@ final class FolderEncryption: Sendable {
     /// For each disk's path, the volumes that are plain or use an older key. Nil unless the folder is
     /// being converted.
     let outdatedVolumes = Mutex<[String: Result<Set<String>, any Error>]?>(nil)
+    /// The headers of volumes that could not be rewritten, by path.
+    let unrepairedHeaders = Mutex<[String: FileError]>([:])
+    fileprivate let logger = Mutex<Logger?>(nil)
 
     init(_ keyring: Keyring, _ key: UnlockKey, in path: String) throws(KeyError) {
         self.keyring = keyring
@@ -33,6 +37,14 @@ final class FolderEncryption: Sendable {
     /// Throws if the start could not convert the disk, which must then stay out of service.
     func outdatedVolumes(on disk: ChunkDisk) throws -> Set<String> {
         try outdatedVolumes.withLock { $0?[disk.path] }?.get() ?? []
+    }
+
+    fileprivate func noteRepair(ofHeader path: String, _ failure: FileError?) {
+        // A volume that was removed meanwhile needs no header.
+        unrepairedHeaders.withLock { $0[path] = failure?.kind == .notFound ? nil : failure }
+        guard failure == nil else { return }
+        logger.withLock { $0 }?.warning(
+            "rewrote a damaged or missing encryption header", ["file": .text(path)])
     }
 }
 
@@ -112,23 +124,29 @@ extension DataFolder {
 
     func volumes(on disk: ChunkDisk, outdated: Set<String>) throws(FileError) -> any FileSystem {
         let plain = Self.hasMarker(path) ? outdated : []
-        return try files(at: disk.path + "/volumes", keepsSpareHeaders: true) { plain.contains($0) }
+        let root = disk.path + "/volumes"
+        let spares = EncryptedFileSystem.SpareHeaders.maintained { [encryption] name, failure in
+            encryption?.noteRepair(ofHeader: "\(root)/\(name)", failure)
+        }
+        return try files(at: root, spareHeaders: spares) { plain.contains($0) }
     }
+
+    package func logRepairs(to logger: Logger) { encryption?.logger.withLock { $0 = logger } }
 
     /// The volumes of a disk, whether or not a conversion has reached them.
     func anyVolumes(on disk: ChunkDisk) throws(FileError) -> any FileSystem {
         let isConverting = Self.hasMarker(path)
-        return try files(at: disk.path + "/volumes", keepsSpareHeaders: true) { _ in isConverting }
+        return try files(at: disk.path + "/volumes", spareHeaders: .read) { _ in isConverting }
     }
 
     func files(
-        at root: String, keepsSpareHeaders: Bool = false,
+        at root: String, spareHeaders: EncryptedFileSystem.SpareHeaders = .ignored,
         mayBePlain: @escaping @Sendable (String) -> Bool = { _ in false }
     ) throws(FileError) -> any FileSystem {
         let base = try OSFileSystem(root: root)
         guard let keys = encryption?.keys else { return base }
         return EncryptedFileSystem(
-            base, keys: keys, random: SystemRandom(), keepsSpareHeaders: keepsSpareHeaders,
+            base, keys: keys, random: SystemRandom(), spareHeaders: spareHeaders,
             mayBePlain: mayBePlain)
     }
 
@@ -239,7 +257,8 @@ extension DataFolder {
             outdated[disk.path] = Result {
                 try list.requireMounted(disk)
                 let files = EncryptedFileSystem(
-                    try OSFileSystem(root: disk.path), keys: encryption.keys, random: SystemRandom()
+                    try OSFileSystem(root: disk.path), keys: encryption.keys,
+                    random: SystemRandom(), spareHeaders: .read
                 ) { _ in mayBePlain }
                 let isOwn = disk.path == list.ownPath
                 damaged += try files.convertTree { Self.cipherMode(onDisk: $0, isOwn: isOwn) }

@@ -75,6 +75,11 @@ final class ServerMonitor: NodeMonitor {
                 look.maintenanceProblems.append(
                     "the renewed data key isn't in use yet; restart the node")
             }
+            if let (path, error) = folder.encryption?.unrepairedHeaders.withLock({ $0.first }) {
+                look.maintenanceProblems.append(
+                    "cannot repair the encryption header in \(path): \(error.reason); check the "
+                        + "disk, and restart the node")
+            }
             look.maintenanceFailureCount = failures.count
             look.coldProblems = await storage.maintenance.coldProblems
             look.edgeCache = storage.client.edgeCache?.statistics

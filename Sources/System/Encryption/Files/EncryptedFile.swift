@@ -28,7 +28,6 @@ final class EncryptedFile: File, @unchecked Sendable {
     let stored: any File
     private let path: String
     private let files: EncryptedFileSystem
-    private let isReadOnly: Bool
     /// Nil while the file is empty or its header can't be read, because both may change.
     private var known: Content?
     private var isHeaderDurable = false
@@ -37,7 +36,6 @@ final class EncryptedFile: File, @unchecked Sendable {
         stored = try files.base.open(path, mode)
         self.path = path
         self.files = files
-        isReadOnly = mode.isReadOnly
         // Users expect a bad sector to fail a read, and not the opening.
         do { _ = try content() } catch {
             guard error.kind == .inputOutput || error.kind == .corrupt else { throw error }
@@ -50,8 +48,15 @@ final class EncryptedFile: File, @unchecked Sendable {
         if let known { return known }
         let byteCount = try stored.byteCount()
         guard byteCount > 0 else { return .empty }
+        let own = Result<FileHeader.Finding, FileError> { () throws(FileError) in
+            let block = AlignedBuffer(capacity: FileHeader.byteCount)
+            try stored.read(into: block, at: 0)
+            return FileHeader.examine(
+                block, fileByteCount: byteCount, keys: files.keys,
+                mayBePlain: files.mayBePlain(path))
+        }
         let content: Content
-        switch try examineHeader(fileByteCount: byteCount) {
+        switch try files.reconcile(own, withSpareOf: path) {
         case .empty: return .empty
         case .plain: content = .plain
         case .damaged: content = .damaged
@@ -66,30 +71,6 @@ final class EncryptedFile: File, @unchecked Sendable {
         }
         (known, isHeaderDurable) = (content, byteCount > FileHeader.byteCount)
         return content
-    }
-
-    /// Falls back to the spare header. A writer also repairs each header from the other. If that
-    /// fails, the file is still readable, and the next writer tries again.
-    private func examineHeader(fileByteCount: Int) throws(FileError) -> FileHeader.Finding {
-        let own = Result<FileHeader.Finding, FileError> { () throws(FileError) in
-            let block = AlignedBuffer(capacity: FileHeader.byteCount)
-            try stored.read(into: block, at: 0)
-            return FileHeader.examine(
-                block, fileByteCount: fileByteCount, keys: files.keys,
-                mayBePlain: files.mayBePlain(path))
-        }
-        switch own {
-        case .success(.header(let header)):
-            if !isReadOnly, files.spareHeader(of: path) != header {
-                try? files.writeSpare(header, of: path)
-            }
-        case .success(.damaged), .success(.plain), .failure:
-            guard let spare = files.spareHeader(of: path) else { break }
-            if !isReadOnly { try? stored.write([spare.block], at: 0) }
-            return .header(spare)
-        case .success: break
-        }
-        return try own.get()
     }
 
     /// Returns the cipher for new content, once the header is durable (invariant 1).

@@ -12,22 +12,21 @@ package final class EncryptedFileSystem: FileSystem {
     package let keys: DataKeys
     let base: any FileSystem
     let random: any RandomSource
-    let keepsSpareHeaders: Bool
+    let spareHeaders: SpareHeaders
     let mayBePlain: @Sendable (_ path: String) -> Bool
 
     /// `random` provides the salts. `mayBePlain` names the files that may be left from the time
     /// before encryption. It should be as exact as possible: such a file passes for plain if both
-    /// copies of its header are destroyed. `keepsSpareHeaders` is for large files that are never
-    /// renamed or converted.
+    /// copies of its header are destroyed.
     package init(
         _ base: any FileSystem, keys: DataKeys, random: any RandomSource,
-        keepsSpareHeaders: Bool = false,
+        spareHeaders: SpareHeaders = .ignored,
         mayBePlain: @escaping @Sendable (_ path: String) -> Bool = { _ in false }
     ) {
         self.base = base
         self.keys = keys
         self.random = random
-        self.keepsSpareHeaders = keepsSpareHeaders
+        self.spareHeaders = spareHeaders
         self.mayBePlain = mayBePlain
     }
 

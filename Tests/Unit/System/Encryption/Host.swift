@@ -30,7 +30,8 @@ final class Host {
     ) -> EncryptedFileSystem {
         let keys = DataKeys(current: keys[0], older: Array(keys.dropFirst()))
         return EncryptedFileSystem(
-            disk, keys: keys, random: salts, keepsSpareHeaders: keepsSpareHeaders
+            disk, keys: keys, random: salts,
+            spareHeaders: keepsSpareHeaders ? .maintained { _, _ in } : .ignored
         ) { _ in mayBePlain }
     }
 

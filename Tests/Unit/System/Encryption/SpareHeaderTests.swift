@@ -9,12 +9,12 @@ import World
     }
 
     @Test(arguments: [false, true])
-    func `a writer repairs each header from the other`(mayBePlain: Bool) throws {
+    func `opening a file repairs each header from the other`(mayBePlain: Bool) throws {
         let host = Host()
         try host.files().put(text(10_000), in: "file")
         let files = host.files(mayBePlain: mayBePlain, keepsSpareHeaders: true)
+        _ = try files.open("file", OpenMode(.mustExist))
         for path in ["file", "file.header", "file"] {
-            _ = try files.open("file", OpenMode(.mustExist))
             try destroyHeader(of: path, on: host)
             #expect(try files.content(of: "file") == text(10_000))
         }
