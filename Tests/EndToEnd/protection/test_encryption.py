@@ -535,6 +535,16 @@ def destroy_header(volume):
         file.write(random.randbytes(4096))
 
 
+def test_a_damaged_token_does_not_stop_a_conversion(start_cluster, tmp_path):
+    key = new_key(tmp_path / "key")
+    cluster = start_cluster(LOCAL_KEY_FILE=key)
+    server = Server(cluster, 1)
+    destroy_header(cluster.data(1) / "admin-token")
+    cairn("admin", "key", "renew", "--data", cluster.data(1), "--key-file", key)
+    with server.running("--key-file", key):
+        eventually(lambda: server.has_logged("file not converted") and server.has_logged('"ready"'))
+
+
 def destroy_both_headers(volume):
     destroy_header(volume)
     destroy_header(Path(f"{volume}.header"))

@@ -234,11 +234,13 @@ extension DataFolder {
         let files = EncryptedFileSystem(root, keys: encryption.keys, random: SystemRandom()) { _ in
             mayBePlain
         }
+        var damaged: [String] = []
         for name in Self.secretNames {
             try SpareCopies(in: path).remove(copiesOf: name)
             try removeIfPresent(name + ".new")
             do { try files.convert(name) } catch {
-                guard error.kind == .notFound else { throw error }
+                guard error.kind == .notFound || error.kind == .corrupt else { throw error }
+                if error.kind == .corrupt { damaged.append(name) }
             }
         }
         // Rendering thumbnails again on demand is cheaper than delaying the start for each of them.
@@ -248,7 +250,6 @@ extension DataFolder {
             }
             try root.syncFolder("pictures")
         }
-        var damaged: [String] = []
         for name in ["replicas", "search"] where names.contains(name) {
             damaged += try files.convertTree(name, mode: Self.cipherMode).damaged
         }
