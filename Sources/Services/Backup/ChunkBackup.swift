@@ -37,7 +37,8 @@ package struct ChunkBackup: Sendable {
         package mutating func addCounts(of other: Self) {
             count += other.count
             byteCount += other.byteCount
-            skippedCount += other.skippedCount
+            // Consecutive backups skip mostly the same chunks.
+            skippedCount = max(skippedCount, other.skippedCount)
         }
     }
 
