@@ -364,7 +364,7 @@ def test_an_older_data_key_stays_while_volumes_are_missing(start_cluster, tmp_pa
 
     def renew_without_volumes():
         cairn("admin", "key", "renew", "--data", data, "--key-file", key)
-        [name] = os.listdir(volumes)
+        [name] = [path.name for path in volumes.glob("*.volume")]
         volumes.rename(tmp_path / "unmounted")
         with server.running("--key-file", key):
             eventually(lambda: server.has_logged("volumes are missing") or not keys_of(data, key)["older_data_keys"])

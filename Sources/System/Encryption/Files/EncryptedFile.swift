@@ -88,9 +88,9 @@ final class EncryptedFile: File, @unchecked Sendable {
             throw error(.unsupported, "write", "it is plain, or it belongs to RocksDB")
         case .damaged: throw damage("write")
         }
-        try files.writeSpare(cipher.header, of: path)
         try stored.write([cipher.header.block], at: 0)
         try stored.syncData()
+        try files.writeSpare(cipher.header, of: path)
         (known, isHeaderDurable) = (.encrypted(cipher), true)
         return cipher
     }
