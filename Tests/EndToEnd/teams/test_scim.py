@@ -57,9 +57,11 @@ def account(name):
     return json.loads(admin_command("user", "show", name, "--json"))
 
 
-def test_the_compliance_tester_finds_no_failure(scim):
-    headers = {"Authorization": f"Bearer {scim.token}"}
-    with httpx2.Client(base_url=f"https://127.0.0.1:{PORT + 10}/scim/v2", headers=headers, verify=False, timeout=60) as web:
+def test_the_compliance_tester_finds_no_failure(start_cluster):
+    own = start_cluster()  # The tester reads only the first page of a list, and the shared cluster has many users.
+    token = json.loads(own.admin("sso", "scim-token", "create", "--json"))["token"]
+    headers = {"Authorization": f"Bearer {token}"}
+    with httpx2.Client(base_url=f"https://127.0.0.1:{own.port + 10}/scim/v2", headers=headers, verify=False, timeout=60) as web:
         client = SyncSCIMClient(web)
         client.discover()
         results = check_server(client)
