@@ -184,7 +184,9 @@ def test_repair_replaces_a_failing_disk_which_later_returns(start_cluster, tmp_p
 
     node.stop()
     eventually(lambda: subprocess.run(["umount", a]).returncode == 0)
-    subprocess.run(["mount", "-o", "loop", image, a], check=True)
+    # Another test's mount namespace may still hold the failed file system, which a mount of its image would reuse.
+    subprocess.run(["cp", image, tmp_path / "copy"], check=True)
+    subprocess.run(["mount", "-o", "loop", tmp_path / "copy", a], check=True)
     node.start()
     eventually(lambda: node.disks("pieces") == [8, 2] and node.storage()["healthy"])
     node.check_files()
