@@ -32,7 +32,8 @@ def run_seeds(part, hunt, first, count):
     seeds = f"{first}..{first + count - 1}"
     words = hunt.split() + (["--keep-going"] if hunt.startswith("run") else [])
     code, output = part.execute([SIMULATOR, *words, "--seeds", seeds], minutes_max=15)
-    failures = [(f"{seed}..{seed}", reason) for seed, reason in re.findall(r"^seed (\d+)[^:\n]*: (.*)", output, re.M)]
+    failures = [(f"{seed}..{seed}", reason) for seed, reason in re.findall(r"^seed (\d+)[^:\n]*: (.*)", output, re.M)
+                if not reason.endswith(" requests, clean")]
     if code != 0 and not (code == 1 and failures):
         failures.append((seeds, f"exit code {code}\n{tail(output)}"))
     return output, [(f"{SIMULATOR} {hunt} --seeds {seeds}", reason) for seeds, reason in failures]
