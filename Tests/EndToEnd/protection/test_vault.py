@@ -410,8 +410,12 @@ def test_a_download_ignores_cryptomators_note_in_any_language(anna):
     anna.run("put", "-", "/v/secret", input=b"secret")
     folder = anna.stored("/v")["id"]
     for name in ("IMPORTANT.rtf", "WICHTIG.rtf", "重要.rtf"):
-        anna.user.put(folder, name, b"note")
+        anna.user.put(folder, name, b"{\\rtf1 See http://docs.cryptomator.org}")
     anna.run("get", "/", "all")
     assert [path.name for path in (anna.home / "all/v").iterdir()] == ["secret"]
-    file = anna.user.put(folder, "SEHR WICHTIG.rtf", b"plain")
+
+
+@pytest.mark.parametrize("name", ["WICHTIG.rtf", "c", "about.cryptomator.txt"])
+def test_a_download_reports_a_users_file_that_is_named_like_a_part_of_the_vault(anna, name):
+    file = anna.user.put(anna.stored("/v")["id"], name, b"plain")
     anna.fails(f"`cairn get id:{file}`", "get", "/", "again")

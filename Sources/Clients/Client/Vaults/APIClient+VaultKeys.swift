@@ -33,7 +33,7 @@ extension APIClient {
     {
         let vault = try readVault(at: path, passphrase: passphrase)
         try remember(path, vault.configuration, vault.key)
-        return try items(inFolder: vault.folder).map(\.name).filter { Self.isUnencrypted(name: $0) }
+        return try unencryptedItems(inVaultFolder: vault.folder).map(\.name)
     }
 
     /// Wraps the vault's keys under a new passphrase, and deletes the file's earlier versions.
@@ -87,7 +87,7 @@ extension APIClient {
         }
     }
 
-    private func isEmpty(_ folder: RemoteItem) throws -> Bool {
+    func isEmpty(_ folder: RemoteItem) throws -> Bool {
         try list(API.ListFolder { $0.id = folder.id }, limit: 1).isEmpty
     }
 

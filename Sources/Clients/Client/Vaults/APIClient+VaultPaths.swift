@@ -52,14 +52,23 @@ extension APIClient {
     /// The items that other clients have put beside the ciphertext, if the folder is a vault's root.
     func unencryptedItems(in folder: RemoteItem, at path: RemotePath) throws -> [API.Item] {
         guard let vault = try entering(folder, at: path).vault, vault.isRoot else { return [] }
-        return try list(API.ListFolder { $0.id = vault.tree.folderID }).filter {
-            Self.isUnencrypted(name: $0.name)
-        }
+        return try unencryptedItems(inVaultFolder: vault.tree.folderID)
     }
 
-    /// Whether an item in a vault's top folder is no part of the vault.
-    static func isUnencrypted(name: String) -> Bool {
-        !VaultContents.isOwnItem(named: name) && !name.hasPrefix(stagingPrefix)
+    func unencryptedItems(inVaultFolder id: String) throws -> [API.Item] {
+        try list(API.ListFolder { $0.id = id }).filter { try !belongsToVault($0) }
+    }
+
+    /// A user's item may have the same name as Cryptomator's note or test folder.
+    private func belongsToVault(_ item: API.Item) throws -> Bool {
+        let prefixes = [VaultConfiguration.name, MasterkeyFile.name, Self.stagingPrefix]
+        if item.name == VaultNames.dataFolder || prefixes.contains(where: item.name.hasPrefix) {
+            return true
+        }
+        guard VaultContents.isOwnItem(named: item.name) else { return false }
+        guard item.kind == .file else { return try isEmpty(RemoteItem(item)) }
+        // In every language, the note links to the manual. An unreadable file gets reported.
+        return (try? content(of: item))?.contains("//docs.cryptomator.org".utf8) == true
     }
 
     /// Creates the folder and any missing folders above it, through a vault if there is one.
