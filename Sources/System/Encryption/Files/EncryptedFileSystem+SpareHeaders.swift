@@ -8,7 +8,7 @@ extension EncryptedFileSystem {
         /// Existing spares stand in for damaged headers.
         case read
         /// New files get a spare, and opening a file repairs either header from the other. The
-        /// files must never be renamed or converted.
+        /// files must never be renamed or converted. Removing a file reports both as `notFound`.
         case maintained(afterRepair: @Sendable (_ path: String, _ failure: FileError?) -> Void)
     }
 
@@ -38,9 +38,16 @@ extension EncryptedFileSystem {
     }
 
     func removeSpareHeader(of path: String) throws(FileError) {
-        guard case .maintained = spareHeaders else { return }
-        do { try base.remove(path + Self.spareHeaderSuffix) } catch {
+        guard case .maintained(let afterRepair) = spareHeaders else { return }
+        let sparePath = path + Self.spareHeaderSuffix
+        do { try base.remove(sparePath) } catch {
             guard error.kind == .notFound else { throw error }
+        }
+        for name in [path, sparePath] {
+            afterRepair(
+                name,
+                FileError(
+                    kind: .notFound, operation: "repair", path: name, reason: "it was removed"))
         }
     }
 

@@ -1,4 +1,5 @@
 import Encryption
+import Synchronization
 import Testing
 import VirtualWorld
 import World
@@ -20,6 +21,20 @@ import World
         }
         try files.remove("file")
         #expect(try files.list(".").isEmpty)
+    }
+
+    @Test func `removing a file ends the repairs of its headers`() throws {
+        let failures = Mutex<[String: FileError.Kind]>([:])
+        let host = Host()
+        let files = EncryptedFileSystem(
+            host.disk, keys: DataKeys(current: key(0), older: []),
+            random: VirtualRandom(SeededGenerator(seed: 0)),
+            spareHeaders: .maintained { path, error in failures.withLock { $0[path] = error?.kind }
+            }
+        ) { _ in false }
+        try files.put(text(100), in: "file")
+        try files.remove("file")
+        #expect(failures.withLock { $0 } == ["file": .notFound, "file.header": .notFound])
     }
 
     @Test func `no crash leaves content without its spare header`() throws {
