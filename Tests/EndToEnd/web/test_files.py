@@ -327,3 +327,15 @@ def test_an_item_from_a_shared_folder_is_restored_from_the_own_trash(open_page, 
     expect(page.get_by_text("“agenda.txt” restored.")).to_be_visible()
     assert anna.names(folder) == ["agenda.txt"]
     anna.api("DELETE", f"shares/{share['share_id']}")
+
+
+def test_a_click_counts_once_if_the_folder_changes_while_the_button_is_down(open_page, anna, folder):
+    anna.put(folder, "first", b"1")
+    page = open_page(f"/drive/folder/{folder}")
+    expect(row(page, "first")).to_be_visible()
+    page.get_by_role("button", name="Details").hover()
+    page.mouse.down()
+    anna.put(folder, "second", b"2")
+    expect(page.get_by_role("toolbar")).to_contain_text("2 items")
+    page.mouse.up()
+    expect(page.get_by_role("button", name="Details", exact=True)).to_have_attribute("aria-pressed", "true")

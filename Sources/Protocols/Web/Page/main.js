@@ -2,7 +2,7 @@
 import { initialListing, initialPlace, initialUser } from "./navigation/preload.js";
 import { clearSessionData, watchAccount } from "./api/offline-cache.js";
 import { bindAccount, boundAccount, request } from "./api/request.js";
-import { h, iconButton, logo } from "./base/dom.js";
+import { h, iconButton, keepClicksAcrossUpdates, logo } from "./base/dom.js";
 import { workerURL } from "./assets.js";
 import { canWriteHere } from "./actions/file-commands.js";
 import { listenForShortcuts, run } from "./base/commands.js";
@@ -130,6 +130,7 @@ function setUp() {
     setUpDetails();
     setUpPanels();
     listenToLinks();
+    keepClicksAcrossUpdates();
     listenForShortcuts();
     listenToDrops(() => canWriteHere() || state.guest?.permission === "upload");
     listenToPaste();

@@ -61,6 +61,23 @@ export function replaceKeepingFocus(element, children, fallback = null) {
     if (before.includes(focused)) restoreFocus(focused);
 }
 
+// Browsers drop a click if the page replaces the control between the press and the release.
+export function keepClicksAcrossUpdates() {
+    const controlOf = (event) => {
+        const isPlain = event.button === 0 && !event.ctrlKey && !event.metaKey && !event.shiftKey;
+        return isPlain ? event.target.closest?.("button, a[href]") : null;
+    };
+    let pressed = null;
+    addEventListener("mousedown", (event) => pressed = controlOf(event), { capture: true });
+    addEventListener("mouseup", (event) => {
+        const released = controlOf(event);
+        if (pressed?.isConnected === false && released && nameOf(released) === nameOf(pressed)) {
+            released.click();
+        }
+        pressed = null;
+    });
+}
+
 // Focuses a control, or the one that has replaced it.
 export function restoreFocus(control) {
     while (control && !control.isConnected) control = successors.get(control);
