@@ -71,7 +71,7 @@ export const filesView = h(
 export const breadcrumbs = h("nav.breadcrumbs", { "aria-label": t("Breadcrumb") });
 
 export function setUpFiles() {
-    watch(["routeCount"], () => state.listing && showToolbar());
+    watch(["routeCount", "isShowingDetails"], () => state.listing && showToolbar());
     defineFileCommands({
         open: (item) => {
             if (item.type === "folder") {
