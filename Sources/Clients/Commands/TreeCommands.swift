@@ -71,11 +71,17 @@ struct TreeCommands {
                     try client.move(item, to: name ?? item.name, in: client.open(folder))
                     return settings.say("", object([]))
                 }
+                func follow(to path: RemotePath) throws {
+                    try vaults.follow(RemotePath(source), to: path, isMove: isMove)
+                    if isMove, path != RemotePath(source) {
+                        warnOfFormer(vaults, atOrBelow: source)
+                    }
+                }
                 let item = try client.item(at: source)
                 let command = [user, verb, item.id, destination]
                 if let begun = try interrupted(command) {
                     try run(request(item.id, begun.folder, begun.name), as: begun)
-                    return try vaults.follow(RemotePath(source), to: begun.path, isMove: isMove)
+                    return try follow(to: begun.path)
                 }
                 let (folder, newName) = try target(destination, mayRename: sources.count == 1)
                 var name = newName ?? item.name
@@ -111,10 +117,18 @@ struct TreeCommands {
                         as: UnfinishedTransfer(
                             beginning: command, folder: folder.id, name: name, path: path))
                 }
-                try vaults.follow(RemotePath(source), to: path, isMove: isMove)
+                try follow(to: path)
             }
         }
         operands.finish()
+    }
+
+    /// A script may still upload to the path that a vault has left.
+    private func warnOfFormer(_ vaults: KnownVaults, atOrBelow path: String) {
+        for vault in vaults.entries where vault.path.isAtOrBelow(RemotePath(path)) {
+            settings.warn(
+                "\(vault.path.text) is no longer a vault, so uploads to it won't be encrypted")
+        }
     }
 
     /// Whether a destination can't be meant as a new name.
@@ -244,7 +258,9 @@ struct TreeCommands {
                         $0.id = id
                         $0.isPermanent = settings[Keys.isPermanent] ? true : nil
                     })
-                try client.knownVaults().forget(atOrBelow: RemotePath(path))
+                let vaults = try client.knownVaults()
+                try vaults.forget(atOrBelow: RemotePath(path))
+                warnOfFormer(vaults, atOrBelow: path)
             }
         }
         operands.finish()

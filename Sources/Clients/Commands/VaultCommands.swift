@@ -102,13 +102,15 @@ struct VaultCommands {
             try FileCommands.client(settings).unlockVault(at: path) {
                 let text = try passphrase(from: Self.passphraseFile, prompt: "Passphrase: ")
                 if try login.passwordCheck?.matches(text) == true {
-                    warn("this looks like your password, which the server sees; use a new vault")
+                    settings.warn(
+                        "this looks like your password, which the server sees; use a new vault")
                 }
                 return text
             }
         }
         for name in plain {
-            warn("\"\(name)\" lies unencrypted in the vault's folder; remove it on the web page")
+            settings.warn(
+                "\"\(name)\" lies unencrypted in the vault's folder; remove it on the web page")
         }
         settings.sayDone(Terminal.escaped("Unlocked \(path.text)."))
     }
@@ -168,10 +170,6 @@ struct VaultCommands {
         FileCommandError("this machine knows no vault \(path.text); see `cairn vault list`")
     }
 
-    private func warn(_ text: String) {
-        Terminal.say(Terminal.escaped("\(settings.command): warning: \(text)") + "\n")
-    }
-
     // MARK: Passphrases
 
     private func passphrase(from file: Key<String?>, prompt: String) throws -> String {
@@ -198,7 +196,7 @@ struct VaultCommands {
             throw FileCommandError("the passphrases don't match; try again")
         }
         guard let check = login.passwordCheck else {
-            warn(
+            settings.warn(
                 "this login can't tell whether the passphrase is your password; it must not be, "
                     + "because the server sees the password")
             return text
@@ -208,5 +206,11 @@ struct VaultCommands {
                 "the passphrase looks like your password, which the server sees; choose another")
         }
         return text
+    }
+}
+
+extension Settings {
+    func warn(_ text: String) {
+        Terminal.say(Terminal.escaped("\(command): warning: \(text)") + "\n")
     }
 }

@@ -268,6 +268,12 @@ def test_a_server_cannot_replace_the_vault(anna, tmp_path, attack):
         anna.vault("unlock", "/v")
 
 
+@pytest.mark.parametrize("words", [("mv", "/v", "/w"), ("rm", "/v")])
+def test_a_user_is_warned_when_a_path_stops_being_a_vault(anna, words):
+    run = anna.attempt(*words)
+    assert run.returncode == 0 and b"/v is no longer a vault" in run.stderr
+
+
 def test_a_server_cannot_choose_where_a_moved_vault_is_remembered(anna):
     anna.user.create_folder("w")
     anna.fails("/w/ to put it inside", "mv", "/v", "/w")
