@@ -63,6 +63,11 @@ extension SyncEngine {
 
     private func pendingChange(of id: SyncID) -> SyncChange? {
         guard let action = trees.expectedAction(for: id) else { return nil }
+        if action == .resolve, trees[id].synced?.content ?? .unknown == .unknown,
+            let remote = trees[id].remote, remote.isWritable, isLostByRewind(remote)
+        {
+            return self.change(.upload, of: id)
+        }
         let change = change(
             action == .resolve && mayMerge(id) ? .merge : SyncChange.Action(action), of: id)
         return change.path == change.oldPath ? self.change(.keepBoth, of: id) : change

@@ -54,7 +54,7 @@ package actor SyncEngine {
     var jobs = Jobs()
     var totals = SyncTotals()
     var repositories = RepositoryChanges()
-    /// What the user is told about the latest changes that the engine has undone.
+    /// What the user is told about the latest changes that the engine or a restore has undone.
     var undone: [(text: String, until: Instant)] = []
     var trees: SyncTrees
     var saved = SavedState()

@@ -79,6 +79,21 @@ def test_devices_bring_a_restored_cluster_up_to_date(small_cluster, new_computer
     assert converge(laptop, desktop, new_computer("tablet", small_cluster.user("anna"))) == expected
 
 
+def test_a_dry_run_and_a_sync_both_report_a_restored_cluster(small_cluster, new_computer, tmp_path):
+    laptop = new_computer("laptop", small_cluster.user("anna"))
+    laptop.log_in(small_cluster.user("anna"))
+    laptop.work(BEFORE)
+    laptop.sync()
+    small_cluster.back_up(tmp_path / "backups")
+    laptop.work(AFTER)
+    laptop.sync()
+    small_cluster.restore(tmp_path / "backups")
+    laptop.log_in(small_cluster.user("anna"))
+    plan, output = laptop.run("cairn sync Cairn --dry-run 2>&1"), laptop.sync()
+    assert "would upload edited" in plan and "uploaded edited" in output
+    assert "restored from a backup" in plan and "restored from a backup" in output
+
+
 @needs("FUSE")
 def test_a_mount_uploads_what_a_restored_cluster_lacks(small_cluster, new_computer, tmp_path):
     laptop, desktop = [new_computer(name, small_cluster.user("anna")) for name in ("laptop", "desktop")]

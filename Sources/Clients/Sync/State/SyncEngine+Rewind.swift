@@ -60,6 +60,9 @@ extension SyncEngine {
             unseenContents: outdated.compactMap { trees[$0].remote?.item.content.digest })
         saved.marker.pairing = 0
         try rejoin()
+        announce(
+            "The server seems to have been restored from a backup. Items that you deleted and "
+                + "shares that you revoked may be back; check with `cairn share list --by-me`.")
     }
 
     /// Call it before planning. After a rewind, ids are known only once the server has been listed.

@@ -545,7 +545,7 @@ struct BackupCommands {
 
             2. Have everyone log in again. Passwords still work, but tokens and access keys don't,
                nor does the SCIM token. Passwords, shares and links are as they were at the time of the
-               backup, so repeat later resets and revocations.
+               backup, so repeat later resets and revocations before devices sync their newer files.
                The new CA's fingerprint is:
 
                 \(fingerprint)
