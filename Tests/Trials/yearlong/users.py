@@ -66,7 +66,8 @@ class User:
             connection.close()
         # No other node outvotes a single node's date, so sessions and signatures seem expired. They must work again afterwards.
         seems_expired = status == 401 or port != 7400 and status == 403 and b"xpired" in content
-        if status == 429 or status >= 500 or seems_expired and self.cluster.has_wrong_date:
+        # A node that was frozen answers 408 to the requests that have waited for it.
+        if status in (408, 429) or status >= 500 or seems_expired and self.cluster.has_wrong_date:
             raise Unavailable(status, content)
         assert status < 300 or status in expected, f"{self.name}: {method} {target}: {status} {content[:300]}"
         return status, content
