@@ -238,7 +238,8 @@ extension StorageMaintenance {
         let now = node.clock.time
         let keptTime = await settings.deletedTime + groups.unprovenTime()
         for age in [keptTime, .seconds(86_400), .seconds(3_600), .zero] {
-            let end = now - min(now, UInt64(age.nanoseconds))
+            // The last round includes the chunks that were deleted while the clock was ahead.
+            let end = age == .zero ? .max : now - min(now, UInt64(age.nanoseconds))
             for kind in node.kinds {
                 await purge(kind, deletedBefore: end)
                 guard

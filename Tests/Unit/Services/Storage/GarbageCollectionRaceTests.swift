@@ -97,6 +97,26 @@ import World
         #expect(seen.readCount == 1 && seen.failures == [])
     }
 
+    @Test func `a full disk purges the chunks that were deleted while the clock was ahead`() throws
+    {
+        let files = StorageTests.Files([], cluster.simulator)
+        let machine = try #require(cluster.machine(1))
+        cluster.references = files
+        machine.clock.wallOffset = .seconds(86_400)
+        upload()
+        cluster.run { $0.allSatisfy { $0.deletedCount == 1 } }
+        machine.clock.wallOffset = .zero
+        cluster.store(StorageTests.contents(2).suffix(1), through: 1, seen)
+        let old = ids
+        cluster.simulator.run(for: .seconds(1))
+        files.referenced = Set(ids).subtracting(old)
+        #expect(cluster.reports()[1]?.deletedCount == 1)
+        cluster.leaveRoom(0, at: 1)
+        cluster.simulator.run(for: .seconds(10))
+        #expect(cluster.reports()[1]?.deletedCount == 0)
+        withExtendedLifetime(files) {}
+    }
+
     @Test func `a server that runs for less than the interval collects garbage`() {
         let simulator = Simulator(seed: 1)
         let network = VirtualNetwork(simulator: simulator, settings: .init())
