@@ -250,7 +250,10 @@ extension StorageMaintenance {
             }
             statistics.deletedCount = garbage.deleted.values.reduce(0) { $0 + $1.count }
             statistics.deletedByteCount = garbage.deleted.values.reduce(0) { $0 + $1.byteCount }
-            guard await report().isNearlyFull, statistics.deletedCount > 0 else { break }
+            // Without the retained bytes, a disk that holds nothing else would never seem full.
+            var usage = await report()
+            usage.byteCount += statistics.deletedByteCount
+            guard usage.isNearlyFull, statistics.deletedCount > 0 else { break }
         }
         return .after(settings.purgeInterval)
     }

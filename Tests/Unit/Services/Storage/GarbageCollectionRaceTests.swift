@@ -1,4 +1,5 @@
 import Crypto
+import RandomDraws
 import Schema
 @testable import Storage
 @testable import StorageMachines
@@ -97,23 +98,22 @@ import World
         #expect(seen.readCount == 1 && seen.failures == [])
     }
 
-    @Test func `a full disk purges the chunks that were deleted while the clock was ahead`() throws
+    @Test(arguments: [0, 86_400])
+    func `a disk that is full of deleted chunks purges them, whatever their date`(clockError: Int)
+        throws
     {
         let files = StorageTests.Files([], cluster.simulator)
         let machine = try #require(cluster.machine(1))
         cluster.references = files
-        machine.clock.wallOffset = .seconds(86_400)
-        upload()
+        machine.clock.wallOffset = .seconds(clockError)
+        var draws = SeededRandom(seed: 1)
+        let content = (0..<1_500_000).map { _ in UInt8(draws.below(256)) }
+        cluster.store([content], through: 1, seen)
         cluster.run { $0.allSatisfy { $0.deletedCount == 1 } }
         machine.clock.wallOffset = .zero
-        cluster.store(StorageTests.contents(2).suffix(1), through: 1, seen)
-        let old = ids
-        cluster.simulator.run(for: .seconds(1))
-        files.referenced = Set(ids).subtracting(old)
-        #expect(cluster.reports()[1]?.deletedCount == 1)
-        cluster.leaveRoom(0, at: 1)
+        cluster.leaveRoom(64 << 10, at: 1)
         cluster.simulator.run(for: .seconds(10))
-        #expect(cluster.reports()[1]?.deletedCount == 0)
+        #expect(cluster.reports().mapValues(\.deletedCount) == [1: 0, 2: 1, 3: 1])
         withExtendedLifetime(files) {}
     }
 
