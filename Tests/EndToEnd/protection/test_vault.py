@@ -421,7 +421,7 @@ def test_a_download_ignores_cryptomators_note_in_any_language(anna):
     assert [path.name for path in (anna.home / "all/v").iterdir()] == ["secret"]
 
 
-@pytest.mark.parametrize("name", ["WICHTIG.rtf", "c", "about.cryptomator.txt"])
+@pytest.mark.parametrize("name", ["SEHR WICHTIG.rtf", "WICHTIG.rtf", "c", "about.cryptomator.txt"])
 def test_a_download_reports_a_users_file_that_is_named_like_a_part_of_the_vault(anna, name):
     file = anna.user.put(anna.stored("/v")["id"], name, b"plain")
     anna.fails(f"`cairn get id:{file}`", "get", "/", "again")
