@@ -36,6 +36,9 @@ extension SyncEngine {
         case .rejoin:
             try await restoreDeletedItems()
             schedule.state = .scanning
+        case .confirm where saved.refusal == .serverRestored:
+            (saved.mayHaveLostRevocations, saved.refusal) = (false, nil)
+            if schedule.state == .stopped(.serverRestored) { schedule.state = .syncing }
         case .confirm:
             // A user who confirms deletions may not know about the held items.
             if try await !confirmDeletions() { releaseHolds { _ in true } }

@@ -48,6 +48,8 @@ package enum SyncStop: Hashable, Sendable {
     case remoteFolderGone
     /// So many files were deleted locally that the user must confirm it.
     case massDeletion(deletedCount: Int, totalCount: Int)
+    /// Uploads could reach people whose access a restore has brought back, so the user must confirm them.
+    case serverRestored
     case unauthenticated
     /// The state or the folder's `.cairn` can't be written.
     case cannotWrite(reason: String)

@@ -94,6 +94,51 @@ def test_a_dry_run_and_a_sync_both_report_a_restored_cluster(small_cluster, new_
     assert "restored from a backup" in plan and "restored from a backup" in output
 
 
+@pytest.mark.parametrize("writer, options, place", [
+    ("anna", "", "d"), ("ben", "--remote anna:d", "."), ("ben", "--shared", "Shared*/d*")])
+def test_newer_files_wait_if_a_restore_may_have_undone_a_revocation(small_cluster, new_computer, tmp_path, writer, options, place):
+    computers = {name: new_computer(name, small_cluster.user(name)) for name in ("anna", "ben", "eve")}
+    anna, eve, laptop = computers["anna"], computers["eve"], computers[writer]
+
+    def log_in():
+        for name, computer in computers.items():
+            computer.log_in(small_cluster.user(name))
+
+    log_in()
+    anna.run("cairn mkdir d; cairn share d --with ben,eve --permission write")
+    laptop.run(f"cairn sync Cairn --once {options}")
+    small_cluster.back_up(tmp_path / "backups")
+    anna.run("cairn share d --revoke eve")
+    laptop.work(f"cd {place}; echo new > secret")
+    laptop.run("cairn sync Cairn --once")
+    small_cluster.restore(tmp_path / "backups")
+    log_in()
+    for _ in range(2):
+        output = laptop.run("cairn sync Cairn --once", check=False)
+        assert "secret" not in eve.run("cairn ls anna:d")
+        assert "cairn sync confirm" in output and laptop.status()["stop"] == "server_restored"
+    anna.run("cairn share d --revoke eve")
+    laptop.run("cairn sync confirm Cairn")
+    assert "secret" in anna.run("cairn ls d")
+
+
+@needs("FUSE")
+def test_a_mount_stays_readable_while_it_waits_after_a_restore(small_cluster, new_computer, tmp_path):
+    laptop = new_computer("laptop", small_cluster.user("anna"))
+    laptop.log_in(small_cluster.user("anna"))
+    laptop.environment["REMOTE"] = "/"
+    laptop.run("seq 100000 > unread; cairn put unread /; cairn mkdir d; cairn link d")
+    small_cluster.back_up(tmp_path / "backups")
+    laptop.mount()
+    laptop.run("echo new > m/d/secret")
+    laptop.settle()
+    small_cluster.restore(tmp_path / "backups")
+    laptop.log_in(small_cluster.user("anna"))
+    assert "cairn sync confirm" in laptop.run("! cairn sync status --wait m")
+    assert "secret" not in laptop.run("cmp unread m/unread; cairn ls d")
+    assert "secret" in laptop.run("cairn sync confirm m > /dev/null; cairn ls d")
+
+
 @needs("FUSE")
 def test_a_mount_uploads_what_a_restored_cluster_lacks(small_cluster, new_computer, tmp_path):
     laptop, desktop = [new_computer(name, small_cluster.user("anna")) for name in ("laptop", "desktop")]

@@ -49,6 +49,8 @@ package protocol SyncServer: AnyObject, Sendable {
     func unconfirmedChunks(of upload: String) async throws -> [Int]
     func cancelUpload(_ upload: String) async throws
 
+    /// Whether other people have access to any part of a drive, as in `SyncID.drive`.
+    func isShared(drive: UInt64) async throws -> Bool
     /// Records that this device is up to date as of `cursor`, for the list of devices.
     func reportSynced(cursor: String) async throws
     /// Makes a waiting call of `changes` return or fail soon.
@@ -59,6 +61,8 @@ package protocol SyncServer: AnyObject, Sendable {
 
 extension SyncServer {
     package var warning: String? { nil }
+
+    package func isShared(drive: UInt64) async throws -> Bool { false }
 
     package func children(of folder: SyncID) async throws -> [ServerItem]? { nil }
 

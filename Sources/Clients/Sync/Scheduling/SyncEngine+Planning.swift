@@ -79,7 +79,7 @@ extension SyncEngine {
             expectWork(at: now)
             return true
         }
-        if let stop = massDeletion() {
+        if let stop = try await stopAfterRewind(before: plan.operations) ?? massDeletion() {
             schedule.state = .stopped(stop)
             return false
         }

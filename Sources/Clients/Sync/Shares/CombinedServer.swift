@@ -222,6 +222,11 @@ package final class CombinedServer: SyncServer {
         try await call(drive) { try await $0.cancelUpload(upload) }
     }
 
+    package func isShared(drive: UInt64) async throws -> Bool {
+        guard drive == 0 || numbers.id(of: drive) != nil else { return false }
+        return try await server(of: drive).isShared(drive: 0)
+    }
+
     package func reportSynced(cursor: String) async throws {
         guard let cursor = try CombinedPosition(cursor).feeds[0].cursor else { return }
         try await own.reportSynced(cursor: cursor)

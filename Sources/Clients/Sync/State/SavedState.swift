@@ -49,6 +49,8 @@ struct SavedState: Equatable {
     var marker = Marker(pairing: 0, pass: 0)
     /// Nil until the remote tree has been listed completely.
     var cursor: String?
+    /// Set by a rewind, until the user has confirmed the uploads, or nothing turns out to be shared.
+    var mayHaveLostRevocations = false
     var lastSynced: WallTime?
     var isPaused = false
     var exclusions: [Exclusion] = []
@@ -76,7 +78,7 @@ struct SavedState: Equatable {
     /// The latest remote files that were replaced. During a rewind, it also has the current ones.
     var seenFiles: [FileMark] = []
 
-    static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone]
+    static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone, .serverRestored]
 }
 
 extension SavedState: StateValue {
@@ -85,7 +87,8 @@ extension SavedState: StateValue {
         try self.init(
             root: reader.take(),
             marker: Marker(pairing: reader.takeNumber(), pass: reader.takeNumber()),
-            cursor: reader.take(), lastSynced: reader.takeAfterUnusedNumber(),
+            cursor: reader.take(), mayHaveLostRevocations: reader.takeNumber() != 0,
+            lastSynced: reader.take(),
             isPaused: reader.takeNumber() != 0, exclusions: reader.take(), rewind: reader.take(),
             recentDeletions: reader.take(), confirmedDeletions: reader.take(),
             unlockedFolders: reader.take(), problems: reader.take())
@@ -108,7 +111,7 @@ extension SavedState: StateValue {
         writer.put(number: marker.pairing)
         writer.put(number: marker.pass)
         writer.put(cursor)
-        writer.put(number: 0)
+        writer.put(number: mayHaveLostRevocations ? 1 : 0)
         writer.put(lastSynced)
         writer.put(number: isPaused ? 1 : 0)
         writer.put(exclusions)

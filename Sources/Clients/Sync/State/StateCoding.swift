@@ -57,11 +57,6 @@ struct StateReader {
 
     mutating func take<Value: StateValue>() throws -> Value { try Value(from: &self) }
 
-    mutating func takeAfterUnusedNumber<Value: StateValue>() throws -> Value {
-        _ = try takeNumber() as UInt64
-        return try take()
-    }
-
     mutating func takeNumber<Number: FixedWidthInteger>() throws -> Number {
         var number: UInt64 = 0
         var shift: UInt64 = 0

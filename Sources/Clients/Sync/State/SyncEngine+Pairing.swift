@@ -80,6 +80,7 @@ extension SyncEngine {
             exclusions: old.exclusions.map { SavedState.Exclusion(path: $0.path) },
             rewind: old.marker.pairing == 0 ? old.rewind : nil,
             unlockedFolders: old.unlockedFolders, attributes: old.attributes, holds: old.holds)
+        saved.mayHaveLostRevocations = old.mayHaveLostRevocations
         saved.isJoining = saved.rewind == nil
         if saved.rewind != nil {
             (saved.changedFiles, saved.seenFiles) = (old.changedFiles, old.seenFiles)

@@ -34,6 +34,7 @@ struct FileMark: Equatable, StateValue {
 // 3. It is also so for a version that the device has skipped, if it precedes one of the first kind
 //    by both time and revision, and the device has seen the file since. That needs all marks to be
 //    from one history, which answers to commits may not be until the feed has confirmed them.
+// 4. The server has also lost revocations. So if anything is shared, the first upload waits for the user.
 extension SyncEngine {
     private static let replacedCountMax = 400
 
@@ -58,11 +59,27 @@ extension SyncEngine {
                 Side.allCases.compactMap { pathText(of: id, on: $0) }
             },
             unseenContents: outdated.compactMap { trees[$0].remote?.item.content.digest })
+        saved.mayHaveLostRevocations = true
         saved.marker.pairing = 0
         try rejoin()
         announce(
             "The server seems to have been restored from a backup. Items that you deleted and "
                 + "shares that you revoked may be back; check with `cairn share list --by-me`.")
+    }
+
+    /// The stop of invariant 4, if the operations call for it.
+    func stopAfterRewind(before operations: [SyncOperation]) async throws -> SyncStop? {
+        guard saved.mayHaveLostRevocations, !isReadOnly, feed.listing == nil else { return nil }
+        let isSending = operations.contains { $0.action.side == .remote }
+        guard isSending || saved.rewind != nil else { return nil }
+        let drives = Set([0] + trees.allIDs.compactMap { trees[$0].remote?.id.drive })
+        for drive in drives.sorted() where try await server.isShared(drive: drive) {
+            guard isSending else { return nil }
+            saved.refusal = .serverRestored
+            return .serverRestored
+        }
+        saved.mayHaveLostRevocations = false
+        return nil
     }
 
     /// Call it before planning. After a rewind, ids are known only once the server has been listed.

@@ -68,7 +68,7 @@ package enum SyncCommands {
             ], arguments: [copy],
             sections: [HelpSection("Options", [keep]), FileCommands.connection],
             action: CommandAction { try await FolderCommands($0).conflicts() }),
-        control("confirm", "Confirm a mass deletion, or the upload of held items.", item) {
+        control("confirm", "Confirm a mass deletion, or uploads that are held back.", item) {
             try await $0.confirm()
         },
         control("rejoin", "Download the files that are missing here, deleting nothing.", folder) {

@@ -167,6 +167,10 @@ final class LoginFollowingServer: SyncServer {
         try await use { try await $0.cancelUpload(upload) }
     }
 
+    func isShared(drive: UInt64) async throws -> Bool {
+        try await use { try await $0.isShared(drive: drive) }
+    }
+
     func reportSynced(cursor: String) async throws {
         try await use { try await $0.reportSynced(cursor: cursor) }
     }

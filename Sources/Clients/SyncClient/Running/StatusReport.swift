@@ -88,6 +88,12 @@ struct StatusReport {
                 "run \(command("confirm")) to delete them everywhere, or \(command("rejoin")) to "
                     + "download them again"
             )
+        case .stopped(.serverRestored):
+            (
+                "stopped", "server_restored",
+                "the server seems to have been restored, so revoked shares and links may work again",
+                "check who has access, then run \(command("confirm")) to upload your newer files"
+            )
         case .stopped(.unauthenticated):
             (
                 "stopped", "unauthenticated", "you are not logged in as \(pairing.account)",

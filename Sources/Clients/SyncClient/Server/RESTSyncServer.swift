@@ -135,6 +135,18 @@ package final class RESTSyncServer: SyncServer {
         }
     }
 
+    package func isShared(drive: UInt64) async throws -> Bool {
+        do {
+            let shared = try await connections.call(API.ListSharedByMe(), .listing)
+            guard shared.items.isEmpty, !shared.hasMore else { return true }
+            let own = try await connections.call(API.ListShares(), .listing)
+            let synced = API.ListShares { $0.item = folder.text(root) }
+            return try await connections.call(synced, .listing).owner.id != own.owner.id
+        } catch let error as ServerError where error.kind == .forbidden || error.kind == .notFound {
+            return true
+        }
+    }
+
     package func reportSynced(cursor: String) async throws {
         guard let device else { return }
         let operation = API.ListChanges {

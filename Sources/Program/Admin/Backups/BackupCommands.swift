@@ -545,7 +545,8 @@ struct BackupCommands {
 
             2. Have everyone log in again. Passwords still work, but tokens and access keys don't,
                nor does the SCIM token. Passwords, shares and links are as they were at the time of the
-               backup, so repeat later resets and revocations before devices sync their newer files.
+               backup, so repeat later resets and revocations. Devices upload their newer files to
+               shared drives only after `cairn sync confirm`.
                The new CA's fingerprint is:
 
                 \(fingerprint)
