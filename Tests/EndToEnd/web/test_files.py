@@ -339,3 +339,5 @@ def test_a_click_counts_once_if_the_folder_changes_while_the_button_is_down(open
     expect(page.get_by_role("toolbar")).to_contain_text("2 items")
     page.mouse.up()
     expect(page.get_by_role("button", name="Details", exact=True)).to_have_attribute("aria-pressed", "true")
+    page.get_by_role("button", name="Details", exact=True).press("Enter")
+    expect(page.get_by_role("button", name="Details", exact=True, pressed=False)).to_be_focused()

@@ -1,5 +1,5 @@
 // The file browser shows a folder or another list of files, with its toolbar and breadcrumbs.
-import { h, icon, iconButton, setAttributes } from "../base/dom.js";
+import { h, icon, iconButton, replaceKeepingFocus, setAttributes } from "../base/dom.js";
 import { errorMessage, request } from "../api/request.js";
 import { isEnabled, menuEntries, run, titleOf } from "../base/commands.js";
 import { isOwn, isRoot, isTeamRoot, listingOf, pathTo } from "./folder-cache.js";
@@ -444,7 +444,7 @@ function fillToolbar() {
         }),
     ];
     if (selection.count > 0) {
-        toolbar.replaceChildren(
+        replaceKeepingFocus(toolbar, [
             iconButton("close", t("Clear selection"), () => run("clear")),
             h(
                 "span.selected-count",
@@ -460,11 +460,11 @@ function fillToolbar() {
                 { "aria-haspopup": "menu" },
             ),
             ...end.filter(Boolean),
-        );
+        ]);
         return;
     }
     const isWritable = canWriteHere();
-    toolbar.replaceChildren(...[
+    const controls = [
         isWritable && h(
             "button.primary.new-button",
             {
@@ -481,7 +481,8 @@ function fillToolbar() {
         isEnabled("emptyTrash") && commandButton("emptyTrash"),
         h("span.spacer"),
         ...end,
-    ].filter(Boolean));
+    ];
+    replaceKeepingFocus(toolbar, controls.filter(Boolean));
 }
 
 function commandButton(name, title = titleOf(name)) {
