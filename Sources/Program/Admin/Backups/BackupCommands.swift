@@ -232,7 +232,7 @@ struct BackupCommands {
         say(
             "Created backup \(made.name): \(made.manifest.byteCount) bytes in "
                 + "\(made.manifest.groups.count) groups (\(made.byteCountNew) new), and "
-                + "\(shortByteCount(chunks.byteCount)) of new file content."
+                + "\(shortByteCount(chunks.byteCount)) of new chunks."
                 + Self.note(absentCount: chunks.absent.count, in: made.manifest),
             object([
                 ("backup", .string(made.name)), ("groups", number(made.manifest.groups.count)),
