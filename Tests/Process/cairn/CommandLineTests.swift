@@ -114,7 +114,7 @@ import Testing
         #expect(run.code == 64)
         #expect(
             run.talk.hasPrefix(
-                "cairn server: --cache-share 80%: must be a percentage, 1% to 75%\n"),
+                "cairn server: --cache-share 80%: must be a percentage, 0.01% to 75%\n"),
             "\(run.talk)")
     }
 

@@ -14,6 +14,8 @@ CAIRN = os.environ.get("CAIRN", f"{ROOT}/.build/release/cairn")
 NETWORK = os.environ["LAB_NETWORK"]
 LISTENERS = ["client", "node", "admin", "storage", "metrics", "s3"]
 PATIENCE = 300
+# A cache of 48 MiB fills early, so that later growth is a leak.
+CACHE_SHARE = max(0.0001, (48 << 20) / os.sysconf("SC_PAGE_SIZE") / os.sysconf("SC_PHYS_PAGES"))
 # What takes hours to months by default happens here many times.
 SETTINGS = {
     "audit.reads": "true", "audit.max-entries": "2000", "backup.interval": "10s", "backup.full-interval": "1m",
@@ -45,6 +47,8 @@ class Node:
 
     def start(self, *flags):
         listeners = [f"--{name}-listen={self.host}:{7400 + index}" for index, name in enumerate(LISTENERS)]
+        if self.program == CAIRN:
+            flags += (f"--cache-share={CACHE_SHARE:.2%}",)
         with self.log.open("a") as log:
             self.process = subprocess.Popen(
                 ["ip", "netns", "exec", f"cairn-lab-{self.place}", "env", f"LD_PRELOAD={self.cluster.folder}/clock.so",

@@ -17,8 +17,8 @@ from yearlong.cluster import Cluster
 from yearlong.services import Services
 from yearlong.users import REST, S3, Manager, Mount, Sync, Unavailable, WebDAV, counts
 
-# From the third quarter of the run to the last, a figure may grow by a quarter and this much. Sizes are in MiB.
-SLACK = {"memory": 30, "descriptors": 30, "threads": 8, "disk": 130}
+# From the third quarter of the run to the last, a figure may grow by a tenth and this much. Sizes are in MiB.
+SLACK = {"memory": 15, "descriptors": 30, "threads": 8, "disk": 80}
 
 
 class Year:
@@ -81,7 +81,7 @@ class Year:
             levels = [statistics.median(sample[name] for sample in self.samples[::-1][index * quarter:][:quarter])
                       for index in (3, 2, 1, 0)]
             self.say(f"{name} of the first node, by quarter: {levels}")
-            assert levels[3] <= 1.25 * levels[2] + slack, f"{name} keeps growing"
+            assert levels[3] <= 1.1 * levels[2] + slack, f"{name} keeps growing"
 
     def audit(self):
         self.cluster.admin("check")

@@ -103,7 +103,7 @@ enum ServerConfigKeys {
 
     static let cacheShare = Key(
         "cache-share",
-        .percentage(Percentage(hundredths: 100)...Percentage(hundredths: 7_500)),
+        .percentage(Percentage(hundredths: 1)...Percentage(hundredths: 7_500)),
         default: Percentage(hundredths: 2_500),
         help: "Share of memory for the metadata cache, out of the machine's memory or the "
             + "cgroup's limit.")
