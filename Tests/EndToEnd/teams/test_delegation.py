@@ -132,6 +132,17 @@ def test_a_folder_with_a_hidden_part_is_not_deleted_moved_or_passed_on(admin, an
     assert anna.names(hr) == ["salaries"]
 
 
+def test_a_move_to_another_drive_drops_no_denial(admin, anna, ben):
+    _, root = create_team(admin, anna, write=ben)
+    hr = anna.create_folder("hr", root)
+    salaries = anna.create_folder("salaries", hr)
+    file, away = anna.put(salaries, unique("pay"), b"text"), {"parent_folder_id": "root"}
+    share(anna, salaries, Member(), "none")
+    for user, item in (ben, file), (ben, salaries), (ben, hr), (anna, salaries), (anna, hr):
+        assert user.refusal("PATCH", f"files/{item}", away) == (403, "access_kept")
+    anna.api("PATCH", f"files/{file}", away)
+
+
 @pytest.mark.parametrize("ending", ["share", "membership"])
 def test_a_download_ends_with_its_access(admin, anna, app_user, ending):
     file = anna.put("root", "large", os.urandom(40 * MIB))

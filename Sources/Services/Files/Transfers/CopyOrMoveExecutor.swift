@@ -14,6 +14,7 @@ internal import World
 ///    nothing in it has changed since the survey began.
 /// 4. Every read and write is the caller's own, so the shards check the caller's rights at each step.
 /// 5. A request does a bounded amount of work, and at least one step.
+/// 6. Denials can't follow an item to another drive, so a move that would drop one is refused.
 struct CopyOrMoveExecutor {
     let files: Files
     let caller: Caller
@@ -66,6 +67,7 @@ struct CopyOrMoveExecutor {
         let entry = source.info.entry
         if state.isMove, Role(source.role) < .editor { throw DriveError(code: .forbidden) }
         if state.isMove, Role(source.role) < .owner { try await checkMayEditParent() }
+        try await checkKeepsDenials(of: entry, withInherited: Role(source.role) < .owner)
         guard precondition.conditions.allSatisfy({ $0.holds(for: entry) }) else {
             throw DriveError(code: .changed, item: entry.item, name: source.info.name)
         }
@@ -134,7 +136,10 @@ struct CopyOrMoveExecutor {
         }
         var subfolders: [TransferFolder] = []
         if state.copy == nil {
-            for child in page.items { state.survey.total.add(child.entry) }
+            for child in page.items {
+                try await checkKeepsDenials(of: child.entry)
+                state.survey.total.add(child.entry)
+            }
             subfolders = page.items.filter { $0.entry.kind == .folder }
                 .map { TransferFolder($0.entry.item, to: 0) }
         } else {
@@ -279,6 +284,22 @@ struct CopyOrMoveExecutor {
             .forbidden, "forbidden",
             "this item is shared with you, and only an owner can move it to another drive; copy it instead"
         )
+    }
+
+    /// Checks invariant 6. As within a drive, an owner may take an item out of a hidden folder.
+    private func checkKeepsDenials(of entry: EntryRow, withInherited: Bool = false) async throws {
+        guard state.isMove, withInherited || entry.hasAccess == true else { return }
+        let access: AccessAnswer = try await files.query(
+            AccessQuery(item: entry.item), in: sourceDrive, caller)
+        let isDenied = access.grants.contains {
+            $0.grant.role == .denied && (withInherited || $0.item == entry.item)
+        }
+        let isUnknown = access.isCut && (withInherited || access.grants.last?.item == entry.item)
+        guard isDenied || isUnknown else { return }
+        throw ServiceError(
+            .forbidden, "access_kept",
+            "the item or a part of it is hidden from some people, and wouldn't be in another drive; "
+                + "an owner must remove that denial first")
     }
 
     private func checkTarget() async throws {
