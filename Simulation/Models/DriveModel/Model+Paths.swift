@@ -25,6 +25,9 @@ extension Model {
         if target == source { throw Refusal(code: .sameItem) }
         if !holds(place.conditions, for: target) { throw Refusal(code: .changed) }
         if let target, way(up: source).contains(target) { throw Refusal(code: .cycle) }
+        if !place.isCopy, isDeniedFile(source), target.map(isDeniedFile) != true {
+            throw Refusal(code: .accessKept)
+        }
         var result: DriveResult
         if let target, isRegularFile(source), isRegularFile(target) {
             result = try saveAsVersion(source, of: target, place)
@@ -60,6 +63,10 @@ extension Model {
         let target = child(of: parent, named: try checked(name))
         if let target, role(at: target) == nil { throw Refusal(code: .nameTaken) }
         return (parent, target)
+    }
+
+    private func isDeniedFile(_ number: UInt64) -> Bool {
+        items[number]?.kind == .file && live(number).contains { $0.role == .denied }
     }
 
     private func isRegularFile(_ number: UInt64) -> Bool {

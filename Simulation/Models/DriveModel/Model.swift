@@ -603,6 +603,8 @@ package struct Model {
             if way(up: item.parent).contains(number) { throw Refusal(code: .cycle) }
             try checkDepth(item.parent, item.height)
             try requireMayMove(from: way(up: number), to: item.parent)
+        } else if item.name != before.name, hasRestriction(below: number) {
+            throw Refusal(code: .forbidden)
         }
         item.name = try free(item.name, in: item.parent, move.onClash, for: number)
         if item.parent == before.parent, Array(item.name.utf8) == Array(before.name.utf8) {

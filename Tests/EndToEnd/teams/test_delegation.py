@@ -125,7 +125,8 @@ def test_a_folder_with_a_hidden_part_is_not_deleted_moved_or_passed_on(admin, an
     share(ben, hr, friend)
     share(anna, salaries, ben, "none")
     assert ben.refusal("DELETE", f"files/{hr}") == (403, "forbidden")
-    assert ben.refusal("PATCH", f"files/{hr}", {"parent_folder_id": public}) == (403, "forbidden")
+    for change in {"parent_folder_id": public}, {"name": "former hr"}:
+        assert ben.refusal("PATCH", f"files/{hr}", change) == (403, "forbidden")
     assert ben.refusal("POST", "shares", {"resource_id": hr, "share_with": [friend.name]}) == (403, "forbidden")
     assert not reads(friend, salaries)
     assert [guest_status(anna, f"files/{item}?link={link}") for item in (hr, salaries)] == [200, 404]
@@ -141,6 +142,18 @@ def test_a_move_to_another_drive_drops_no_denial(admin, anna, ben):
     for user, item in (ben, file), (ben, salaries), (ben, hr), (anna, salaries), (anna, hr):
         assert user.refusal("PATCH", f"files/{item}", away) == (403, "access_kept")
     anna.api("PATCH", f"files/{file}", away)
+
+
+def test_saving_through_webdav_drops_no_denial(app_user, ben):
+    folder = app_user.create_folder("d", "root")
+    file = app_user.put(folder, "pay", b"old")
+    share(app_user, folder, ben)
+    share(app_user, file, ben, "none")
+    app_user.dav("PUT", "d/temporary", b"new")
+    for target in "d/backup", "d/temporary", "pay":
+        assert app_user.dav("MOVE", "d/pay", headers={"Destination": f"/dav/{target}"}).status == 403
+    assert app_user.dav("MOVE", "d/temporary", headers={"Destination": "/dav/d/pay"}).status == 204
+    assert ben.names(folder) == []
 
 
 @pytest.mark.parametrize("ending", ["share", "membership"])

@@ -309,6 +309,8 @@ extension DriveError: CustomStringConvertible {
             "you have blocked \(limit) users, the most allowed; unblock some"
         case .accessKept where self.value == 1:
             "the item's folder is deleted too; restore that folder, or choose a destination"
+        case .accessKept where self.value == 2:
+            "the file is hidden from some people, and its replacement wouldn't be; move it in the web page"
         case .accessKept:
             "the move would change who owns the item or is denied access to it; ask an owner"
         case .fileTooLarge: "the file has \(value) bytes, and the limit is \(limit); split it"

@@ -10,6 +10,8 @@ internal import Schema
 //    target has all that it held, and each save would otherwise cost its size twice.
 // 3. Any other item that is replaced goes to the trash.
 // 4. The result has the properties of the source.
+// 5. Other editors first move the original aside, which would leave its successor without its denials.
+//    So a file that has one moves only over another such file.
 extension Transaction {
     /// A file counts as temporary for this many nanoseconds after its creation.
     private static let temporaryTime: UInt64 = 3_600 * 1_000_000_000
@@ -28,6 +30,9 @@ extension Transaction {
         } else if !place.conditions.allSatisfy(\.isNegated) {
             throw refusal(.changed, name: place.name)
         }
+        if !place.isCopy, try isDeniedFile(source), try !isDeniedFile(target) {
+            throw refusal(.accessKept, item: source.number, value: 2)
+        }
         var result: DriveResult
         if let target, try entry(of: source).canBeVersion(of: entry(of: target)) {
             result = try saveAsVersion(source, of: target, place)
@@ -38,6 +43,11 @@ extension Transaction {
         }
         result.isReplacement = target == nil ? nil : true
         return result
+    }
+
+    private func isDeniedFile(_ walk: AncestorWalk?) throws(Failure) -> Bool {
+        guard let walk, try entry(of: walk).kind == .file else { return false }
+        return try liveGrants(on: walk.number, walk.item).contains { $0.role == .denied }
     }
 
     /// Finds the destination folder, and the item that has the name there.

@@ -44,6 +44,9 @@ extension Transaction {
             guard !parent.contains(number) else { throw refusal(.cycle, item: number) }
             try checkDepth(below: parent, height: entry.folder?.height ?? 0)
             try requireMayMove(walk, to: parent)
+        } else if moved.name != walk.item.name {
+            // The actor could put a folder of their own at a hidden one's path, and get its uploads.
+            try requireMayEdit(allBelow: walk, withTrash: false)
         }
         moved.name = try freeName(moved.name, in: moved.parent, move.onClash, for: number)
         guard moved != walk.item else { return result(number, moved.name, entry) }
