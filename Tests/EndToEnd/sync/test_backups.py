@@ -154,7 +154,7 @@ def test_a_mount_uploads_what_a_restored_cluster_lacks(small_cluster, new_comput
     small_cluster.restore(tmp_path / "backups")
     for computer in laptop, desktop:
         computer.log_in(small_cluster.user("anna"))
-    assert "unread is gone" in laptop.run("cairn sync status --wait m")
+    assert "lost a version of unread" in laptop.run("cairn sync status --wait m")
     assert "No such file" in laptop.run("! cat m/unread")
     desktop.sync()
     assert desktop.files() == REJOINED | {"unread": "elsewhere"}

@@ -175,7 +175,8 @@ extension SyncEngine {
                 }
                 if isLostPlaceholder(operation, error) {
                     announce(
-                        "\(displayPath(of: operation.id)) is gone: neither this computer nor the server has its content."
+                        "The server had lost a version of \(displayPath(of: operation.id)), and this computer has no copy. "
+                            + "Another device may bring it back."
                     )
                     trees.revert(operation.id)
                     continue
