@@ -1,6 +1,8 @@
 """The commands lead an operator out of situations that nobody has prepared for."""
 
 import subprocess
+import time
+from datetime import datetime
 
 from harness.machine import CAIRN
 from harness.waiting import eventually
@@ -24,6 +26,19 @@ def test_the_last_node_is_recovered_without_an_admin_token(start_cluster):
     result = recover("--accept-loss-of", "1,3")
     assert result.returncode == 0, result.stderr
     assert user.api("GET", f"files/{file}/download", node=2) == b"text"
+
+
+def test_a_write_after_a_recovery_is_not_dated_back_to_the_outage(start_cluster):
+    cluster = start_cluster(3)
+    user = cluster.user("anna")
+    user.put("root", "before", b"text")
+    for node in 1, 2, 3:
+        cluster.run("kill", node)
+    time.sleep(5)
+    cluster.run("restart", 1, LOCAL_HEALTH="any")
+    eventually(lambda: cluster.admin("quorum", "recover", "--accept-loss-of", "2,3"), ignoring=AssertionError)
+    start, file = time.time(), user.put("root", "after", b"text")
+    assert datetime.fromisoformat(user.api("GET", f"files/{file}")["created_at"]).timestamp() > start - 2
 
 
 def test_an_encrypted_cluster_points_out_what_would_stay_plain(server, tmp_path):

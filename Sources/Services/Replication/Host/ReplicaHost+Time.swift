@@ -109,8 +109,16 @@ extension ReplicaHost {
 
     /// The date that the nodes agree on.
     package var date: WallTime? {
-        clusterClock.date(
-            of: peers.count + 1, own: world.clock.wallTime(), at: world.clock.now())
+        let own = world.clock.wallTime()
+        return clusterClock.date(of: peers.count + 1, own: own, at: world.clock.now())
+            ?? (isSoleSurvivor ? own : nil)
+    }
+
+    /// After a recovery, the lost nodes stay peers for a while, but will never tell their dates.
+    private var isSoleSurvivor: Bool {
+        groups.values.contains {
+            $0.core.membership.epoch > 0 && $0.core.membership.configuration.voters.count == 1
+        }
     }
 
     /// The cluster's date in nanoseconds since 1970, but no earlier than any group time that this
