@@ -111,7 +111,8 @@ def test_offline_work_survives_a_kill_and_missing_content_is_an_error(computer):
     computer.mount()
     computer.run("cairn mount keep m/kept always")
     with frozen_cluster():
-        computer.run("mkdir m/d; echo unsynced > m/d/a")
+        # The kernel tells a mount of the last `close` only after that call has returned.
+        computer.run("mkdir m/d; echo unsynced > m/d/a; sleep 1")
         computer.stop(signal.SIGKILL)
         computer.mount()
         assert computer.run("cat m/kept m/d/a") == "text\nunsynced"
