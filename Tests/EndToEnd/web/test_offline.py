@@ -89,6 +89,7 @@ def test_the_cached_page_has_the_same_policy(open_page):
 
 def test_an_object_of_s3_is_never_cached_as_the_page(open_page, anna, bob, folder):
     bob.put(bob.create_folder(folder), "page.html", b"<h1>Call this number</h1>", kind="text/html")
+    bob.api("POST", "me/confirm", {"password": bob.password})  # his login may be old
     key = bob.api("POST", "me/access-keys", {"name": "Trap"})
     expires = int(time.time()) + 3600
     path = f"/{folder}/page.html"

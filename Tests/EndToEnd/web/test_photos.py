@@ -122,7 +122,7 @@ def test_lists_open_while_the_server_renders_thumbnails(open_page, dora):
     page.route("**/thumbnail?*", lambda route: asked.append(route))  # none of them is answered
     page.get_by_role("link", name="Photos").click()
     expect(page.locator(".photo img[src]")).to_have_count(4)
-    eventually(lambda: len(asked) == 4)
+    eventually(lambda: page.evaluate("true") and len(asked) == 4)  # Playwright runs handlers only during its calls
     page.get_by_role("link", name="Files").click()
     row(page, "Home").dblclick()
     expect(row(page, "notes.txt")).to_be_visible()
