@@ -286,6 +286,9 @@ def test_sync_clients_do_not_refill_other_regions_drives_after_a_restore(cluster
 
     user.cairn(*re.search("team:legal is closed: `cairn (.*)`", output)[1].split())
     cluster.admin(*re.search(f"{user.name} has a quota of 0: `cairn admin (.*)`", output)[1].split())
+    eventually(lambda: "cairn sync confirm" in sync("legal").stdout)
+    assert not session.names(roots["legal"])
+    user.cairn("sync", "confirm", "legal")
     for name, root in ("own", "root"), ("legal", roots["legal"]):
         eventually(lambda: sync(name).returncode == 0)
         assert session.hashes(root) == hashes(user.home / name) == before[name]
