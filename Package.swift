@@ -30,6 +30,10 @@ let testable = [
     "TextMerge", "Thumbnails", "VirtualWorld",
 ]
 
+/// Swift 6.3's optimizer can drop the hop back to an actor after a continuation. The caller then
+/// races with the actor's other tasks.
+let keepExecutorHops = ["-Xllvm", "-sil-disable-pass=optimize-hop-to-executor"]
+
 func settings(of name: String, _ optimization: Optimization, flags: [String] = []) -> [SwiftSetting]
 {
     let release =
@@ -40,6 +44,7 @@ func settings(of name: String, _ optimization: Optimization, flags: [String] = [
             // Releases of Clang don't run LLVM's self-check either.
             "-Xfrontend", "-disable-llvm-verify",
         ] + flags + (testable.contains(name) ? ["-enable-testing"] : [])
+        + (["Assembly", "Node"].contains(name) ? keepExecutorHops : [])
     return rules + [.unsafeFlags(release, .when(configuration: .release))]
 }
 
