@@ -10,6 +10,9 @@ let rules: [SwiftSetting] = [
     .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
     .strictMemorySafety(),
     .treatAllWarnings(as: .error),
+    // In Swift 6.3.1, this pass drops hops back to an actor, even at -Onone. The caller then races
+    // with the actor's other tasks. See https://github.com/swiftlang/swift/pull/88687.
+    .unsafeFlags(["-Xllvm", "-sil-disable-pass=optimize-hop-to-executor"]),
 ]
 
 /// How a module is compiled in the release build, which the program, the simulator and the tests
@@ -30,10 +33,6 @@ let testable = [
     "TextMerge", "Thumbnails", "VirtualWorld",
 ]
 
-/// Swift 6.3's optimizer can drop the hop back to an actor after a continuation. The caller then
-/// races with the actor's other tasks.
-let keepExecutorHops = ["-Xllvm", "-sil-disable-pass=optimize-hop-to-executor"]
-
 func settings(of name: String, _ optimization: Optimization, flags: [String] = []) -> [SwiftSetting]
 {
     let release =
@@ -44,7 +43,6 @@ func settings(of name: String, _ optimization: Optimization, flags: [String] = [
             // Releases of Clang don't run LLVM's self-check either.
             "-Xfrontend", "-disable-llvm-verify",
         ] + flags + (testable.contains(name) ? ["-enable-testing"] : [])
-        + (["Assembly", "Node"].contains(name) ? keepExecutorHops : [])
     return rules + [.unsafeFlags(release, .when(configuration: .release))]
 }
 

@@ -149,18 +149,21 @@ package final class ServerCluster: @unchecked Sendable {
         let (id, secret) = (ClusterID(high: 1, low: random.next()), world.random.bytes(count: 32))
         var identity = identity(of: server)
         identity.certificate = PlainSigner(clock: world.clock).sign(server.key, for: 1).record
-        var record = founder(1, identity, of: id)
-        let account = try await server.runCommand { [self, identity, record] platform in
-            try await startUnreachable(record, founding: Replicas.firstGroups, on: platform)
-                .found(id.bytes16, as: identity, secret: secret)
+        let account = try await server.runCommand { [self, identity] platform in
+            var record = founder(1, identity, of: id)
+            let account = try await startUnreachable(
+                record, founding: Replicas.firstGroups, on: platform
+            )
+            .found(id.bytes16, as: identity, secret: secret)
+            record.hasStarted = true
+            platform.write(record)
+            return account
         }
         let open = OpenSlots(first: 0, slotCount: HashSlots.count)
         shards.executed(
             DriveCommand(body: .openSlots(open)), [], swept: nil,
             of: StateMachineFactory.firstShard, at: 1, time: 0, encoded(DriveAnswer()))
         adminToken = AccountSecret(account: account, secret: FixedBytes(array: secret))
-        record.hasStarted = true
-        server.record = record
     }
 
     /// As `cairn admin token create`. Returns the token's number.
