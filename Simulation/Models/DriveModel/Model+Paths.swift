@@ -25,7 +25,7 @@ extension Model {
         if target == source { throw Refusal(code: .sameItem) }
         if !holds(place.conditions, for: target) { throw Refusal(code: .changed) }
         if let target, way(up: source).contains(target) { throw Refusal(code: .cycle) }
-        if !place.isCopy, isDeniedFile(source), target.map(isDeniedFile) != true {
+        if !place.isCopy, !denials(ofFile: source).allSatisfy(denials(ofFile: target).contains) {
             throw Refusal(code: .accessKept)
         }
         var result: DriveResult
@@ -65,8 +65,9 @@ extension Model {
         return (parent, target)
     }
 
-    private func isDeniedFile(_ number: UInt64) -> Bool {
-        items[number]?.kind == .file && live(number).contains { $0.role == .denied }
+    private func denials(ofFile number: UInt64?) -> [Principal] {
+        guard let number, items[number]?.kind == .file else { return [] }
+        return live(number).filter { $0.role == .denied }.map(\.principal)
     }
 
     private func isRegularFile(_ number: UInt64) -> Bool {

@@ -144,16 +144,17 @@ def test_a_move_to_another_drive_drops_no_denial(admin, anna, ben):
     anna.api("PATCH", f"files/{file}", away)
 
 
-def test_saving_through_webdav_drops_no_denial(app_user, ben):
+def test_saving_through_webdav_drops_no_denial(app_user, anna, ben):
     folder = app_user.create_folder("d", "root")
     file = app_user.put(folder, "pay", b"old")
     share(app_user, folder, ben)
     share(app_user, file, ben, "none")
     app_user.dav("PUT", "d/temporary", b"new")
-    for target in "d/backup", "d/temporary", "pay":
+    share(app_user, app_user.put(folder, "other", b"other"), anna, "none")
+    for target in "d/backup", "d/temporary", "d/other", "pay":
         assert app_user.dav("MOVE", "d/pay", headers={"Destination": f"/dav/{target}"}).status == 403
     assert app_user.dav("MOVE", "d/temporary", headers={"Destination": "/dav/d/pay"}).status == 204
-    assert ben.names(folder) == []
+    assert ben.names(folder) == ["other"]
 
 
 @pytest.mark.parametrize("ending", ["share", "membership"])

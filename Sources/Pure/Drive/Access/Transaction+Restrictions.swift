@@ -3,8 +3,7 @@ internal import Schema
 
 // Items that a user may not edit, inside a folder that they may.
 //
-// 1. Trashing, moving, renaming and sharing a folder affect all that is in it, and so need the right
-//    to edit all of it.
+// 1. To trash, move, rename or share a folder, a user needs the right to edit everything in it.
 // 2. Only a firm grant of less than editing takes that right away. An index lists those by principal,
 //    so the check doesn't depend on the folder's size.
 // 3. A team's editors can reach what was trashed from a folder. So that counts as part of the folder

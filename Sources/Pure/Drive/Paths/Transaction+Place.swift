@@ -10,8 +10,8 @@ internal import Schema
 //    target has all that it held, and each save would otherwise cost its size twice.
 // 3. Any other item that is replaced goes to the trash.
 // 4. The result has the properties of the source.
-// 5. Other editors first move the original aside, which would leave its successor without its denials.
-//    So a file that has one moves only over another such file.
+// 5. A file that is hidden from somebody moves only over a file that is hidden from them too. Some
+//    editors save by moving the original aside, and the new file under its name wouldn't be hidden.
 extension Transaction {
     /// A file counts as temporary for this many nanoseconds after its creation.
     private static let temporaryTime: UInt64 = 3_600 * 1_000_000_000
@@ -30,7 +30,8 @@ extension Transaction {
         } else if !place.conditions.allSatisfy(\.isNegated) {
             throw refusal(.changed, name: place.name)
         }
-        if !place.isCopy, try isDeniedFile(source), try !isDeniedFile(target) {
+        if !place.isCopy, try !denials(ofFile: source).allSatisfy(denials(ofFile: target).contains)
+        {
             throw refusal(.accessKept, item: source.number, value: 2)
         }
         var result: DriveResult
@@ -45,9 +46,10 @@ extension Transaction {
         return result
     }
 
-    private func isDeniedFile(_ walk: AncestorWalk?) throws(Failure) -> Bool {
-        guard let walk, try entry(of: walk).kind == .file else { return false }
-        return try liveGrants(on: walk.number, walk.item).contains { $0.role == .denied }
+    private func denials(ofFile walk: AncestorWalk?) throws(Failure) -> [Principal] {
+        guard let walk, try entry(of: walk).kind == .file else { return [] }
+        let grants = try liveGrants(on: walk.number, walk.item)
+        return grants.filter { $0.role == .denied }.map(\.principal)
     }
 
     /// Finds the destination folder, and the item that has the name there.
