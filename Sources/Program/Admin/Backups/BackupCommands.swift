@@ -545,8 +545,8 @@ struct BackupCommands {
 
             2. Have everyone log in again. Passwords still work, but tokens and access keys don't,
                nor does the SCIM token. Passwords, shares and links are as they were at the time of the
-               backup, so repeat later resets and revocations. Devices upload their newer files to
-               shared drives only after `cairn sync confirm`.
+               backup, so repeat later resets and revocations. Cairn's own clients upload their newer
+               files to shared drives only after `cairn sync confirm`; other programs don't wait.
                The new CA's fingerprint is:
 
                 \(fingerprint)
