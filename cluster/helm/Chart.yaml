@@ -1,5 +1,5 @@
 apiVersion: v2
 name: cairn
 description: A file storage, sync and sharing cluster
-version: 0.1.0
-appVersion: 0.1.0
+version: 1.0.0
+appVersion: 1.0.0

@@ -1,2 +1,2 @@
 /// The single definition of this package's version.
-package let version = "0.1.0"
+package let version = "1.0.0"
