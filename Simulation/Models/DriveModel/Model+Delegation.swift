@@ -14,7 +14,8 @@ extension Model {
         }
         return items.keys.contains { number in
             let way = way(up: number)
-            let isRestricted = live(number).contains {
+            let grants: [GrantRow] = withOriginals([number]).flatMap(live)
+            let isRestricted = grants.contains {
                 $0.isFirm == true && $0.role.rawValue < AccessRole.editor.rawValue
                     && (actor.user != 0 && isActors($0.principal)
                         || creator.actor.user != 0 && creator.isActors($0.principal)

@@ -528,7 +528,7 @@ package struct Model {
             (isUploadCheckDue, uploadCheckStart) = (true, nil)
         }
         if kind == .restored || kind == .moved && parentBefore != item.parent,
-            item.kind == .folder || !item.grants.isEmpty
+            item.kind == .folder || !item.grants.isEmpty || item.accessOf != nil
                 || links.values.contains(where: { $0.item == number })
         {
             isDelegationCheckDue = true

@@ -144,6 +144,26 @@ def test_a_move_to_another_drive_drops_no_denial(admin, anna, ben):
     anna.api("PATCH", f"files/{file}", away)
 
 
+def hidden_conflicted_copy(owner, root, user):
+    """Returns a folder, and the file "copy" in it, which is hidden from the user only through its original."""
+    folder, original = owner.create_folder("copies", root), owner.put(root, "pay", b"old")
+    copy = owner.api("PUT", f"folders/{root}/files/pay?on_conflict=copy", b"new", headers={"If-None-Match": "*"})["file_id"]
+    owner.api("PATCH", f"files/{copy}", {"parent_folder_id": folder, "name": "copy"})
+    share(owner, original, user, "none")
+    return folder, copy
+
+
+def test_a_hidden_conflicted_copy_is_not_passed_on(admin, anna, ben):
+    _, root = create_team(admin, anna, write=ben)
+    public, friend = anna.create_folder("public", root), Member()
+    share(ben, public, friend)
+    folder, copy = hidden_conflicted_copy(anna, root, ben)
+    assert ben.refusal("POST", "shares", {"resource_id": folder, "share_with": [friend.name]}) == (403, "forbidden")
+    assert ben.refusal("DELETE", f"files/{folder}") == (403, "forbidden")
+    anna.api("PATCH", f"files/{copy}", {"parent_folder_id": public})
+    assert not reads(friend, copy)
+
+
 def test_saving_through_webdav_drops_no_denial(app_user, anna, ben):
     folder = app_user.create_folder("d", "root")
     file = app_user.put(folder, "pay", b"old")

@@ -7,7 +7,7 @@ internal import Schema
 //    access to the copies.
 // 2. When the file is deleted, its grants stay until the last copy is gone. They still deny access
 //    to the copies, but no longer give access.
-// 3. A file with copies has a row that counts them.
+// 3. An index lists each file's copies.
 extension Transaction {
     /// The original of a conflicted copy, if the original has grants.
     func original(of copy: ItemRow) throws(Failure) -> GrantSource? {
@@ -18,14 +18,22 @@ extension Transaction {
         return item.grantCount ?? 0 > 0 ? GrantSource(number: number) : nil
     }
 
-    /// Updates a file's count of conflicted copies (invariant 3). Removing the last copy of a
-    /// deleted file also removes the file's grants (invariant 2).
-    func countCopy(of original: UInt64, _ change: Int) throws(Failure) {
-        let key = keys.copied(original)
-        let count = Int(try counter(key)) + change
-        guard count <= 0 else { return try putCounter(UInt64(count), at: key) }
-        try remove(key)
-        if try item(original) == nil { try removeAllGrants(on: original) }
+    func conflictedCopies(of original: UInt64, countMax: Int) throws(Failure) -> [UInt64] {
+        try rows(behind: keys.copied(original), countMax: countMax).compactMap {
+            var reader = KeyReader($0.key[...])
+            return reader.ordered()
+        }
+    }
+
+    func hasConflictedCopies(_ original: UInt64) throws(Failure) -> Bool {
+        try !conflictedCopies(of: original, countMax: 1).isEmpty
+    }
+
+    /// The grants of a deleted file go with its last copy (invariant 2).
+    func forgetConflictedCopy(_ copy: UInt64, of original: UInt64) throws(Failure) {
+        try remove(keys.copied(original, to: copy))
+        guard try item(original) == nil, try !hasConflictedCopies(original) else { return }
+        try removeAllGrants(on: original)
     }
 
     /// Removes a deleted item from other users' lists of shared items. Its grants stay.

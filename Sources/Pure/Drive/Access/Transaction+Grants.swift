@@ -572,7 +572,7 @@ extension Transaction {
         guard item.grantCount != nil else { return }
         // Shares of the item's conflicted copies may rest on these grants.
         wantsDelegationCheck = true
-        if try counter(keys.copied(number)) > 0 {
+        if try hasConflictedCopies(number) {
             try endDeliveries(of: number)
         } else {
             try removeAllGrants(on: number)

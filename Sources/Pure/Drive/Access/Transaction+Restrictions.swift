@@ -8,6 +8,7 @@ internal import Schema
 //    so the check doesn't depend on the folder's size.
 // 3. A team's editors can reach what was trashed from a folder. So that counts as part of the folder
 //    when it is shared or moved.
+// 4. A file's grants also restrict its conflicted copies, wherever they are.
 extension Transaction {
     private static let restrictionCountMax = 20_000
 
@@ -29,23 +30,33 @@ extension Transaction {
         var budget = Self.restrictionCountMax
         for principal in principals {
             for pair in try rows(behind: keys.restrictions(of: principal), countMax: budget) {
-                budget -= 1
-                guard budget > 0 else { return true }
                 var reader = KeyReader(pair.key[...])
-                guard let number = reader.ordered(), number != folder.number,
-                    try item(number) != nil,
-                    case let walk = try walk(from: number),
-                    try (withTrash && drive.team != nil ? formerWalk(of: walk) : walk).contains(
-                        folder.number),
-                    try liveGrant(to: principal, on: number) != nil
-                else { continue }
-                let role =
-                    try walk.isInTree
-                    ? role(on: walk) : grantedRight(on: formerWalk(of: walk))?.role
-                if role?.includes(.editor) != true { return true }
+                guard let restricted = reader.ordered() else { continue }
+                for number in try [restricted] + conflictedCopies(of: restricted, countMax: budget)
+                {
+                    budget -= 1
+                    guard budget > 0 else { return true }
+                    if try isWithheld(number, below: folder, withTrash: withTrash),
+                        try liveGrant(to: principal, on: restricted) != nil
+                    {
+                        return true
+                    }
+                }
             }
         }
         return false
+    }
+
+    /// Whether the item is inside the folder, and the actor may not edit it.
+    private func isWithheld(_ number: UInt64, below folder: AncestorWalk, withTrash: Bool)
+        throws(Failure) -> Bool
+    {
+        guard number != folder.number, try item(number) != nil else { return false }
+        let walk = try walk(from: number)
+        let path = try withTrash && drive.team != nil ? formerWalk(of: walk) : walk
+        guard path.contains(folder.number) else { return false }
+        let role = try walk.isInTree ? role(on: walk) : grantedRight(on: formerWalk(of: walk))?.role
+        return role?.includes(.editor) != true
     }
 
     /// Stores a grant, with its row in the index.

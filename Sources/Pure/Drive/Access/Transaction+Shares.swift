@@ -39,7 +39,7 @@ extension Transaction {
     private func sharesWork(on walk: AncestorWalk) throws(Failure) -> Bool {
         guard !walk.isInTree, !walk.isDoomed else { return walk.isInTree }
         return try drive.team != nil || walk.trashed?.user != drive.owner
-            ? true : counter(keys.copied(walk.number)) > 0
+            ? true : hasConflictedCopies(walk.number)
     }
 
     /// The highest item number that has grants or links.

@@ -7,11 +7,11 @@ extension ConsistencyChecker {
     func auditAccess() throws(Failure) {
         var counted: UInt64 = 0
         var linkCount = 0
-        var copyCounts: [UInt64: UInt64] = [:]
+        var copies: [UInt64: [UInt64]] = [:]
         try forEach(.item) { (key, value, fullKey) throws(Failure) in
             let item = try rows.decode(ItemRow.self, value, at: fullKey)
             guard let number = key.ordered() else { return }
-            if let original = item.accessOf { copyCounts[original, default: 0] += 1 }
+            if let original = item.accessOf { copies[original, default: []].append(number) }
             let count = try countGrants(on: number)
             counted += UInt64(count)
             if count != item.grantCount ?? 0 {
@@ -23,15 +23,17 @@ extension ConsistencyChecker {
                 if link?.item != number { report("\(number) has no link \(token)") }
             }
         }
-        for (original, count) in copyCounts {
-            if try rows.counter(rows.keys.copied(original)) != count {
-                report("\(original) has \(count) conflicted copies, counted otherwise")
+        for (original, numbers) in copies {
+            if try rows.conflictedCopies(of: original, countMax: .max) != numbers {
+                report("\(original) has the conflicted copies \(numbers), indexed otherwise")
             }
             if try rows.item(original) == nil { counted += UInt64(try countGrants(on: original)) }
         }
         var copiedCount = 0
         try forEach(.copied) { (_, _, _) throws(Failure) in copiedCount += 1 }
-        if copiedCount != copyCounts.count { report("copies are counted that aren't there") }
+        if copiedCount != copies.values.joined().count {
+            report("copies are indexed that aren't there")
+        }
         var grantCount: UInt64 = 0
         var restrictionCount = 0
         try forEach(.grant) { (key, value, fullKey) throws(Failure) in

@@ -47,7 +47,7 @@ internal import Schema
 ///    33  data     | manifest                     → the bytes of a small file
 ///    34  request  | user (8) | id (16)           → RequestRow
 ///    35  answered | time (8) | user (8) | id (16) → nothing: the owner's requests, oldest first
-///    36  copied   | item                         → how many conflicted copies it has
+///    36  copied   | item, its conflicted copy    → nothing
 ///    37  typed    | "audio", "image", "video" | 0 | item → nothing
 ///    38  guest answered | user (8) | time (8) | user (8) | id (16) → nothing: others' requests
 ///    39  guest requests | user (8)               → how many requests that user has
@@ -312,6 +312,8 @@ package struct DriveKeys: Sendable {
     func linked(_ item: UInt64) -> [UInt8] { key(.linked, item) }
 
     func copied(_ item: UInt64) -> [UInt8] { key(.copied, item) }
+
+    func copied(_ item: UInt64, to copy: UInt64) -> [UInt8] { key(.copied, item, copy) }
 
     func word(_ word: String, _ item: UInt64) -> [UInt8] {
         var key = table(.word)

@@ -106,7 +106,7 @@ extension Transaction {
     /// Returns the number of the item's grants.
     private func reviveDenials(on number: UInt64) throws(Failure) -> UInt32? {
         // The grants of a file with conflicted copies have stayed.
-        if try counter(keys.copied(number)) > 0 { try removeAllGrants(on: number) }
+        if try hasConflictedCopies(number) { try removeAllGrants(on: number) }
         let prefix = keys.retained(.grant, number)
         let denials = try rows(behind: prefix, countMax: .max)
         for pair in denials {

@@ -72,8 +72,8 @@ extension Transaction {
                 return true
             }
             try mark(number, in: &scope)
-            // A denial also hides the file's conflicted copies, but no row says where they are.
-            if grant.role == .denied, try counter(keys.copied(number)) > 0 { scope.isExact = false }
+            // A denial also hides the file's conflicted copies, which can be anywhere.
+            if grant.role == .denied, try hasConflictedCopies(number) { scope.isExact = false }
             return true
         }
     }

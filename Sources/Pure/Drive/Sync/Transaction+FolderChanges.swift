@@ -68,7 +68,7 @@ extension Transaction {
         -> Bool
     {
         guard changesOwnRights(change) else { return false }
-        return try bytes(at: keys.copied(change.item)) != nil || root.walk.contains(change.item)
+        return try hasConflictedCopies(change.item) || root.walk.contains(change.item)
     }
 
     /// Whether the client may lack changes below an item that is now inside (invariants 3 and 4).

@@ -102,8 +102,7 @@ extension Transaction {
             if isActor(grant.principal), let item = reader.ordered() {
                 if isOver(grant.expires) {
                     bytes += rest
-                } else if try self.bytes(at: keys.copied(item)) != nil || folder.walk.contains(item)
-                {
+                } else if try hasConflictedCopies(item) || folder.walk.contains(item) {
                     bytes += rest + [UInt8(truncatingIfNeeded: grant.role.rawValue)]
                     bytes.append(grant.givesAccess ? 1 : 0)
                 }

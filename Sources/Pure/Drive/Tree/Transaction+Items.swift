@@ -99,7 +99,9 @@ extension Transaction {
         try indexType(of: number, nil, entry.type)
         try indexPhoto(nil, entry)
         try enterFolder(number, item, entry)
-        if let original = item.accessOf { try countCopy(of: original, 1) }
+        if let original = item.accessOf {
+            try put(bytes: [], at: keys.copied(original, to: number))
+        }
     }
 
     /// Moves an item to another folder or name. The name must be free there.
@@ -119,7 +121,7 @@ extension Transaction {
             try leaveFolder(number, item, entry)
             try enterFolder(number, newItem, newEntry)
             let isRemoved = [WellKnownItem.trash, WellKnownItem.doomed].contains(newItem.parent)
-            if !isRemoved, entry.folder != nil || item.grantCount != nil || entry.hasAccess == true
+            if !isRemoved, entry.folder != nil || !item.inheritsAllRights || entry.hasAccess == true
             {
                 wantsDelegationCheck = true
             }
@@ -133,7 +135,7 @@ extension Transaction {
         try indexType(of: number, entry.type, nil)
         try indexPhoto(entry, nil)
         try leaveFolder(number, item, entry)
-        if let original = item.accessOf { try countCopy(of: original, -1) }
+        if let original = item.accessOf { try forgetConflictedCopy(number, of: original) }
     }
 
     private func enterFolder(
