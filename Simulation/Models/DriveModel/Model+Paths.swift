@@ -25,11 +25,14 @@ extension Model {
         if target == source { throw Refusal(code: .sameItem) }
         if !holds(place.conditions, for: target) { throw Refusal(code: .changed) }
         if let target, way(up: source).contains(target) { throw Refusal(code: .cycle) }
-        if !place.isCopy, !denials(ofFile: source).allSatisfy(denials(ofFile: target).contains) {
+        if !place.isCopy || target != nil,
+            !denials(ofFile: source).allSatisfy(denials(ofFile: target).contains)
+        {
             throw Refusal(code: .accessKept)
         }
         var result: DriveResult
         if let target, isRegularFile(source), isRegularFile(target) {
+            if !place.isCopy { try requireMayMove(from: way(up: source), to: way(up: target)[1]) }
             result = try saveAsVersion(source, of: target, place)
         } else {
             guard let parent else { throw Refusal(code: .notAFile) }
@@ -66,8 +69,8 @@ extension Model {
     }
 
     private func denials(ofFile number: UInt64?) -> [Principal] {
-        guard let number, items[number]?.kind == .file else { return [] }
-        return live(number).filter { $0.role == .denied }.map(\.principal)
+        guard let number, let item = items[number], item.kind == .file else { return [] }
+        return inheritedDenials(of: item).filter { $0.role == .denied }.map(\.principal)
     }
 
     private func isRegularFile(_ number: UInt64) -> Bool {

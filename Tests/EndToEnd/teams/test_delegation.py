@@ -5,6 +5,7 @@ import hashlib
 import json
 import os
 import time
+from urllib.parse import quote
 import urllib.parse
 
 import pytest
@@ -162,6 +163,32 @@ def test_a_hidden_conflicted_copy_is_not_passed_on(admin, anna, ben):
     assert ben.refusal("DELETE", f"files/{folder}") == (403, "forbidden")
     anna.api("PATCH", f"files/{copy}", {"parent_folder_id": public})
     assert not reads(friend, copy)
+
+
+def test_a_hidden_conflicted_copy_stays_in_its_drive(admin, anna, ben):
+    _, root = create_team(admin, anna, write=ben)
+    for item in hidden_conflicted_copy(anna, root, ben):
+        assert anna.refusal("PATCH", f"files/{item}", {"parent_folder_id": "root"}) == (403, "access_kept")
+
+
+@pytest.mark.parametrize("method, source, target", [
+    ("MOVE", "d/hidden/file", "d/open"), ("MOVE", "d/copies/copy", "d/copies/backup"), ("MOVE", "d/pay", "drop"),
+    ("COPY", "d/pay", "d/open")])
+def test_webdav_puts_nothing_hidden_where_it_shows(app_user, anna, ben, method, source, target):
+    top = unique("top")
+    folder = anna.create_folder(f"{top}-d")
+    hidden = anna.create_folder("hidden", folder)
+    anna.put(hidden, "file", b"secret")
+    anna.put(folder, "open", b"open")
+    share(anna, hidden, ben, "none")
+    hidden_conflicted_copy(anna, folder, ben)
+    share(anna, folder, app_user)
+    share(ben, ben.put("root", f"{top}-drop", b"open"), app_user)
+    drop = f"drop ({ben.name})"
+    for name in "d", drop:
+        eventually(lambda: app_user.dav("PROPFIND", f"Shared with me/{top}-{name}", headers={"Depth": "0"}).status == 207)
+    destination = quote(f"/dav/Shared with me/{top}-{target.replace('drop', drop)}")
+    assert app_user.dav(method, f"Shared with me/{top}-{source}", headers={"Destination": destination}).status == 403
 
 
 def test_saving_through_webdav_drops_no_denial(app_user, anna, ben):

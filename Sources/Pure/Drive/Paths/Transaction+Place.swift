@@ -12,6 +12,7 @@ internal import Schema
 // 4. The result has the properties of the source.
 // 5. A file that is hidden from somebody moves only over a file that is hidden from them too. Some
 //    editors save by moving the original aside, and the new file under its name wouldn't be hidden.
+//    The same goes for a copy that replaces an item.
 extension Transaction {
     /// A file counts as temporary for this many nanoseconds after its creation.
     private static let temporaryTime: UInt64 = 3_600 * 1_000_000_000
@@ -30,12 +31,16 @@ extension Transaction {
         } else if !place.conditions.allSatisfy(\.isNegated) {
             throw refusal(.changed, name: place.name)
         }
-        if !place.isCopy, try !denials(ofFile: source).allSatisfy(denials(ofFile: target).contains)
+        if !place.isCopy || target != nil,
+            try !denials(ofFile: source).allSatisfy(denials(ofFile: target).contains)
         {
             throw refusal(.accessKept, item: source.number, value: 2)
         }
         var result: DriveResult
         if let target, try entry(of: source).canBeVersion(of: entry(of: target)) {
+            if !place.isCopy, target.item.parent != source.item.parent {
+                try requireMayMove(source, to: walk(from: target.item.parent))
+            }
             result = try saveAsVersion(source, of: target, place)
         } else {
             guard let parent else { throw refusal(.notAFile, item: source.number) }
@@ -48,8 +53,7 @@ extension Transaction {
 
     private func denials(ofFile walk: AncestorWalk?) throws(Failure) -> [Principal] {
         guard let walk, try entry(of: walk).kind == .file else { return [] }
-        let grants = try liveGrants(on: walk.number, walk.item)
-        return grants.filter { $0.role == .denied }.map(\.principal)
+        return try inheritedDenials(on: walk.number).filter { $0.role == .denied }.map(\.principal)
     }
 
     /// Finds the destination folder, and the item that has the name there.

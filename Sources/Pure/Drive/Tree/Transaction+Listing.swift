@@ -7,6 +7,7 @@ extension Transaction {
     func stat(_ query: StatQuery) throws(Failure) -> StatAnswer {
         var answer = try statWithoutChanges(query)
         if drive.lockCount != nil { answer.mayBeLocked = true }
+        if query.wantsDenials == true { try markDenial(in: &answer.info) }
         if query.wantsChanges == true, answer.info.entry.kind == .folder {
             var items = [answer.info]
             try raiseChanges(in: &items)
@@ -19,6 +20,10 @@ extension Transaction {
         if query.wantsAncestors == true { answer.ancestors = try ancestorInfos(of: walk) }
         if query.wantsCollaborators == true { answer.collaborators = try collaborators(on: walk) }
         return answer
+    }
+
+    private func markDenial(in info: inout ItemInfo) throws(Failure) {
+        info.hasDenial = try !inheritedDenials(on: info.entry.item).isEmpty
     }
 
     func ancestorInfos(of walk: AncestorWalk) throws(Failure) -> [AncestorInfo] {
@@ -158,6 +163,9 @@ extension Transaction {
             answer.items.append(try info(query.folder, name, entry))
         }
         if query.wantsChanges == true { try raiseChanges(in: &answer.items) }
+        if query.wantsDenials == true {
+            for index in answer.items.indices { try markDenial(in: &answer.items[index]) }
+        }
         if page.hasMore, let (name, entry) = page.children.last {
             answer.cursor = query.order.place(name, entry)
         }

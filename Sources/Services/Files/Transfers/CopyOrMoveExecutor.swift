@@ -65,9 +65,7 @@ struct CopyOrMoveExecutor {
         }
         let source = try await source()
         let entry = source.info.entry
-        if state.isMove, Role(source.role) < .editor { throw DriveError(code: .forbidden) }
-        if state.isMove, Role(source.role) < .owner { try await checkMayEditParent() }
-        try await checkKeepsDenials(of: entry, withInherited: Role(source.role) < .owner)
+        if state.isMove { try await checkMayMove(source) }
         guard precondition.conditions.allSatisfy({ $0.holds(for: entry) }) else {
             throw DriveError(code: .changed, item: entry.item, name: source.info.name)
         }
@@ -124,7 +122,7 @@ struct CopyOrMoveExecutor {
         let question = ListQuery(
             folder: folder.source, order: .name, isDescending: false,
             countMax: limits.stepItemCount,
-            cursor: folder.cursor)
+            cursor: folder.cursor, wantsDenials: state.isMove && state.copy == nil)
         let page: ListAnswer
         do {
             page = try await files.query(question, in: sourceDrive, caller)
@@ -137,7 +135,7 @@ struct CopyOrMoveExecutor {
         var subfolders: [TransferFolder] = []
         if state.copy == nil {
             for child in page.items {
-                try await checkKeepsDenials(of: child.entry)
+                if child.hasDenial == true { throw Self.dropsDenial }
                 state.survey.total.add(child.entry)
             }
             subfolders = page.items.filter { $0.entry.kind == .folder }
@@ -259,8 +257,8 @@ struct CopyOrMoveExecutor {
 
     private var copyID: ItemID { ItemID(drive: targetDrive, number: state.copy ?? 0) }
 
-    private func source() async throws -> StatAnswer {
-        let question = StatQuery(item: state.source, wantsChanges: true)
+    func source() async throws -> StatAnswer {
+        let question = StatQuery(item: state.source, wantsChanges: true, wantsDenials: state.isMove)
         let stat = try await files.query(question, in: sourceDrive, caller)
         if stat.info.trashed != nil { throw DriveError(code: .noItem, item: state.source) }
         if [WellKnownItem.root, WellKnownItem.trash].contains(state.source) {
@@ -286,20 +284,18 @@ struct CopyOrMoveExecutor {
         )
     }
 
-    /// Checks invariant 6. As within a drive, an owner may take an item out of a hidden folder.
-    private func checkKeepsDenials(of entry: EntryRow, withInherited: Bool = false) async throws {
-        guard state.isMove, withInherited || entry.hasAccess == true else { return }
-        let access: AccessAnswer = try await files.query(
-            AccessQuery(item: entry.item), in: sourceDrive, caller)
-        let isDenied = access.grants.contains {
-            $0.grant.role == .denied && (withInherited || $0.item == entry.item)
+    /// As within a drive, only an owner may take an item out of a hidden folder (invariant 6).
+    func checkMayMove(_ source: StatAnswer) async throws {
+        guard Role(source.role) >= .editor else { throw DriveError(code: .forbidden) }
+        if Role(source.role) < .owner {
+            try await checkMayEditParent()
+            let access: AccessAnswer = try await files.query(
+                AccessQuery(item: state.source), in: sourceDrive, caller)
+            if access.isCut || access.grants.contains(where: { $0.grant.role == .denied }) {
+                throw Self.dropsDenial
+            }
         }
-        let isUnknown = access.isCut && (withInherited || access.grants.last?.item == entry.item)
-        guard isDenied || isUnknown else { return }
-        throw ServiceError(
-            .forbidden, "access_kept",
-            "the item or a part of it is hidden from some people, and wouldn't be in another drive; "
-                + "an owner must remove that denial first")
+        if source.info.hasDenial == true { throw Self.dropsDenial }
     }
 
     private func checkTarget() async throws {
@@ -315,6 +311,11 @@ struct CopyOrMoveExecutor {
         let begin = BeginUpload(byteCount: byteCount, item: ItemReference(number: state.parent))
         _ = try await files.query(.mayUpload(begin), in: targetDrive, caller)
     }
+
+    private static let dropsDenial = ServiceError(
+        .forbidden, "access_kept",
+        "the item or a part of it is hidden from some people, and wouldn't be in another drive; "
+            + "an owner must remove that denial first")
 
     private static let changedBeforeCopy = ServiceError(
         .conflict, "transfer_conflict",

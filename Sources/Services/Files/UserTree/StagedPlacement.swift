@@ -128,10 +128,8 @@ struct StagedPlacement {
     private func replaceSharedFile(with original: BrowsedItem) async throws -> PlacedItem {
         let entry = original.info.entry
         guard entry.kind == .file else { throw ServiceError.sharedWithMeIsReadOnly }
-        guard place.isCopy || Role(original.role) >= .editor else {
-            throw DriveError(code: .forbidden)
-        }
         var run = try executor(entry, into: target.base.number, as: nil)
+        if !place.isCopy { try await run.checkMayMove(run.source()) }
         var draft: CopyOrMoveExecutor.PreparedItem?
         while draft == nil {
             run.renewBudget()
