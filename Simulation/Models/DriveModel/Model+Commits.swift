@@ -1,4 +1,5 @@
 internal import Drive
+internal import Names
 internal import Schema
 
 // The model's commits. It takes from the real drive's answer only where a part has ended.
@@ -210,6 +211,11 @@ extension Model {
             append(version, to: &item)
         }
         if let source = change.version.flatMap({ items[$0.item] }) {
+            item.grants = inheritedDenials(of: source)
+        } else if state.kind == .file, let originalName = Names.original(ofConflictedCopy: name),
+            let original = child(of: parent, named: originalName), role(at: original) != nil,
+            let source = items[original]
+        {
             item.grants = inheritedDenials(of: source)
         }
         _ = try add(item, as: number)

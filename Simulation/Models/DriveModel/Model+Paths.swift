@@ -14,7 +14,7 @@ extension Model {
         return number
     }
 
-    private func child(of folder: UInt64, named name: String) -> UInt64? {
+    func child(of folder: UInt64, named name: String) -> UInt64? {
         children(of: folder).first { Array($0.item.name.utf8) == Array(name.utf8) }?.number
     }
 

@@ -69,6 +69,17 @@ def test_a_hidden_folder_is_neither_deleted_nor_published_again(owner, ben):
     assert owner.files() == files
 
 
+def test_the_conflicted_copy_of_a_hidden_file_is_hidden(owner, ben):
+    start_with(owner, ben, "mkdir p; echo old > p/pay", p="write")
+    share(owner, ben, "p/pay", "none")
+    owner.work("echo mine > p/pay; touch -d yesterday p/pay")
+    owner.run("echo theirs > pay; cairn put pay /p/")
+    owner.sync()
+    assert "conflicted copy" in owner.run("cairn ls /p")
+    ben.sync("--shared")
+    assert list((ben.folder / SHARED / "p").iterdir()) == []
+
+
 @pytest.mark.parametrize("loss", ["deletion", "move", "state"])
 def test_a_remedy_brings_back_nothing_that_others_removed(laptop, desktop, loss):
     laptop.work("mkdir photos old project; for n in $(seq 60); do echo $n > photos/$n; done; echo o > old/o; echo x > project/x")

@@ -66,10 +66,23 @@ extension Transaction {
             }
             try setCurrent(version, in: &entry)
         }
-        let denials = try change.version.map { (source) throws(Failure) in
-            try inheritedDenials(on: source.item)
+        var source = change.version?.item
+        if source == nil, state.kind == .file {
+            source = try original(ofConflictedCopy: name, in: parent.number)
+        }
+        let denials = try source.map { (source) throws(Failure) in try inheritedDenials(on: source)
         }
         _ = try add(ItemRow(parent: parent.number, name: name), entry, grants: denials ?? [])
+        return entry.item
+    }
+
+    /// A device makes its own conflicted copies, so only their names show what they are copies of.
+    private func original(ofConflictedCopy name: String, in folder: UInt64) throws(Failure)
+        -> UInt64?
+    {
+        guard let name = Names.original(ofConflictedCopy: name),
+            let entry = try child(of: folder, named: name), try isVisible(entry.item)
+        else { return nil }
         return entry.item
     }
 
