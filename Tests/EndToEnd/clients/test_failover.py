@@ -180,6 +180,16 @@ def test_a_command_soon_learns_that_a_single_node_is_no_longer_alone(anna):
     assert json.loads(known.read_text())
 
 
+def test_sync_names_a_changed_certificate_and_not_a_former_node(anna):
+    sync = "sync", anna.home / "synced", "--once"
+    anna.cairn(*sync)
+    anna.cairn("ls")
+    [known] = anna.home.rglob("gateways-*.json")
+    known.write_text('["https://127.0.0.1:1"]')
+    result = anna.cairn(*sync, "--ca", "/etc/ssl/certs/ca-certificates.crt", check=False)
+    assert "not trusted, or has changed" in result.stdout
+
+
 def move_slot_of(account, cluster=cluster):
     """Moves the account's drive to a new shard, and returns that. A drive's slot is the upper 12 bits of its id."""
     def admin(*words):

@@ -26,6 +26,8 @@ extension APIClient {
         let (start, isPatient) = (ContinuousClock.now, supervision.retries == .patient)
         // A 503 response explains an outage better than a connection error, so keep it to report.
         var unavailable: HTTPConnection.Response?
+        // So does a new certificate, as after a restore, when the other nodes are gone.
+        var untrusted: HTTPConnection.Failure?
         var dead: Set<String> = []
         var firstFailure: ContinuousClock.Instant?
         gateways = UnreachableNodes.movedToEnd(of: gateways)
@@ -50,6 +52,7 @@ extension APIClient {
                     error.kind != .notConnected
                     && (error.kind != .untrusted || gateway == login.gateway)
                 if !isConnected { UnreachableNodes.insert(gateway) }
+                if isConnected, error.kind == .untrusted { untrusted = error }
                 let isCutShort = error.kind == .broken || error.kind == .timedOut
                 let mayRetry = isPatient ? isCutShort && sink == nil : error.kind != .interrupted
                 guard mayRetry || !isConnected else { throw error }
@@ -64,6 +67,7 @@ extension APIClient {
                 ? attempt == Self.attemptCountMax
                 : failedAt + Self.retryTime <= .now || gateways.allSatisfy(dead.contains)
             if isOver {
+                if let untrusted, unavailable == nil { throw untrusted }
                 return try Self.checked((isConnected ? nil : unavailable) ?? result.get())
             }
             if let reportWait, let unavailable {
