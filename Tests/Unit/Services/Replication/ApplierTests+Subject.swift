@@ -184,9 +184,9 @@ extension ApplierTests {
         func read(_ query: MapQuery, atLeast index: UInt64 = 0) -> [MapPut]? {
             guard let loop, let reader else { return nil }
             Task(executorPreference: loop) {
-                let began = loop.clock.now()
+                let crossingCount = self.simulator.crossingCount
                 let bytes = await reader.answer(encoded(query), of: group, atLeast: index)
-                self.hasHopped = loop.clock.now() > began
+                self.hasHopped = self.simulator.crossingCount > crossingCount
                 self.pairsRead = bytes.flatMap { decoded(MapPairs.self, $0) }?.pairs
             }
             simulator.run(for: .seconds(10))
