@@ -104,7 +104,9 @@ extension Transaction {
                     bytes += rest
                 } else if try hasConflictedCopies(item) || folder.walk.contains(item) {
                     bytes += rest + [UInt8(truncatingIfNeeded: grant.role.rawValue)]
-                    bytes.append(grant.givesAccess ? 1 : 0)
+                    // A deleted file's grants no longer give access to its copies.
+                    let exists = try self.item(item) != nil
+                    bytes.append(grant.givesAccess && exists ? 1 : 0)
                 }
             }
             seenCount += 1
