@@ -5,7 +5,6 @@ import hashlib
 import json
 import os
 import time
-from urllib.parse import quote
 import urllib.parse
 
 import pytest
@@ -187,7 +186,7 @@ def test_webdav_puts_nothing_hidden_where_it_shows(app_user, anna, ben, method, 
     drop = f"drop ({ben.name})"
     for name in "d", drop:
         eventually(lambda: app_user.dav("PROPFIND", f"Shared with me/{top}-{name}", headers={"Depth": "0"}).status == 207)
-    destination = quote(f"/dav/Shared with me/{top}-{target.replace('drop', drop)}")
+    destination = urllib.parse.quote(f"/dav/Shared with me/{top}-{target.replace('drop', drop)}")
     assert app_user.dav(method, f"Shared with me/{top}-{source}", headers={"Destination": destination}).status == 403
 
 

@@ -10,7 +10,7 @@ internal import Schema
 //    target has all that it held, and each save would otherwise cost its size twice.
 // 3. Any other item that is replaced goes to the trash.
 // 4. The result has the properties of the source.
-// 5. A file that is hidden from somebody moves only over a file that is hidden from them too. Some
+// 5. A file that is hidden from a user moves only over a file that is hidden from them too. Some
 //    editors save by moving the original aside, and the new file under its name wouldn't be hidden.
 //    The same goes for a copy that replaces an item.
 extension Transaction {

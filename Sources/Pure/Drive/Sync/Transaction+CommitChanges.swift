@@ -76,7 +76,7 @@ extension Transaction {
         return entry.item
     }
 
-    /// A device makes its own conflicted copies, so only their names show what they are copies of.
+    /// Finds the original by name, because a device uploads a conflicted copy as a new file.
     private func original(ofConflictedCopy name: String, in folder: UInt64) throws(Failure)
         -> UInt64?
     {
