@@ -213,13 +213,25 @@ extension Model {
         if let source = change.version.flatMap({ items[$0.item] }) {
             item.grants = inheritedDenials(of: source)
         } else if state.kind == .file, let originalName = Names.original(ofConflictedCopy: name),
-            let original = child(of: parent, named: originalName), role(at: original) != nil,
-            let source = items[original]
+            let original = child(of: parent, named: originalName)
+                ?? recentlyMoved(from: parent, named: originalName),
+            role(at: original) != nil, let source = items[original]
         {
+            // Truncated names aren't modelled.
             item.grants = inheritedDenials(of: source)
         }
         _ = try add(item, as: number)
         return number
+    }
+
+    private func recentlyMoved(from folder: UInt64, named name: String) -> UInt64? {
+        let count = min(limits.examinedChangeCountMax, limits.changeCountMax)
+        return changes.indices.suffix(Int(count)).last { index in
+            let change = changes[index]
+            return change.kind == .moved && change.parentBefore == folder
+                && items[change.item] != nil
+                && changes[..<index].last { $0.item == change.item }?.name == name
+        }.map { changes[$0].item }
     }
 
     private mutating func update(

@@ -69,15 +69,28 @@ def test_a_hidden_folder_is_neither_deleted_nor_published_again(owner, ben):
     assert owner.files() == files
 
 
-def test_the_conflicted_copy_of_a_hidden_file_is_hidden(owner, ben):
-    start_with(owner, ben, "mkdir p; echo old > p/pay", p="write")
-    share(owner, ben, "p/pay", "none")
-    owner.work("echo mine > p/pay; touch -d yesterday p/pay")
-    owner.run("echo theirs > pay; cairn put pay /p/")
-    owner.sync()
-    assert "conflicted copy" in owner.run("cairn ls /p")
+@pytest.mark.parametrize("name", ["pay", "Ü" * 120 + ".txt", "Pay " + "7" * 240], ids=["short", "long", "long number"])
+def test_the_conflicted_copies_of_a_hidden_file_are_hidden(owner, ben, name):
+    start_with(owner, ben, f"mkdir p; echo old > 'p/{name}'", p="write")
+    share(owner, ben, f"'p/{name}'", "none")
+    for count in (1, 2):
+        owner.work(f"echo mine {count} > 'p/{name}'; touch -d yesterday 'p/{name}'")
+        owner.run(f"echo theirs {count} > '{name}'; cairn put '{name}' /p/")
+        owner.sync()
+        assert owner.run("cairn ls /p").count("conflicted copy") == count
     ben.sync("--shared")
     assert list((ben.folder / SHARED / "p").iterdir()) == []
+
+
+def test_a_conflicted_copy_is_hidden_although_its_original_has_moved(owner, ben):
+    start_with(owner, ben, "mkdir p; echo old > p/pay", p="write")
+    share(owner, ben, "p/pay", "none")
+    owner.run("cairn mv /p/pay /salaries")
+    hidden, other = (f"{name} (conflicted copy, pc, 2026-12-26)" for name in ("pay", "menu"))
+    owner.work(f"echo mine > 'p/{hidden}'; echo soup > 'p/{other}'")
+    owner.sync()
+    ben.sync("--shared")
+    assert [path.name for path in (ben.folder / SHARED / "p").iterdir()] == [other]
 
 
 @pytest.mark.parametrize("loss", ["deletion", "move", "state"])

@@ -66,24 +66,68 @@ extension Transaction {
             }
             try setCurrent(version, in: &entry)
         }
-        var source = change.version?.item
-        if source == nil, state.kind == .file {
-            source = try original(ofConflictedCopy: name, in: parent.number)
+        var sources = change.version.map { [$0.item] } ?? []
+        if sources.isEmpty, state.kind == .file {
+            sources = try originals(ofConflictedCopy: name, in: parent.number)
         }
-        let denials = try source.map { (source) throws(Failure) in try inheritedDenials(on: source)
+        var denials: [GrantRow] = []
+        var principals: Set<[UInt8]?> = []
+        for source in sources {
+            denials += try inheritedDenials(on: source).filter {
+                principals.insert($0.principal.keyBytes).inserted
+            }
         }
-        _ = try add(ItemRow(parent: parent.number, name: name), entry, grants: denials ?? [])
+        _ = try add(ItemRow(parent: parent.number, name: name), entry, grants: denials)
         return entry.item
     }
 
-    /// Finds the original by name, because a device uploads a conflicted copy as a new file.
-    private func original(ofConflictedCopy name: String, in folder: UInt64) throws(Failure)
-        -> UInt64?
+    /// Finds the original by name, because a device uploads a conflicted copy as a new file. A
+    /// truncated name may fit several items.
+    private func originals(ofConflictedCopy copy: String, in folder: UInt64) throws(Failure)
+        -> [UInt64]
     {
-        guard let name = Names.original(ofConflictedCopy: name),
-            let entry = try child(of: folder, named: name), try isVisible(entry.item)
+        let (name, stem) = (Names.original(ofConflictedCopy: copy), truncatedStem(of: copy))
+        guard name != nil || stem != nil else { return [] }
+        func fits(_ other: String) -> Bool {
+            stem.map { other.utf8.starts(with: $0.utf8) } ?? (other == name)
+        }
+        var found: [UInt64] = []
+        if let stem {
+            // The stem may end inside a number, whose sort key begins with its length.
+            let text = stem.unicodeScalars.reversed().drop { $0.properties.numericType != nil }
+            let start = Names.sortKey(String(String.UnicodeScalarView(text.reversed())))
+            let prefix = keys.entries(of: folder) + start
+            try scan(prefix) { (rest, value) throws(Failure) in
+                if NameKey(stored: start[...] + rest).name.map(fits) == true {
+                    found.append(try decode(EntryRow.self, value, at: prefix + rest).item)
+                }
+                return true
+            }
+        } else if let name, let entry = try child(of: folder, named: name) {
+            found = [entry.item]
+        }
+        // The original may have been moved while the copy was on its way.
+        let count = min(limits.examinedChangeCountMax, limits.changeCountMax)
+        for sequence in (drive.changeFirst..<drive.changeNext).reversed().prefix(Int(count)) {
+            guard found.isEmpty else { break }
+            let change = try storedChange(sequence)
+            if change.kind == .moved, let before = change.before, before.parent == folder,
+                fits(before.name), try item(change.item) != nil
+            {
+                found = [change.item]
+            }
+        }
+        var visible: [UInt64] = []
+        for number in found.sorted() where try isVisible(number) { visible.append(number) }
+        return visible
+    }
+
+    /// What is left of the original's name, if that of a conflicted copy may have been truncated.
+    private func truncatedStem(of copy: String) -> String? {
+        guard copy.utf8.count + 4 > Names.byteCountMax,
+            let mark = copy.utf8.ranges(of: " (conflicted copy, ".utf8).last
         else { return nil }
-        return entry.item
+        return String(decoding: copy.utf8[..<mark.lowerBound], as: UTF8.self)
     }
 
     private func update(
