@@ -89,6 +89,21 @@ def test_axe_finds_nothing(open_page, drive, screen, colours):
     assert [(found["id"], found["nodes"][0]["html"][:200]) for found in violations] == []
 
 
+def test_the_end_of_startup_keeps_the_text_in_the_search_field(open_page):
+    page = open_page(service_workers="block")
+    held = []
+    page.add_init_script("localStorage.clear()")
+    page.wait_for_function("() => Object.keys(localStorage).some((key) => key.includes('gateways'))")
+    page.route("**/openapi.json", lambda route: held.append(route))
+    with page.expect_request("**/openapi.json"):
+        page.reload()
+    # The state between a keystroke and its search.
+    page.get_by_role("searchbox").evaluate("(field) => field.value = 'text'")
+    with page.expect_request("**/gateways"):
+        held[0].continue_()
+    assert page.get_by_role("searchbox").input_value() == "text"
+
+
 @pytest.mark.parametrize("colours", ["light", "dark"])
 def test_axe_finds_nothing_on_the_login_page(open_page, colours):
     page = open_page(user=None, color_scheme=colours)

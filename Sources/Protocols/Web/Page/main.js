@@ -26,7 +26,13 @@ import {
 } from "./navigation/places.js";
 import { refreshOffice, refreshRoutes } from "./api/routes.js";
 import { keepSessionAlive } from "./api/session-refresh.js";
-import { searchFilters, searchForm, setUpSearch, showSearch } from "./navigation/search.js";
+import {
+    searchFilters,
+    searchForm,
+    setUpSearch,
+    showSearch,
+    showSearchForm,
+} from "./navigation/search.js";
 import { setUpSharing } from "./sharing/share-commands.js";
 import { api } from "./api/client.js";
 import {
@@ -203,7 +209,7 @@ async function finishStartup() {
     }
     if (await refreshRoutes().catch(() => false)) {
         showPlaces();
-        showSearch();
+        showSearchForm();
     }
     followPlace();
     refreshOffice();

@@ -123,8 +123,13 @@ function showFilter({ label, choices, chosen }, index) {
     if (select.selectedIndex !== chosen) select.selectedIndex = chosen;
 }
 
-export function showSearch() {
+export function showSearchForm() {
     searchForm.hidden = !hasRoute("GET search") || Boolean(state.guest);
+}
+
+// Call this only when the place changes, because it replaces the text in the field.
+export function showSearch() {
+    showSearchForm();
     searchFilters.hidden = state.place.kind !== "search";
     if (state.place.kind !== "search") searchInput.value = "";
     else if (document.activeElement !== searchInput) {
