@@ -72,10 +72,21 @@ def log_in_with_password(open_page, user, path):
     return page
 
 
-def log_in_at_provider(page, name):
-    page.locator("#username").fill(name)
-    page.locator("#password").fill(PASSWORD)
+def enter_password(page, name):
+    """Glewlwyd moves the focus while it loads, which can send text to the wrong field."""
+    fields = [(page.locator("#username"), name), (page.locator("#password"), PASSWORD)]
+
+    def fill():
+        for field, text in fields:
+            field.fill(text)
+        return all(field.input_value() == text for field, text in fields)
+
+    eventually(fill)
     page.keyboard.press("Enter")
+
+
+def log_in_at_provider(page, name):
+    enter_password(page, name)
     with page.expect_response(lambda response: response.request.method == "PUT"):
         page.get_by_role("button", name="Grant access").click()
     page.get_by_role("button", name="Continue").click()
@@ -128,8 +139,7 @@ def test_an_owner_links_an_account_and_confirms_in_a_pop_up(open_page, provider,
     with page.expect_popup() as popup:
         click(page, "Continue with Glewlwyd")
     check_screen(page, tmp_path / "confirm.png")
-    popup.value.locator("#password").fill(PASSWORD)
-    popup.value.keyboard.press("Enter")
+    enter_password(popup.value, name)
     popup.value.get_by_role("button", name="Continue").click()
     expect(page.locator(".panel-list").get_by_text("script")).to_be_attached()
     page.context.clear_cookies(name="cairn_session")
@@ -155,8 +165,7 @@ def test_the_command_logs_in_through_the_browser_and_the_provider_ends_the_sessi
         # This provider doesn't state when its user has logged in, so no login counts as recent by itself.
         with page.expect_popup() as popup:
             click(page, "Continue with Glewlwyd")
-        popup.value.locator("#password").fill(PASSWORD)
-        popup.value.keyboard.press("Enter")
+        enter_password(popup.value, name)
         popup.value.get_by_role("button", name="Continue").click()
         assert f"Logged in as {name}." in command.communicate(timeout=30)[0]
     finally:
