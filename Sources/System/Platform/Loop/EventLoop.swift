@@ -14,8 +14,8 @@ package import World
 /// 2. Jobs run in the order in which they were submitted.
 /// 3. A sleeping loop is woken once, by the first job in an empty inbox. Further jobs cost no
 ///    system call, and jobs from the loop's own thread never do.
-/// 4. Jobs alternate with descriptors and timers, so neither starves the other. After a sleep, a
-///    second round of jobs runs first, because the first jobs have often scheduled more.
+/// 4. Jobs alternate with descriptors and timers, so neither starves the other. Rounds of jobs
+///    repeat for up to 200 µs, because a task takes many short jobs, and a poll is a system call.
 /// 5. At the end of each round, each stream sends everything it was given in that round: one system
 ///    call and one TLS record per stream. Streams with unread data in their buffers continue to
 ///    read then, one buffer per round.
@@ -191,7 +191,7 @@ package import World
         // On Linux, 0 means the calling thread, not its process.
         if isBackground { setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, 10) }
         var isStopping = false
-        var hasSlept = false
+        var polled = SystemClock.shared.now()
         while !isStopping {
             isStopping = runJobs()
             serve()
@@ -203,17 +203,15 @@ package import World
                 inbox.wantsWake = inbox.jobs.isEmpty && waiting.isEmpty && !inbox.isStopping
                 return inbox.wantsWake
             }
-            if hasSlept && !mustWait && !isStopping {
-                // Invariant 4: after a sleep, run jobs a second time, because the first jobs often
-                // schedule more.
-                hasSlept = false
+            // Invariant 4.
+            if !mustWait, !isStopping, SystemClock.shared.now() < polled + .microseconds(200) {
                 continue
             }
-            hasSlept = mustWait
             if mustWait { timers.prepareForSleep() }
             unsafe event_base_loop(base, EVLOOP_ONCE | (mustWait ? 0 : EVLOOP_NONBLOCK))
             if mustWait { inbox.withLock { $0.wantsWake = false } }
             timers.fireDue()
+            polled = SystemClock.shared.now()
         }
         while !runJobs() || !jobs.isEmpty { jobs.removeAll() }
         for resident in retainedObjects.values { resident.loopWillStop() }
