@@ -30,6 +30,8 @@ import Testing
             #expect(done.code == 0 && done.output.contains(#""done":true"#), "\(done.talk)")
             #expect(try three.cairn(at: [0], "kv", "get", "a").output == "1\n")
             #expect(try three.cairn(at: [0], "kv", "put", "a", "3").code == 0)
+            let status = try three.cairn(at: [0], "admin", "status").output
+            #expect(status.contains("three nodes: `cairn admin node add`"), "\(status)")
 
             // These two nodes form a quorum of the old membership until they learn of the new
             // epoch.

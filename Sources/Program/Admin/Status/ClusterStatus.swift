@@ -392,7 +392,7 @@ struct ClusterStatus: Sendable {
                 return row.roles.metadata && (row.state == .joining || row.state == .active)
             }
             let role = nodes.count < 3 ? "" : " with the metadata role"
-            let drained = nodes.map(\.node).first {
+            let drained = nodes.filter { $0.report != nil }.map(\.node).first {
                 $0.row.roles.metadata && [.draining, .drained].contains($0.row.state)
             }
             advice.append(
