@@ -357,7 +357,8 @@ struct RecoverCommand {
             lines.append(
                 (snapshot.lost.isEmpty
                     ? "The groups are recovered. "
-                    : "The groups are recovered without nodes \(lost). ")
+                    : "The groups are recovered without nodes \(lost). Uploads may fail until you "
+                        + "remove them (`cairn admin node remove NODE --dead`). ")
                     + "Add nodes now (`cairn admin join-token create`): with fewer than three, the cluster "
                     + "can't tolerate another failure. Repeat recent password resets and revocations, which may be lost."
             )
