@@ -220,6 +220,10 @@ extension Model {
             // Truncated names aren't modelled.
             item.grants = inheritedDenials(of: source)
         }
+        for grant in change.item.flatMap({ items[$0] }).map(inheritedDenials) ?? []
+        where !item.grants.contains(where: { Self.isSame($0.principal, grant.principal) }) {
+            item.grants.append(grant)
+        }
         _ = try add(item, as: number)
         return number
     }

@@ -30,7 +30,7 @@ class Computer:
 
     def __init__(self, home, user, remote):
         self.home, self.folder, self.state = home, home / "Cairn", home / ".local/state/cairn"
-        self.name, self.identity = home.name, {}
+        self.name, self.user, self.identity = home.name, user, {}
         self.process, self.synced_path = None, None
         self.environment = {
             **user.login, "PATH": f"{home}/bin:{os.environ['PATH']}", "HOME": str(home),

@@ -93,6 +93,20 @@ def test_a_conflicted_copy_is_hidden_although_its_original_has_moved(owner, ben)
     assert [path.name for path in (ben.folder / SHARED / "p").iterdir()] == [other]
 
 
+@pytest.mark.parametrize("removal", ["cairn rm -r /p/hr", "cairn mv /p/hr /private/"], ids=["deleted", "moved"])
+def test_a_hidden_folder_that_an_edit_brings_back_stays_hidden(owner, ben, new_computer, removal):
+    start_with(owner, ben, "mkdir -p private p/hr; echo old > p/hr/pay; echo soup > p/menu", p="write")
+    share(owner, ben, "p/hr", "none")
+    laptop = new_computer("laptop", owner.user, "/p")
+    laptop.sync()
+    laptop.work("echo new > hr/pay")
+    owner.run(removal)
+    laptop.sync()
+    assert owner.run("cairn cat /p/hr/pay").strip() == "new"
+    ben.sync("--shared")
+    assert [path.name for path in (ben.folder / SHARED / "p").iterdir()] == ["menu"]
+
+
 @pytest.mark.parametrize("loss", ["deletion", "move", "state"])
 def test_a_remedy_brings_back_nothing_that_others_removed(laptop, desktop, loss):
     laptop.work("mkdir photos old project; for n in $(seq 60); do echo $n > photos/$n; done; echo o > old/o; echo x > project/x")

@@ -11,6 +11,7 @@ internal import Schema
 // 4. A folder goes to the trash only if the device knows everything in it.
 // 5. The synced folder itself can't be changed. A file in its place can, but it isn't moved or trashed.
 // 6. An item that the actor has lost access to isn't created again from the device's copy.
+// 7. A new item has the denials of the item that it replaces or was copied from.
 extension Transaction {
     /// `earlier` has the results of the commit's changes before this one.
     func apply(
@@ -69,6 +70,9 @@ extension Transaction {
         var sources = change.version.map { [$0.item] } ?? []
         if sources.isEmpty, state.kind == .file {
             sources = try originals(ofConflictedCopy: name, in: parent.number)
+        }
+        if let number = change.item, try item(number) != nil, try !walk(from: number).isDoomed {
+            sources.append(number)
         }
         var denials: [GrantRow] = []
         var principals: Set<[UInt8]?> = []
