@@ -23,6 +23,20 @@ extension Model {
         way.flatMap { [$0] + (items[$0]?.accessOf.map { [$0] } ?? []) }
     }
 
+    /// Adds only the originals whose grants give access.
+    func withOriginalsBeside(_ way: [UInt64]) -> [UInt64] {
+        way.flatMap { [$0] + (original(beside: $0).map { [$0] } ?? []) }
+    }
+
+    /// The original of a conflicted copy, if both are in the same folder or were trashed from it.
+    func original(beside number: UInt64) -> UInt64? {
+        guard let copy = items[number], let source = copy.accessOf,
+            let original = items[source] ?? deleted[source]
+        else { return nil }
+        let folders = [copy, original].map { $0.trashed?.parent ?? $0.parent }
+        return folders[0] == folders[1] ? source : nil
+    }
+
     static func isSame(_ left: Principal, _ right: Principal) -> Bool {
         left.kind == right.kind && left.number == right.number
             && left.domain?.lowercased() == right.domain?.lowercased()
@@ -37,15 +51,14 @@ extension Model {
         }
     }
 
-    /// The actor's access right on a path. Grants of a deleted original file may restrict access to
-    /// its conflicted copies, but never extend it.
+    /// The actor's access right on a path. Grants of an original file that is deleted or elsewhere
+    /// may restrict access to its conflicted copies, but never extend it.
     func right(along way: [UInt64], exceptOwnOn except: UInt64? = nil, below depth: UInt32 = .max)
         -> AccessRight?
     {
         guard actor.user != 0 else { return nil }
-        let all = withOriginals(way)
         var lowest: AccessRight?
-        for places in [all, all.filter { leftGrants[$0] == nil }] {
+        for places in [withOriginals(way), withOriginalsBeside(way)] {
             // Ended grants, and those that are too deep, only ever restrict.
             for counts in [{ _ in true }, { $0.isEnded != true && $0.depth ?? 0 < depth }]
                 as [(GrantRow) -> Bool]

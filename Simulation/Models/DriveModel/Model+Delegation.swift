@@ -28,9 +28,18 @@ extension Model {
         }
     }
 
+    /// Whether a share opens something that the actor may not edit, including conflicted copies.
+    private func exposesRestricted(_ shared: UInt64) -> Bool {
+        hasRestriction(below: shared)
+            || items.contains { number, item in
+                !item.grants.isEmpty && original(beside: number) == shared
+                    && backing(isFirm: false, .max, number) == nil
+            }
+    }
+
     func depth(of grant: GrantAccess, isFirm: Bool, at number: UInt64) throws(Refusal) -> UInt32? {
         if actor.user == owner || grant.role == .denied { return nil }
-        if hasRestriction(below: number) { throw Refusal(code: .forbidden) }
+        if exposesRestricted(number) { throw Refusal(code: .forbidden) }
         for depth in 1...limits.delegationDepthMax {
             if let end = backing(isFirm: isFirm, depth, number), end >= grant.expires ?? .max {
                 return depth
@@ -140,7 +149,7 @@ extension Model {
     /// The time until which the actor backs a grant of theirs.
     private func end(of grant: GrantRow, on number: UInt64) -> UInt64? {
         if let depth = grant.depth {
-            return hasRestriction(below: number)
+            return exposesRestricted(number)
                 ? nil : backing(isFirm: grant.isFirm == true, depth, number)
         }
         let way = way(up: number).contains(1) ? way(up: number) : formerWay(up: number)

@@ -111,7 +111,7 @@ extension Model {
             let principal = Principal(kind: .user, number: actor.user)
             return told?.items == [CollaboratorInfo(principal: principal, role: own)]
         }
-        let grants = withOriginals(way).flatMap { (items[$0] ?? deleted[$0])?.grants ?? [] }
+        let grants = withOriginalsBeside(way).flatMap { (items[$0] ?? deleted[$0])?.grants ?? [] }
         return told.isCut == (grants.count > limits.collaboratorCountMax)
             && told.items.allSatisfy { $0.role == role(of: $0.principal, along: way) }
             && grants.allSatisfy { grant in
@@ -270,7 +270,7 @@ extension Model {
         if actor.user == 0 { throw Refusal(code: .forbidden) }
         guard case .access(let told) = answer else { return false }
         let way = way(up: query.item)
-        let grants = withOriginals(way).flatMap { step in
+        let grants = withOriginalsBeside(way).flatMap { step in
             ((items[step] ?? deleted[step])?.grants ?? []).filter { $0.expires ?? .max > time }
                 .map { GrantInfo(item: step, grant: $0, role: role(of: $0.principal, along: way)) }
         }

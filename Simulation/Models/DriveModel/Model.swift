@@ -555,10 +555,8 @@ package struct Model {
         if items.count + deleted.count - 2 >= Int(limits.itemCountMax) {
             throw Refusal(code: .driveFull)
         }
-        if item.grants.contains(where: { $0.isForCopier == true }) {
-            noteDelegator()
-            isDelegationCheckDue = true
-        }
+        if item.grants.contains(where: { $0.isForCopier == true }) { noteDelegator() }
+        if !item.grants.isEmpty { isDelegationCheckDue = true }
         let number = taken ?? takeNumber()
         var item = item
         item.created = time

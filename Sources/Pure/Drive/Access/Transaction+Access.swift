@@ -117,9 +117,8 @@ extension Transaction {
         }
         let places = try grantSources(on: walk)
         let all = try right(by: places)
-        guard all != nil, places.contains(where: \.isDeleted) else { return all }
-        // Invariant 5: a deleted file's grants can only restrict access to its conflicted copies.
-        return .lower(all, try right(by: places.filter { !$0.isDeleted }))
+        guard all != nil, places.contains(where: \.onlyRestricts) else { return all }
+        return .lower(all, try right(by: places.filter { !$0.onlyRestricts }))
     }
 
     /// `deepest` is raised to the rank of each grant that counts.
@@ -148,8 +147,8 @@ extension Transaction {
     /// An item whose grants take part in a permission check.
     struct GrantSource {
         let number: UInt64
-        /// The item is deleted, and only its grants remain.
-        var isDeleted = false
+        /// Set for the original of a conflicted copy, if it is deleted or in another folder.
+        var onlyRestricts = false
     }
 
     /// The items whose grants count, nearest first. Includes the originals of conflicted copies

@@ -16,7 +16,7 @@ extension Transaction {
         }
         var seen: Set<[UInt8]> = []
         var examinedCount = 0
-        for place in try grantSources(on: walk) where !place.isDeleted && !list.isCut {
+        for place in try grantSources(on: walk) where !place.onlyRestricts && !list.isCut {
             let prefix = keys.grants(on: place.number)
             try scan(prefix) { (rest, value) throws(Failure) in
                 examinedCount += 1

@@ -7,15 +7,17 @@ internal import Schema
 //    access to the copies.
 // 2. When the file is deleted, its grants stay until the last copy is gone. They still deny access
 //    to the copies, but no longer give access.
-// 3. An index lists each file's copies.
+// 3. The same holds for a copy in another folder, to which the file's editors may have no right.
+// 4. An index lists each file's copies.
 extension Transaction {
     /// The original of a conflicted copy, if the original has grants.
     func original(of copy: ItemRow) throws(Failure) -> GrantSource? {
         guard let number = copy.accessOf else { return nil }
         guard let item = try item(number) else {
-            return GrantSource(number: number, isDeleted: true)
+            return GrantSource(number: number, onlyRestricts: true)
         }
-        return item.grantCount ?? 0 > 0 ? GrantSource(number: number) : nil
+        guard item.grantCount ?? 0 > 0 else { return nil }
+        return GrantSource(number: number, onlyRestricts: item.lastParent != copy.lastParent)
     }
 
     func conflictedCopies(of original: UInt64, countMax: Int) throws(Failure) -> [UInt64] {
@@ -52,4 +54,9 @@ extension Transaction {
             try put(grant, at: key)
         }
     }
+}
+
+extension ItemRow {
+    /// The item's folder, or the one from which it was trashed.
+    var lastParent: UInt64 { trashed?.parent ?? parent }
 }

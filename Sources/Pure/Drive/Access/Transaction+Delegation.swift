@@ -22,7 +22,9 @@ extension Transaction {
     {
         let isMembership = drive.team != nil && walk.number == WellKnownItem.root
         guard !isOwningAccount, !isMembership, grant.role != .denied else { return nil }
-        try requireMayEdit(allBelow: walk)
+        if try wouldExposeRestricted(walk) {
+            throw refusal(.forbidden, item: walk.number, value: 1)
+        }
         for depth in 1...limits.delegationDepthMax {
             guard let right = try backing(isFirm: isFirm, at: depth, on: walk) else { continue }
             if right.expires ?? .max >= grant.expires ?? .max { return depth }
@@ -239,7 +241,7 @@ extension Transaction {
         {
             right = try ignoringPolicies(as: maker.actor(grant.grantedBy)) { () throws(Failure) in
                 if grant.isForCopier == true { return try self.right(grant.role, above: walk) }
-                guard try !hasRestriction(below: walk) else { return nil }
+                guard try !wouldExposeRestricted(walk) else { return nil }
                 return try backing(
                     isFirm: grant.isFirm == true,
                     at: grant.depth ?? 0, on: formerWalk(of: walk))

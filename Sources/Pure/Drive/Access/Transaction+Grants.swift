@@ -179,11 +179,11 @@ extension Transaction {
         entry.hasAccess = grants.isEmpty ? nil : true
         let result = try add(item, entry)
         for grant in grants { try putGrant(grant, on: entry.item) }
-        if grants.contains(where: { $0.isForCopier == true }) {
-            try noteDelegator()
+        if grants.contains(where: { $0.isForCopier == true }) { try noteDelegator() }
+        if !grants.isEmpty {
+            drive.grantCount = (drive.grantCount ?? 0) + UInt64(grants.count)
             wantsDelegationCheck = true
         }
-        if !grants.isEmpty { drive.grantCount = (drive.grantCount ?? 0) + UInt64(grants.count) }
         return result
     }
 
@@ -471,7 +471,7 @@ extension Transaction {
         guard actor.user != 0 else { throw refusal(.forbidden, item: walk.number) }
         var answer = AccessAnswer(owner: drive.owner, isCut: false)
         var roles: [[UInt8]: AccessRole?] = [:]
-        for place in try grantSources(on: walk) where !place.isDeleted {
+        for place in try grantSources(on: walk) where !place.onlyRestricts {
             let prefix = keys.grants(on: place.number)
             try scan(prefix) { (rest, value) throws(Failure) in
                 guard answer.grants.count < limits.pageCountMax else {

@@ -9,6 +9,7 @@ internal import Schema
 // 3. A team's editors can reach what was trashed from a folder. So that counts as part of the folder
 //    when it is shared or moved.
 // 4. A file's grants also restrict its conflicted copies, wherever they are.
+// 5. To share a file, a user needs the right to edit the conflicted copies that the share opens.
 extension Transaction {
     private static let restrictionCountMax = 20_000
 
@@ -45,6 +46,23 @@ extension Transaction {
             }
         }
         return false
+    }
+
+    /// Whether a share of the item would open something that the actor may not edit.
+    func wouldExposeRestricted(_ shared: AncestorWalk) throws(Failure) -> Bool {
+        guard !isOwner else { return false }
+        let copies = try conflictedCopies(of: shared.number, countMax: Self.restrictionCountMax)
+        guard copies.count < Self.restrictionCountMax else { return true }
+        for number in copies {
+            let copy = try walk(from: number)
+            if copy.item.grantCount != nil, copy.item.lastParent == shared.item.lastParent,
+                !copy.isDoomed,
+                try grantedRight(on: formerWalk(of: copy))?.role.includes(.editor) != true
+            {
+                return true
+            }
+        }
+        return try hasRestriction(below: shared)
     }
 
     /// Whether the item is inside the folder, and the actor may not edit it.

@@ -104,9 +104,12 @@ extension Transaction {
                     bytes += rest
                 } else if try hasConflictedCopies(item) || folder.walk.contains(item) {
                     bytes += rest + [UInt8(truncatingIfNeeded: grant.role.rawValue)]
-                    // A deleted file's grants no longer give access to its copies.
-                    let exists = try self.item(item) != nil
-                    bytes.append(grant.givesAccess && exists ? 1 : 0)
+                    bytes.append(grant.givesAccess ? 1 : 0)
+                    // A file's grants give access only to the copies beside it.
+                    if grant.givesAccess, !folder.walk.contains(item) {
+                        let parent: UInt64 = try self.item(item)?.lastParent ?? 0
+                        bytes.append(fixed: parent)
+                    }
                 }
             }
             seenCount += 1

@@ -521,6 +521,50 @@ import Testing
         #expect(try story.shard.problems() == [])
     }
 
+    @Test(arguments: [true, false])
+    func `a file's shares don't open a conflicted copy in another folder`(
+        _ movesCopy: Bool
+    ) throws {
+        var story = try AccessTests.AccessFixture()
+        let copy = try story.conflictedCopy()
+        _ = try story.grant(story.file, AccessTests.ann, .editor)
+        #expect(try story.role(copy, AccessTests.asAnn) == .editor)
+        story.shard.actor = AccessTests.owner
+        _ = try story.shard.done(
+            .move(
+                MoveItem(
+                    item: .item(movesCopy ? copy : story.file), parent: .item(story.top),
+                    onClash: .refuse)))
+        #expect(try story.role(copy, AccessTests.asAnn) == nil)
+        #expect(try story.shard.problems() == [])
+    }
+
+    @Test func `an editor can't open a hidden conflicted copy by sharing its original`() throws {
+        var story = try AccessTests.AccessFixture()
+        let (bob, asBob) = (Principal(kind: .user, number: 21), Actor(user: 21))
+        let copy = try story.conflictedCopy()
+        _ = try story.grant(story.top, AccessTests.ann, .editor)
+        #expect(try story.grant(story.file, bob, .viewer, by: AccessTests.asAnn) == nil)
+        #expect(try story.role(copy, asBob) == .viewer)
+        _ = try story.grant(copy, AccessTests.ann, .denied)
+        #expect(try story.role(copy, asBob) == nil)
+        #expect(try story.grant(story.file, bob, .viewer, by: AccessTests.asAnn) == .forbidden)
+        #expect(try story.shard.problems() == [])
+    }
+
+    @Test func `a denied editor's share doesn't open a new copy of the hidden file`() throws {
+        var story = try AccessTests.AccessFixture()
+        let (bob, asBob) = (Principal(kind: .user, number: 21), Actor(user: 21))
+        let folder = try story.shard.folder("shared", in: story.top)
+        _ = try story.grant(story.top, AccessTests.ann, .editor)
+        _ = try story.grant(story.file, AccessTests.ann, .denied)
+        #expect(try story.grant(folder, bob, .viewer, by: AccessTests.asAnn) == nil)
+        story.shard.actor = AccessTests.owner
+        let copy = try #require(try story.shard.done(.copy(story.file, to: folder)).item)
+        #expect(try story.role(copy, asBob) == nil)
+        #expect(try story.shard.problems() == [])
+    }
+
     @Test func `a user who is denied a file sees no copy of it, even after it is deleted`()
         throws
     {
