@@ -31,7 +31,7 @@ import Testing
             #expect(try three.cairn(at: [0], "kv", "get", "a").output == "1\n")
             #expect(try three.cairn(at: [0], "kv", "put", "a", "3").code == 0)
             let status = try three.cairn(at: [0], "admin", "status").output
-            #expect(status.contains("three nodes: `cairn admin node add`"), "\(status)")
+            #expect(status.contains("metadata role: `cairn admin node add`"), "\(status)")
 
             // These two nodes form a quorum of the old membership until they learn of the new
             // epoch.
