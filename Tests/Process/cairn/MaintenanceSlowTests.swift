@@ -413,7 +413,8 @@ import World
     private func row(
         of shard: UInt64, by client: ClusterClient, when isFit: (ShardRow) -> Bool
     ) async throws -> ShardRow? {
-        for _ in 0..<200 {
+        // A node whose disk has stalled takes over no leadership for about a minute.
+        for _ in 0..<2_400 {
             let query = ControlQuery(
                 actor: 0, question: .shards(ShardsQuery(after: shard - 1, countMax: 1)))
             let bytes = try await client.read(0, encoded(query))
