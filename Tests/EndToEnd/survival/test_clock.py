@@ -4,7 +4,9 @@ import hmac
 import json
 import time
 from base64 import b64encode
+from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta, timezone
+from pathlib import Path
 from urllib.parse import urlencode
 
 import pytest
@@ -213,3 +215,23 @@ def test_one_clock_of_two_does_not_outvote_the_other(start_cluster, tmp_path):
     for _ in range(10):
         time.sleep(0.5)  # Nodes exchange their dates every few seconds.
         assert is_valid(server.user, server.user.token)
+
+
+def test_free_memory_is_returned_after_the_clock_was_set_back(server):
+    shift_clock = server.control_clocks()
+    status = Path("/proc", (server.cluster.folder / "1/pid").read_text().strip(), "status")
+
+    def memory():
+        return int(status.read_text().split("RssAnon:")[1].split()[0]) >> 10
+
+    def burst(name):
+        with ThreadPoolExecutor(16) as pool:
+            list(pool.map(lambda number: server.put(f"{name}-{number}", 6 << 20), range(16)))
+
+    idle = memory()
+    shift_clock(HOUR)
+    burst("ahead")
+    time.sleep(6)  # Timers that are set now by the wall clock will be an hour late.
+    shift_clock(0)
+    burst("back")
+    eventually(lambda: memory() < idle + 15, seconds=60)
