@@ -11,7 +11,7 @@ SEED_COUNTS = {"raft": 100, "stores": 100, "shards": 40, "devices": 100}
 # Seeds that once found a bug. The hunts of `run` have plans for that.
 REGRESSIONS = {
     "chunks": [57083932140, 59008921223],
-    "devices": [19941662789],
+    "devices": [19941662789, 1798938458141502],
     "shards": [131, 261, 863, 900011, 56639823270, 58661745654],
     "stores": [57153333281, 87962923389],
 }

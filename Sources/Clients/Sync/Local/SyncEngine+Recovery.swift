@@ -60,6 +60,7 @@ extension SyncEngine {
         guard !work.doubtfulChanges.isEmpty else { return }
         setIntent(nil, for: LocalIntent.key)
         for operation in work.doubtfulChanges where operation.action != .deleteLocal {
+            matchMovedLink(of: operation)
             guard let local = trees[operation.id].local else { continue }
             let isDone =
                 operation.action == .updateLocal

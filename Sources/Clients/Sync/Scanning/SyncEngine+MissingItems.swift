@@ -99,6 +99,21 @@ extension SyncEngine {
         scan.createdFiles = keepingUnmatched ? unmatched : []
     }
 
+    /// Finds the symbolic link that an interrupted operation has moved. Without birth times, a scan
+    /// takes it for a new one.
+    func matchMovedLink(of operation: SyncOperation) {
+        let place = operation.target.place
+        guard let last = operation.local, last.item.kind == .symlink,
+            trees[operation.id].local == nil,
+            let new = trees.child(named: place.name, in: place.parent, on: .local),
+            new.isProvisional, var moved = trees[new].local, moved.item.kind == .symlink,
+            moved.identity == last.identity,
+            moved.item.content.byteCount == last.item.content.byteCount
+        else { return }
+        (moved.item.content, moved.item.modified) = (last.item.content, last.item.modified)
+        continueMissing(operation.id, with: moved, of: new)
+    }
+
     private func hasLeft(_ id: SyncID) -> Bool {
         guard let local = trees[id].local, local.item.kind != .folder, let path = path(of: id),
             !isIgnoredWithParents(id)
