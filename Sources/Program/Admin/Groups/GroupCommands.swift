@@ -1,5 +1,6 @@
 internal import JSON
 internal import CommandLine
+internal import NativeClient
 internal import Schema
 
 /// Commands for replica groups and their leaders.
@@ -122,15 +123,26 @@ struct GroupCommands: ConnectedCommands {
         admin.say(text, object([("leader", target.map { number($0) } ?? .null)]))
     }
 
+    /// Follows the leadership if it has moved since `look`, as it does after a node's start.
     private func hand(
-        _ group: UInt64, from leader: UInt64, to target: UInt64?, _ look: ClusterStatus
+        _ group: UInt64, from leader: UInt64, to target: UInt64?, _ look: ClusterStatus,
+        retryCount: Int = 3
     ) async throws {
         guard let address = look.addressForClients(of: leader) else {
             throw AdminCommands.Refused(
                 description: "node \(leader), which leads group \(group), has no known address")
         }
-        _ = try await admin.cluster.ask(
-            address, .transfer(ClientTransferLeadership(group: group, to: target)))
+        do {
+            _ = try await admin.cluster.ask(
+                address, .transfer(ClientTransferLeadership(group: group, to: target)))
+        } catch ClientError.refused(let failure) where retryCount > 0 {
+            let look = try await self.look()
+            guard let next = try look.group(group).leader, next != leader else {
+                throw ClientError.refused(failure)
+            }
+            guard let target, target != next else { return }
+            try await hand(group, from: next, to: target, look, retryCount: retryCount - 1)
+        }
     }
 
     private func preferZone(_ look: ClusterStatus) async throws {
