@@ -80,8 +80,9 @@ extension ReplicaLedger {
         fail("a backup leaves out chunk \(id), which is on \(holders(of: id))")
     }
 
-    /// A node that reports no under-replicated chunks has seen its own chunks on all other owners.
-    /// An operator relies on this before removing a disk.
+    /// A node that reports no under-replicated chunks has seen its own chunks on all other owners,
+    /// or has just been told that no file needs them. An operator relies on this before removing a
+    /// disk.
     func check(_ report: StorageReport, of node: UInt64) {
         guard machines.isPlaced, report.epoch == machines.view.epoch,
             report.isPlacementChanging == false, report.belowTargetCount == 0,
@@ -92,6 +93,7 @@ extension ReplicaLedger {
         let lacking = chunks.filter { id, chunk in
             table.owner(of: id.partitionNumber, copy: 0) == node
                 && chunk[node].held.wasAlways(since: began)
+                && chunk[node].unneededAt.map { $0 < began } ?? true
                 && !table.owners(of: id).allSatisfy { chunk[$0].held.wasSometime(since: began) }
         }
         guard let id = lacking.keys.min() else { return }

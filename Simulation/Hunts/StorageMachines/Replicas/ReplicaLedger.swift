@@ -47,6 +47,8 @@ final class ReplicaLedger: @unchecked Sendable {
         fileprivate var isProtected = false
         /// When the node was last told that no file refers to the chunk.
         fileprivate var releasedAt: Instant?
+        /// When the node was last told that no finished file needs the chunk.
+        fileprivate(set) var unneededAt: Instant?
     }
 
     struct Chunk {
@@ -145,6 +147,8 @@ final class ReplicaLedger: @unchecked Sendable {
         chunk[node].releasedAt = now
         self[id] = chunk
     }
+
+    func noteInNoFile(_ id: Digest, toldTo node: UInt64) { self[id][node].unneededAt = now }
 
     /// Call this when a placement change has finished.
     func notePlacement() {

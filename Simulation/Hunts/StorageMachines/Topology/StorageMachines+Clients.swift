@@ -49,7 +49,11 @@ extension StorageMachines {
             times: { [self] in await ask { $0.times($1) } },
             referencedChunks: { [self] last in await ask { $0.chunks(after: last, $1) } },
             areInFiles: { [self] chunks in
-                await ask { $0.areReferenced(chunks, isOfFiles: true, $1) }
+                let answer = await ask { $0.areReferenced(chunks, isOfFiles: true, $1) }
+                for (id, isInFile) in zip(chunks, answer ?? []) where !isInFile {
+                    ledger.noteInNoFile(id, toldTo: node)
+                }
+                return answer
             })
         groups.unprovenTime = { [self] in unprovenTime }
         return groups

@@ -18,6 +18,8 @@ internal import World
 // 5. While the replica count grows, the owners in the next placement set the target.
 // 6. A chunk that is whole in another tier is neither counted nor fetched. Its replicas are being
 //    written or removed by a conversion.
+// 7. A chunk that no file needs raises no alarm if it has a single replica, or none that can be
+//    read. Repair may never mend it, and garbage collection takes hours.
 extension StorageMaintenance {
     func compareReplicas() async -> Next {
         guard let view = await client.view, await node.diskFailure == nil else { return .poll }
@@ -98,13 +100,14 @@ extension StorageMaintenance {
     ) async -> Int? {
         let answering = digests.keys
         var belowTargetCount = 0
-        var unreadable: Set<Digest> = []
+        var (unfetchable, unreadable): (Set<Digest>, Set<Digest>) = ([], [])
         // Deletions and conversions make counts differ too, so report no backlog until a chunk is missing.
         var unreported: Backlog? = await backlog(in: partitions, digests)
-        defer { self.unreadable = unreadable }
+        defer { (self.unfetchable, self.unreadable) = (unfetchable, unreadable) }
         // Work in batches of partitions whose lists fit in memory.
         for batch in partitions.batches(countMax: limits.comparedCountMax) {
             var missing: [MissingChunk] = []
+            var single: Set<Digest> = []
             for (place, partition) in batch.enumerated() {
                 // Pause under user load, because listing thousands of partitions in a row would
                 // delay requests. The pauses total about a minute.
@@ -138,7 +141,10 @@ extension StorageMaintenance {
                         if view.collector(of: partition) == client.own { garbage.strays.insert(id) }
                         continue
                     }
-                    if isCounted, copyCount < owners.count { belowTargetCount += 1 }
+                    if isCounted, copyCount < owners.count {
+                        belowTargetCount += 1
+                        if copyCount == 1, unlisted.isEmpty { single.insert(id) }
+                    }
                     guard known[id] == nil else { continue }
                     missing.append(MissingChunk(id: id, byteCount: byteCount, copyCount: copyCount))
                 }
@@ -147,13 +153,28 @@ extension StorageMaintenance {
             let left = await fetch(missing, view)
             guard await isCurrent(view) else { break }
             let failed = missing.map(\.id).filter { left[$0] == .lost }.sorted()
+            unfetchable.formUnion(failed)
+            // Rule 7: leftovers are neither under-replicated nor lost.
+            let leftovers = await leftovers(among: single.union(failed).sorted())
+            belowTargetCount -= single.intersection(leftovers).count
+            let needed = failed.filter { !leftovers.contains($0) }
             let lost =
                 view.hasTiers
-                ? await lost(among: failed, countMax: StorageNode.lostCountMax, view) : failed
+                ? await lost(among: needed, countMax: StorageNode.lostCountMax, view) : needed
             unreadable.formUnion(lost ?? [])
         }
         if unreported != nil { backlogs.comparison = nil }
         return belowTargetCount
+    }
+
+    /// The chunks of which the shards say that no file needs them.
+    private func leftovers(among ids: [Digest]) async -> Set<Digest> {
+        var leftovers: Set<Digest> = []
+        for batch in ids.batches(countMax: limits.askedCountMax) {
+            guard let areInFiles = await groups.areInFiles(batch) else { break }
+            leftovers.formUnion(zip(batch, areInFiles).filter { !$1 }.map(\.0))
+        }
+        return leftovers
     }
 
     private func hasDeleted(_ id: Digest) async -> Bool {

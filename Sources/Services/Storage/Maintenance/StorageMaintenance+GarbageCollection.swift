@@ -107,7 +107,7 @@ extension StorageMaintenance {
             last = end
         }
         // This node can't fetch a chunk whose only replica is damaged, so it never lists it.
-        let strays = garbage.strays.union(unreadable).sorted()
+        let strays = garbage.strays.union(unfetchable).sorted()
         await condemnGarbage(among: strays, view)
         garbage.strays.subtract(strays)
     }

@@ -103,6 +103,8 @@ package actor StorageMaintenance {
     var unneeded: Set<Digest> = []
     /// Chunks that other nodes listed in the last anti-entropy comparison, but of which no replica
     /// could be read.
+    var unfetchable: Set<Digest> = []
+    /// Those of them that files need, and no other tier has.
     var unreadable: Set<Digest> = []
     /// Chunks that files refer to and no node has, according to the last search for lost chunks.
     var missing: Set<Digest> = []

@@ -2,7 +2,7 @@ import Crypto
 import RandomDraws
 import Schema
 @testable import Storage
-import StorageMachines
+@testable import StorageMachines
 import Testing
 import VirtualWorld
 import World
@@ -228,6 +228,30 @@ import World
         cluster.simulator.run(for: .seconds(20))
         #expect(cluster.flaw(files.referenced) == nil)
         #expect(cluster.reports().values.flatMap(\.lost) == [])
+    }
+
+    @Test func `a damaged last replica raises an alarm only while a file needs it`() {
+        let cluster = start(1...1)
+        cluster.limits.maintenance.garbageCollectionInterval = .seconds(3_600)
+        cluster.stop(1)
+        cluster.start(1)
+        cluster.simulator.run(for: .seconds(2))
+        cluster.store(Self.contents(5), through: 1, StorageMachines.Seen())
+        cluster.simulator.run(for: .seconds(5))
+        cluster.machine(1)?.disk.flipBit(8 * 72, of: "00000001.volume")
+        let files = Files(cluster.inventory()[1] ?? [], cluster.simulator)
+        cluster.references = files
+        cluster.place(on: [1, 2, 3])
+        cluster.simulator.run(for: .seconds(30))
+        var reports = cluster.reports().values
+        #expect(reports.contains { $0.belowTargetCount > 0 })
+        #expect(Set(reports.flatMap(\.lost)).count == 1)
+        files.referenced = cluster.inventory()[2] ?? []
+        cluster.simulator.run(for: .seconds(20))
+        reports = cluster.reports().values
+        #expect(cluster.inventory().mapValues(\.count) == [1: 5, 2: 4, 3: 4])
+        #expect(reports.map(\.belowTargetCount) == [0, 0, 0])
+        #expect(reports.flatMap(\.lost) == [])
     }
 
     @Test func `a full disk that can't take its replicas reports no loss`() {
