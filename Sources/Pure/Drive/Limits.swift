@@ -106,8 +106,11 @@ package struct Limits: Sendable {
 
     // MARK: Search
 
-    /// The maximum number of words of a name that are indexed for search.
-    package static let wordCountMax = 16
+    /// The maximum number of different words of a name that are indexed for search. Each takes a
+    /// row, and those of `trashBatchCount` items must fit into `changedRowCountMax`.
+    package static let wordCountMax = 48
+    /// The maximum number of words of a search text that are looked for in names.
+    static let queryWordCountMax = 16
     /// The maximum number of bytes of a word that are indexed for search.
     package static let wordByteCountMax = 48
     /// The maximum number of rows that a search examines for one page of results, even if few of

@@ -13,18 +13,17 @@ enum SearchTokenizer {
 
     /// The words of a search text, sorted and without duplicates.
     static func words(ofQuery text: String) -> [String] {
-        words(from: runs(of: text).prefix(Limits.wordCountMax))
+        words(from: runs(of: text).prefix(Limits.queryWordCountMax))
     }
 
-    /// The words of a name, sorted and without duplicates.
+    /// The words of a name, sorted and without duplicates. If there are too many, whole words are
+    /// kept before parts.
     static func words(of name: String) -> [String] {
         let runs = runs(of: name)
-        var starts = Array(runs.prefix(Limits.wordCountMax))
+        var starts = runs
         for run in runs {
             let kinds = run.map(kind(of:))
             for place in kinds.indices.dropFirst() where beginsPart(at: place, of: kinds) {
-                let isCJK = kinds[place] == .cjk || kinds[place - 1] == .cjk
-                guard starts.count < (isCJK ? 3 : 1) * Limits.wordCountMax else { continue }
                 starts.append(run.dropFirst(place))
             }
         }
@@ -37,7 +36,7 @@ enum SearchTokenizer {
 
     private static func words(from starts: ArraySlice<ArraySlice<Unicode.Scalar>>) -> [String] {
         var words: [String] = []
-        for start in starts {
+        for start in starts where words.count < Limits.wordCountMax {
             let text = String(String.UnicodeScalarView(start.prefix(2 * Limits.wordByteCountMax)))
             var word = Names.unaccented(text)
             while word.utf8.count > Limits.wordByteCountMax { word.unicodeScalars.removeLast() }

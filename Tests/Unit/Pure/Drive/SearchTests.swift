@@ -44,6 +44,8 @@ import Testing
         ("2027", "Budget2027.xlsx"), ("reader", "PDFReader"), ("ubersicht", "Übersicht.txt"),
         ("zoe RESUME", "Résumé Zoë.bin"), ("U\u{308}ber", "Übersicht.txt"), ("预算", "年度预算计划表.bin"),
         ("議事録", "第3回定例議事録.bin"), ("отчет", "ГодовойОтчёт"),
+        ("cluster", "Lee et al. - 2014 - " + String(repeating: "how to ", count: 30) + "cluster"),
+        ("storage", (1...40).map { "w\($0) " }.joined() + "CloudStorage.pdf"),
     ])
     func `a name is found by its parts, without accents`(text: String, name: String) throws {
         var shard = try Shard()
@@ -129,15 +131,15 @@ import Testing
     @Test func `ASCII and non-ASCII names are split into the same words`() throws {
         var shard = try Shard()
         let long = String(repeating: "x", count: 60)
-        let many = (0..<20).map { "w\($0)" }.joined(separator: " ")
+        let many = (0..<50).map { "w\($0)" }.joined(separator: " ")
         for name in ["A-b_b.C", long + " " + long + "1", many] {
             _ = try shard.file(name)
             _ = try shard.file(name + " é")
         }
-        for text in ["a", "b", "c", String(long.prefix(48)), "w0", "w15"] {
+        for text in ["a", "b", "c", String(long.prefix(48)), "w0", "w47"] {
             #expect(try Self.names(shard, text).count == 2, "\(text)")
         }
-        #expect(try Self.names(shard, "w16") == [])
+        #expect(try Self.names(shard, "w48") == [])
         #expect(try shard.problems() == [])
     }
 
