@@ -73,8 +73,8 @@ package struct BackupTimetable: Sendable {
         if lostCount > 0 {
             history.incomplete = BackupOutcome(
                 time: end,
-                text: "\(lostCount) chunks can't be read on any node; see `cairn admin storage "
-                    + "lost-file list`")
+                text: "\(lostCount) chunks couldn't be read on any node; see `cairn admin storage "
+                    + "lost-file list`, and then run `cairn admin backup schedule run`")
         }
         if history.incomplete == nil { history.backup = BackupOutcome(time: end, text: name) }
     }

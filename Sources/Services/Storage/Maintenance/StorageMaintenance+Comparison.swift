@@ -18,8 +18,8 @@ internal import World
 // 5. While the replica count grows, the owners in the next placement set the target.
 // 6. A chunk that is whole in another tier is neither counted nor fetched. Its replicas are being
 //    written or removed by a conversion.
-// 7. A chunk that no file needs raises no alarm if it has a single replica, or none that can be
-//    read. Repair may never mend it, and garbage collection takes hours.
+// 7. A chunk that no file needs raises no alarm if none of its replicas can be read. Repair can't
+//    mend it, and garbage collection takes hours. A readable one counts: a rewind may need it.
 extension StorageMaintenance {
     func compareReplicas() async -> Next {
         guard let view = await client.view, await node.diskFailure == nil else { return .poll }
@@ -155,7 +155,8 @@ extension StorageMaintenance {
             let failed = missing.map(\.id).filter { left[$0] == .lost }.sorted()
             unfetchable.formUnion(failed)
             // Rule 7: leftovers are neither under-replicated nor lost.
-            let leftovers = await leftovers(among: single.union(failed).sorted())
+            let beyondRepair = single.intersection(unneeded).union(failed)
+            let leftovers = await leftovers(among: beyondRepair.sorted())
             belowTargetCount -= single.intersection(leftovers).count
             let needed = failed.filter { !leftovers.contains($0) }
             let lost =

@@ -254,6 +254,25 @@ import World
         #expect(reports.flatMap(\.lost) == [])
     }
 
+    /// A rewind or a legal hold may need a chunk that is in no file.
+    @Test func `a readable last replica is under-replicated although no file needs it`() {
+        let cluster = start(1...1)
+        cluster.limits.maintenance.garbageCollectionInterval = .seconds(3_600)
+        cluster.stop(1)
+        cluster.start(1)
+        cluster.simulator.run(for: .seconds(2))
+        cluster.store(Self.contents(5), through: 1, StorageMachines.Seen())
+        cluster.simulator.run(for: .seconds(5))
+        let files = Files([], cluster.simulator)
+        defer { extendLifetime(files) }
+        cluster.references = files
+        cluster.place(on: [1, 2, 3])
+        for node in 2...3 as ClosedRange<UInt64> { cluster.leaveRoom(0, at: node) }
+        cluster.simulator.run(for: .seconds(30))
+        #expect(cluster.inventory()[1]?.count == 5)
+        #expect(cluster.reports().values.map(\.belowTargetCount).reduce(0, +) == 5)
+    }
+
     @Test func `a full disk that can't take its replicas reports no loss`() {
         let cluster = start(1...3)
         cluster.leaveRoom(0, at: 3)
