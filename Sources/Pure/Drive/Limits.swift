@@ -113,6 +113,8 @@ package struct Limits: Sendable {
     static let queryWordCountMax = 16
     /// The maximum number of bytes of a word that are indexed for search.
     package static let wordByteCountMax = 48
+    /// Splitting this many bytes of a name into words counts as reading a row.
+    static let nameByteCountPerReadRow = 4
     /// The maximum number of rows that a search examines for one page of results, even if few of
     /// them match.
     package var searchedRowCountMax = 5_000

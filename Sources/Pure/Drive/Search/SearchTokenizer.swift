@@ -13,38 +13,49 @@ enum SearchTokenizer {
 
     /// The words of a search text, sorted and without duplicates.
     static func words(ofQuery text: String) -> [String] {
-        words(from: runs(of: text).prefix(Limits.queryWordCountMax))
+        let runs = runs(of: text).prefix(Limits.queryWordCountMax)
+        return words(from: runs.map { plain($0.prefix(2 * Limits.wordByteCountMax))[...] })
     }
 
     /// The words of a name, sorted and without duplicates. If there are too many, whole words are
     /// kept before parts.
     static func words(of name: String) -> [String] {
-        let runs = runs(of: name)
-        var starts = runs
-        for run in runs {
+        var (wholes, parts): ([ArraySlice<UInt8>], [ArraySlice<UInt8>]) = ([], [])
+        for run in runs(of: name) {
             let kinds = run.map(kind(of:))
+            // Removing accents is slow, so each character goes through it only once.
+            var (bytes, offsets, start) = ([] as [UInt8], [] as [Int], 0)
             for place in kinds.indices.dropFirst() where beginsPart(at: place, of: kinds) {
-                starts.append(run.dropFirst(place))
+                bytes += plain(run.prefix(place).dropFirst(start))
+                offsets.append(bytes.count)
+                start = place
             }
+            bytes += plain(run.dropFirst(start))
+            wholes.append(bytes[...])
+            parts += offsets.map { bytes[$0...] }
         }
-        return words(from: starts[...])
+        return words(from: wholes + parts)
     }
 
     private static func runs(of text: String) -> [ArraySlice<Unicode.Scalar>] {
         Array(text.unicodeScalars).split { !isInWord($0) }
     }
 
-    private static func words(from starts: ArraySlice<ArraySlice<Unicode.Scalar>>) -> [String] {
-        var words: [String] = []
+    private static func plain(_ scalars: ArraySlice<Unicode.Scalar>) -> [UInt8] {
+        Array(Names.unaccented(String(String.UnicodeScalarView(scalars))).utf8)
+    }
+
+    private static func words(from starts: [ArraySlice<UInt8>]) -> [String] {
+        var words: [ArraySlice<UInt8>] = []
         for start in starts where words.count < Limits.wordCountMax {
-            let text = String(String.UnicodeScalarView(start.prefix(2 * Limits.wordByteCountMax)))
-            var word = Names.unaccented(text)
-            while word.utf8.count > Limits.wordByteCountMax { word.unicodeScalars.removeLast() }
-            guard !word.isEmpty, !words.contains(where: { $0.utf8.elementsEqual(word.utf8) })
-            else { continue }
-            words.append(word)
+            var word = start.prefix(Limits.wordByteCountMax)
+            while word.endIndex < start.endIndex, UTF8.isContinuation(start[word.endIndex]) {
+                word.removeLast()
+            }
+            if !word.isEmpty, !words.contains(word) { words.append(word) }
         }
-        return words.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
+        return words.sorted { $0.lexicographicallyPrecedes($1) }
+            .map { String(decoding: $0, as: UTF8.self) }
     }
 
     private static func beginsPart(at place: Int, of kinds: [Kind]) -> Bool {

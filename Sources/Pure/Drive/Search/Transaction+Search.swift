@@ -12,6 +12,8 @@ internal import Schema
 //    others.
 // 5. Each image, video and audio file has a row for its type. So a few photos among a million other
 //    files are found at once.
+// 6. The index is that of the whole drive. Neither the order of the results nor the presence of a
+//    cursor may tell whether a word is in a name that the actor can't see.
 extension Transaction {
     /// Updates an item's words in the search index. `before` is nil for a new item, `after` for a
     /// deleted one.
@@ -155,7 +157,7 @@ extension Transaction {
         var answer = try page(
             keys.table(.word) + start.utf8, query,
             info: { (rest, number, item) throws(Failure) in
-                let own = SearchTokenizer.words(of: item.name)
+                let own = try searchedWords(of: item)
                 // To avoid duplicate results, an item counts only under its first word that has
                 // this prefix.
                 guard let first = own.first(where: { begins($0, with: start) }),
@@ -169,15 +171,26 @@ extension Transaction {
         return answer
     }
 
+    /// Splitting a name costs as much as reading several rows, and users choose the names.
+    func searchedWords(of item: ItemRow) throws(Failure) -> [String] {
+        try countReads(item.name.utf8.count / Limits.nameByteCountPerReadRow)
+        return SearchTokenizer.words(of: item.name)
+    }
+
     /// The index of the query word with the fewest matches (invariant 4). Counts at most
-    /// `countedRowCountMax` rows per word.
+    /// `countedRowCountMax` rows per word. Hidden matches count only if there are that many.
     private func rarest(of words: [String]) throws(Failure) -> Int {
         guard words.count > 1 else { return 0 }
         var (place, fewest) = (0, limits.countedRowCountMax)
         for (other, word) in words.enumerated() {
-            var count = 0
-            try scan(keys.table(.word) + word.utf8) { (_, _) throws(Failure) in
-                count += 1
+            var (count, hiddenCount) = (0, 0)
+            try scan(keys.table(.word) + word.utf8) { (rest, _) throws(Failure) in
+                if !isOwner, let number = Self.lastNumber(rest), try !isVisible(number) {
+                    hiddenCount += 1
+                } else {
+                    count += 1
+                }
+                if hiddenCount == limits.countedRowCountMax || !hasPageBudget { count = fewest }
                 return count < fewest
             }
             if count < fewest { (place, fewest) = (other, count) }
@@ -236,6 +249,8 @@ extension Transaction {
             last = Array(rest)
             return true
         }
+        // Invariant 6: whether further rows follow is a secret.
+        if !isOwner, answer.items.count == countMax { answer.cursor = last }
         // A sorted search adds the paths after sorting.
         guard query.order == nil else { return answer }
         return try withPaths(answer, cursors: cursors)

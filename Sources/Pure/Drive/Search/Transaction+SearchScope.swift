@@ -137,7 +137,7 @@ extension Transaction {
             else { continue }
             if query.wantsPaths { info.path = try path(of: item.parent, &paths) }
             pathByteCount += info.path?.utf8.count ?? 0
-            let own = SearchTokenizer.words(of: item.name)
+            let own = try searchedWords(of: item)
             let isNameMatch =
                 !words.isEmpty
                 && words.allSatisfy { word in own.contains { $0.utf8.starts(with: word.utf8) } }

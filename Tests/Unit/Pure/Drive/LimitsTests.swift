@@ -12,6 +12,7 @@ import Testing
     private static let rows: [(what: String, limit: UInt64, past: String)] = [
         ("bytes of a name", UInt64(Limits.nameByteCountMax), code(.nameTooLong)),
         ("different words of a name", UInt64(Limits.wordCountMax), "search doesn't find the rest"),
+        ("bytes of a word", UInt64(Limits.wordByteCountMax), "search compares only these"),
         ("folders above a file, itself included", UInt64(limits.depthMax), code(.tooDeep)),
         ("children of a folder", UInt64(limits.childCountMax), code(.folderFull)),
         ("files and folders of a drive", limits.itemCountMax, code(.driveFull)),

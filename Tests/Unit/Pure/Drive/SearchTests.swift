@@ -74,6 +74,19 @@ import Testing
         #expect(try Self.names(shard, "rep").count == 4)
     }
 
+    @Test func `splitting long names counts against the work of a page`() throws {
+        var limits = Limits()
+        limits.readRowCountMax = 2_000
+        var shard = try Shard(limits: limits)
+        for number in 100..<140 {
+            _ = try shard.file("a " + String(repeating: "각", count: 80) + "\(number)")
+        }
+        guard case .found(let page) = try shard.ask(.search(SearchQuery(text: "a", countMax: 100)))
+        else { throw DriveError(code: .malformed) }
+        #expect(page.items.count < 20)
+        #expect(try Self.names(shard, "a").count == 40)
+    }
+
     @Test func `long paths end a page early, and nothing is skipped`() throws {
         var shard = try Shard()
         var parent = WellKnownItem.root

@@ -15,11 +15,11 @@ import World
     private static let pinned = CostTable(
         """
                          barriers entries messages syncs crossings queries reads allocations kilobytes
-        put, leader           1.0     3.0      6.1   3.0      12.3     0.0  27.1         613       273
+        put, leader           1.0     3.0      6.2   3.0      12.3     0.0  27.1         636       275
         get, leader           2.0     0.0      2.1   0.0       2.0     1.0   3.0          85        52
         stat, leader          2.0     0.0      2.0   0.0       2.0     1.0   0.0          72        11
         list, leader          2.0     0.0      2.1   0.0       2.0     1.0   0.0         135       100
-        put, follower         1.0     3.0      8.1   3.0      12.3     0.0  28.4         648       292
+        put, follower         1.0     3.0      8.3   3.0      12.3     0.0  28.4         673       294
         get, follower         2.0     0.0      2.1   0.0       2.0     1.0   3.0          85        52
         stat, follower        2.0     0.0      2.0   0.0       2.0     1.0   0.0          72        11
         list, follower        2.0     0.0      2.1   0.0       2.0     1.0   0.0         134       100
