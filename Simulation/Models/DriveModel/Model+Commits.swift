@@ -164,7 +164,7 @@ extension Model {
             version: item.versions.last?.number,
             byteCount: item.byteCount == 0 ? nil : item.byteCount,
             digest: item.kind == .file ? toldDigest(of: item.versions.last ?? empty) : nil,
-            saved: item.versions.last?.created)
+            saved: item.versions.last?.created, isByOther: item.user == actor.user ? nil : true)
     }
 
     func isEditor(_ role: AccessRole?) -> Bool { role == .editor || role == .owner }
@@ -192,6 +192,7 @@ extension Model {
                 item.revision = record(.restored, number, item)
                 try place(number, item)
                 _ = try inTree(.item(number))
+                try requireOwnersSharesStand(above: number)
                 try save(number, change, state, isRenamed: false, root)
                 return number
             }
@@ -222,6 +223,14 @@ extension Model {
         }
         for grant in change.item.flatMap({ items[$0] }).map(inheritedDenials) ?? []
         where !item.grants.contains(where: { Self.isSame($0.principal, grant.principal) }) {
+            item.grants.append(grant)
+        }
+        for var grant in change.item.flatMap({ items[$0] }).map({ live($0.grants) }) ?? []
+        where grant.isFirm == true && !isEditor(grant.role)
+            && (actor.user == owner || !isActors(grant.principal))
+            && !item.grants.contains(where: { Self.isSame($0.principal, grant.principal) })
+        {
+            (grant.isEnded, grant.told) = (true, nil)
             item.grants.append(grant)
         }
         _ = try add(item, as: number)

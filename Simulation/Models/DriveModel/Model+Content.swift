@@ -268,6 +268,7 @@ extension Model {
         item.user = actor.user
         item.revision = record(.restored, number, item)
         try place(number, item)
+        try requireOwnersSharesStand(above: number)
         return result(number)
     }
 

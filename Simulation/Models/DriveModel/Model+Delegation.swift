@@ -57,6 +57,26 @@ extension Model {
         }
     }
 
+    func requireOwnersSharesStand(above number: UInt64) throws(Refusal) {
+        guard let item = items[number],
+            item.kind == .folder || !item.grants.isEmpty || item.accessOf != nil
+        else { return }
+        for folder in way(up: number).dropFirst() where role(at: folder) != .owner {
+            for grant in live(folder)
+            where grant.isFirm == true && grant.depth != nil && grant.isEnded != true
+                && grant.grantedBy != actor.user
+            {
+                guard let standing = delegators[grant.grantedBy], standing != Self.nobody
+                else { continue }
+                var creator = self
+                creator.actor = standing
+                if !isEditor(creator.role(at: number)) || creator.hasRestriction(below: number) {
+                    throw Refusal(code: .roleTooHigh)
+                }
+            }
+        }
+    }
+
     /// The time until which the actor may make a grant of this depth.
     private func backing(isFirm: Bool, _ depth: UInt32, _ number: UInt64) -> UInt64? {
         let way = way(up: number).contains(1) ? way(up: number) : formerWay(up: number)

@@ -563,6 +563,9 @@ package struct Model {
         item.user = actor.user
         item.revision = record(.created, number, item)
         try place(number, item)
+        if !item.grants.isEmpty, item.accessOf == nil {
+            try requireOwnersSharesStand(above: number)
+        }
         return result(number)
     }
 
@@ -611,6 +614,7 @@ package struct Model {
         item.user = actor.user
         item.revision = record(.moved, number, item, parentBefore: before.parent)
         try place(number, item)
+        if item.parent != before.parent { try requireOwnersSharesStand(above: number) }
         return result(number)
     }
 

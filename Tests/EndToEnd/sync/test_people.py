@@ -107,6 +107,53 @@ def test_a_hidden_folder_that_an_edit_brings_back_stays_hidden(owner, ben, new_c
     assert [path.name for path in (ben.folder / SHARED / "p").iterdir()] == ["menu"]
 
 
+@pytest.mark.parametrize("hidden, removal, taking", [
+    pytest.param("hr", "cairn rm -r /p/hr", "mkdir hr", marks=pytest.mark.smoke, id="deleted"),
+    pytest.param("hr", "cairn mv /p/hr /private/", "mkdir hr; echo decoy > hr/pay", id="moved"),
+    pytest.param("hr", "cairn rm -r /p/hr", "mv kitchen hr", id="renamed"),
+    pytest.param("hr/pay", "cairn rm /p/hr/pay", "echo decoy > hr/pay", id="file"),
+])
+def test_taking_the_name_of_a_hidden_item_gets_none_of_its_edits(owner, ben, new_computer, hidden, removal, taking):
+    start_with(owner, ben, "mkdir -p private p/hr p/kitchen; echo old > p/hr/pay", p="write")
+    share(owner, ben, f"p/{hidden}", "none")
+    laptop = new_computer("laptop", owner.user, "/p")
+    laptop.sync()
+    ben.sync("--shared")
+    laptop.work("echo secret > hr/pay" + ("; echo secret > hr/layoffs" if hidden == "hr" else ""))
+    owner.run(removal)
+    ben.sync("--shared")
+    ben.work(f"cd '{SHARED}/p'; {taking}")
+    ben.sync("--shared")
+    laptop.sync()
+    ben.sync("--shared")
+    owner.sync()
+
+    def secrets(folder):
+        return sum(path.read_text() == "secret\n" for path in folder.rglob("*") if path.is_file())
+
+    assert secrets(ben.folder / SHARED) == 0
+    assert secrets(owner.folder / "p") == secrets(laptop.folder) == (2 if hidden == "hr" else 1)
+
+
+def test_a_read_only_folder_that_an_edit_brings_back_stays_read_only(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir -p p/rules; echo old > p/rules/text; echo soup > p/menu", p="write")
+    share(owner, ben, "p/rules", "read")
+    laptop = new_computer("laptop", owner.user, "/p")
+    laptop.sync()
+    laptop.work("echo new > rules/text")
+    owner.run("cairn rm -r /p/rules")
+    laptop.sync()
+    rules = owner.user.api("GET", "files?path=/p/rules")["file_id"]
+    assert ben.user.names(rules) == ["text"]
+    with pytest.raises(AssertionError, match="forbidden"):
+        ben.user.create_folder("mine", rules)
+
+    # The new folder has taken over no share that could outlast this one.
+    owner.run(f"cairn share /p --revoke {ben.user.name}")
+    with pytest.raises(AssertionError, match="404"):
+        ben.user.names(rules)
+
+
 @pytest.mark.parametrize("loss", ["deletion", "move", "state"])
 def test_a_remedy_brings_back_nothing_that_others_removed(laptop, desktop, loss):
     laptop.work("mkdir photos old project; for n in $(seq 60); do echo $n > photos/$n; done; echo o > old/o; echo x > project/x")

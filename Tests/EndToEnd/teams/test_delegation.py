@@ -689,3 +689,41 @@ def test_a_link_list_shows_that_a_link_is_used_up(anna):
     assert "used up" not in anna.cairn("link", "list")
     anna.cairn("cat", link)
     assert "used up" in anna.cairn("link", "list")
+
+
+@pytest.mark.parametrize("way", ["copy", "move", "restore"])
+def test_an_editor_cannot_end_an_owners_share_with_an_item_that_is_hidden_from_that_owner(anna, ben, way):
+    editor, friend = Member(), Member()
+    project = anna.create_folder(unique("project"))
+    plans, hidden = anna.create_folder("plans", project), anna.put(project, "hidden", b"secret")
+    share(anna, project, ben, "owner")
+    share(anna, project, editor)
+    share(anna, hidden, ben, "none")
+    to_friend = share(ben, plans, friend, "read")
+    if way == "restore":
+        editor.api("DELETE", f"files/{hidden}")
+    request = ("PATCH", f"files/{hidden}") if way == "move" else ("POST", f"files/{hidden}/{way}")
+
+    assert editor.refusal(*request, {"parent_folder_id": plans}) == (403, "role_too_high")
+    assert reads(friend, plans)
+    ben.api("DELETE", f"shares/{to_friend}")
+    editor.api(*request, {"parent_folder_id": plans})
+
+
+@pytest.mark.smoke
+def test_a_search_tells_nothing_about_the_words_of_hidden_names(anna, ben):
+    plans = anna.create_folder(unique("plans"))
+    hidden = anna.create_folder("hr", plans)
+    share(anna, plans, ben)
+    share(anna, hidden, ben, "none")
+    # The order of the results shows which word of a search was looked up.
+    for name in "xaa yab", "xab yaa":
+        ben.create_folder(name, plans)
+
+    def observed():
+        pages = [ben.api("GET", f"search?folder_id={plans}&{query}") for query in ("q=xa&limit=2", "q=xa+ya")]
+        return [(page["has_more"], [item["name"] for item in page["results"]]) for page in pages]
+
+    before = observed()
+    anna.create_folder("xavier", hidden)
+    assert observed() == before

@@ -255,7 +255,8 @@ extension ServerItem {
             modified: isFolder ? WallTime(nanosecondsSince1970: 0) : synced.modified)
         self.init(
             id: SyncID(synced.id.number), item: item, revision: synced.revision,
-            version: synced.version, isWritable: synced.isWritable, saved: synced.saved)
+            version: synced.version, isWritable: synced.isWritable, saved: synced.saved,
+            isByOther: synced.isByOther)
     }
 }
 

@@ -21,6 +21,8 @@ package final class ModelServer {
         var revision: UInt64 = 0
         var versions: [Version] = []
         var isTrashed = false
+        /// The id of the device that has made the latest change.
+        var author = ""
     }
 
     struct LogEntry {
@@ -203,7 +205,8 @@ package final class ModelServer {
         return ServerItem(
             id: id, item: item.state, revision: item.revision,
             version: item.versions.last?.info.number ?? 0, isWritable: role(on: id) == .editor,
-            saved: item.versions.last?.info.saved ?? WallTime(nanosecondsSince1970: 0))
+            saved: item.versions.last?.info.saved ?? WallTime(nanosecondsSince1970: 0),
+            isByOther: hasRoles && item.author != actor)
     }
 
     private var rootItem: ServerItem {

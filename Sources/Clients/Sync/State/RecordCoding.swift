@@ -46,6 +46,7 @@ extension SyncRecord: StateValue {
 
     private static let writableFlag: UInt8 = 1
     private static let savedFlag: UInt8 = 2
+    private static let byOtherFlag: UInt8 = 4
 
     init(from reader: inout StateReader) throws {
         self.init(synced: try reader.take())
@@ -61,6 +62,7 @@ extension SyncRecord: StateValue {
                 version: reader.takeNumber(), isWritable: false)
             let flags: UInt8 = try reader.takeNumber()
             remote?.isWritable = flags & Self.writableFlag != 0
+            remote?.isByOther = flags & Self.byOtherFlag != 0
             if flags & Self.savedFlag != 0 { remote?.saved = try reader.take() }
         }
     }
@@ -78,7 +80,10 @@ extension SyncRecord: StateValue {
             writer.put(remote.id)
             writer.put(number: remote.revision)
             writer.put(number: remote.version)
-            writer.put(number: UInt64(Self.savedFlag | (remote.isWritable ? Self.writableFlag : 0)))
+            var flags = Self.savedFlag
+            if remote.isWritable { flags |= Self.writableFlag }
+            if remote.isByOther { flags |= Self.byOtherFlag }
+            writer.put(number: UInt64(flags))
             writer.put(remote.saved)
         }
     }

@@ -15,6 +15,7 @@ package import Schema
 // 6. The drive stores each creator's groups and status. The control group's leader updates them.
 // 7. Links end like grants. But a disabled account's links are only suspended.
 // 8. A lock ends when its holder can't edit the item any more.
+// 9. An editor can't end an owner's share by bringing an item that restricts that owner.
 extension Transaction {
     /// The depth of a grant that the actor makes (invariant 2). The grant that it replaces is gone.
     func depth(of grant: GrantAccess, isFirm: Bool, on walk: AncestorWalk) throws(Failure)
@@ -40,6 +41,38 @@ extension Transaction {
         let right = try backing(isFirm: grant.isFirm == true, at: depth, on: walk(from: number))
         guard let right, right.expires ?? .max >= grant.expires ?? .max else {
             throw refusal(.roleTooHigh, item: number)
+        }
+    }
+
+    /// Refuses an item that has just arrived in a folder, if invariant 9 forbids that.
+    func requireOwnersSharesStand(above number: UInt64) throws(Failure) {
+        guard !isOwner, case let arrived = try walk(from: number),
+            try entry(of: arrived).kind == .folder || !arrived.item.inheritsAllRights
+        else { return }
+        var makers: Set<UInt64> = []
+        for step in arrived.steps.dropFirst() where step.item.grantCount != nil {
+            // Memberships depend on nobody, and there may be many.
+            guard drive.team == nil || step.number != WellKnownItem.root,
+                try role(on: walk(from: step.number)) != .owner
+            else { continue }
+            let prefix = keys.grants(on: step.number)
+            try scan(prefix) { (rest, value) throws(Failure) in
+                let grant = try decode(GrantRow.self, value, at: prefix + rest)
+                if grant.isFirm == true, grant.depth != nil, grant.givesAccess,
+                    !isOver(grant.expires), grant.grantedBy != actor.user
+                {
+                    makers.insert(grant.grantedBy)
+                }
+                return true
+            }
+        }
+        for user in makers.sorted() {
+            guard let maker = try delegator(user), maker.isActive else { continue }
+            let isRestricted = try ignoringPolicies(as: maker.actor(user)) { () throws(Failure) in
+                try role(on: arrived)?.includes(.editor) != true
+                    ? true : hasRestriction(below: arrived)
+            }
+            if isRestricted { throw refusal(.roleTooHigh, item: number, value: 3) }
         }
     }
 

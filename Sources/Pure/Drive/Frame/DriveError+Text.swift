@@ -260,6 +260,9 @@ extension DriveError: CustomStringConvertible {
             "another user has already extended this link; ask them or its creator, or create a new one"
         case .roleTooHigh where self.value == 2:
             "this link has come from another drive, so only its creator can restore it; create a new one"
+        case .roleTooHigh where self.value == 3:
+            "an owner of the folder can't edit this item, so their shares of the folder would end; "
+                + "choose another folder, or ask an owner"
         case .roleTooHigh:
             "this permission cannot be granted or revoked by an editor or through a link, "
                 + "or your own access depends on it; "

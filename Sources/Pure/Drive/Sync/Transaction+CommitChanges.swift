@@ -11,7 +11,8 @@ internal import Schema
 // 4. A folder goes to the trash only if the device knows everything in it.
 // 5. The synced folder itself can't be changed. A file in its place can, but it isn't moved or trashed.
 // 6. An item that the actor has lost access to isn't created again from the device's copy.
-// 7. A new item has the denials of the item that it replaces or was copied from.
+// 7. A new item has the denials of the item that it replaces or was copied from. Those who
+//    could only read the item that it replaces can't edit it either.
 extension Transaction {
     /// `earlier` has the results of the commit's changes before this one.
     func apply(
@@ -71,18 +72,27 @@ extension Transaction {
         if sources.isEmpty, state.kind == .file {
             sources = try originals(ofConflictedCopy: name, in: parent.number)
         }
+        var grants: [GrantRow] = []
+        for source in sources { grants += try inheritedDenials(on: source) }
         if let number = change.item, try item(number) != nil, try !walk(from: number).isDoomed {
-            sources.append(number)
+            grants += try inheritedDenials(on: number) + inheritedLimits(on: number)
         }
-        var denials: [GrantRow] = []
         var principals: Set<[UInt8]?> = []
-        for source in sources {
-            denials += try inheritedDenials(on: source).filter {
-                principals.insert($0.principal.keyBytes).inserted
-            }
-        }
-        _ = try add(ItemRow(parent: parent.number, name: name), entry, grants: denials)
+        grants = grants.filter { principals.insert($0.principal.keyBytes).inserted }
+        _ = try add(ItemRow(parent: parent.number, name: name), entry, grants: grants)
         return entry.item
+    }
+
+    /// The grants that make an item read-only for others. They come as ended grants, which restrict
+    /// but give no access.
+    private func inheritedLimits(on number: UInt64) throws(Failure) -> [GrantRow] {
+        try liveGrants(on: number)
+            .filter { $0.mayRestrict && $0.role != .denied && (isOwner || !isActor($0.principal)) }
+            .map { grant in
+                var limit = grant
+                (limit.isEnded, limit.told) = (true, nil)
+                return limit
+            }
     }
 
     /// Finds the original by name, because a device uploads a conflicted copy as a new file. A
@@ -363,6 +373,7 @@ extension Transaction {
         _ = try moveOver(walk, item, recording: .restored, parentBefore: nil)
         // The actor's right may have come from a folder that stays in the trash.
         try require(.editor, on: self.walk(from: number))
+        try requireOwnersSharesStand(above: number)
         return true
     }
 

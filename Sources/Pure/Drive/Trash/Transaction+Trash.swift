@@ -47,7 +47,9 @@ extension Transaction {
         item.trashed = nil
         item.parent = parent.number
         item.name = try freeName(item.name, in: parent.number, .rename)
-        return try moveOver(walk, item, recording: .restored, parentBefore: nil)
+        let result = try moveOver(walk, item, recording: .restored, parentBefore: nil)
+        try requireOwnersSharesStand(above: walk.number)
+        return result
     }
 
     /// Whether a former ancestor that is in the trash too has kept users from the item. One that

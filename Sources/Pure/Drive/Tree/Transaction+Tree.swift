@@ -56,6 +56,7 @@ extension Transaction {
         movedEntry.revision = try record(
             .moved, number, moved, parentBefore: walk.item.parent, version: entry.version)
         try relink(number, walk.item, entry, as: moved, movedEntry)
+        if moved.parent != walk.item.parent { try requireOwnersSharesStand(above: number) }
         return result(number, moved.name, movedEntry)
     }
 

@@ -93,6 +93,23 @@ extension Planner {
             && (first.synced == nil || second.synced == nil)
             && isAvailable(id) && isAvailable(twin)
             && scope(of: id) == .included && scope(of: twin) == .included
+            && (side == .local ? mayMerge(id, into: twin) : mayMerge(twin, into: id))
+    }
+
+    /// Whether the unsynced changes of a local item may go to another item. If the server has
+    /// deleted the first, it may have been hidden from the user who has taken its name since. It
+    /// then returns under another name, with its denials.
+    private mutating func mayMerge(_ local: SyncID, into remote: SyncID) -> Bool {
+        guard !local.isProvisional, let theirs = trees[remote].remote, theirs.isByOther
+        else { return true }
+        if theirs.item.kind != .folder, theirs.item.content == trees[local][.local]?.content {
+            return true
+        }
+        return ([local] + trees.descendants(of: local, on: .local)).allSatisfy { id in
+            let (item, synced) = (trees[id][.local], trees[id].synced)
+            return item?.place == synced?.place && item?.content == synced?.content
+                || scope(of: id) != .included
+        }
     }
 
     /// Makes one item of two that have the same place. If one of them was to be deleted, the other
@@ -147,6 +164,7 @@ extension Planner {
     /// Returns false if the folders can't be merged.
     private mutating func mergeFolder(_ source: SyncID, into folder: SyncID) -> Bool {
         guard let item = trees[source][.local], !trees.unremovable.contains(source),
+            mayMerge(source, into: folder),
             let lineage = trees.lineage(of: folder, on: .local),
             !lineage.contains(where: { $0.id == source })
         else { return false }
