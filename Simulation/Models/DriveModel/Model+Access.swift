@@ -319,6 +319,7 @@ extension Model {
         }
         noteDelegator()
         isDelegationCheckDue = true
+        if grant.role == .denied { hasHadDenial = true }
         grants.append(
             GrantRow(
                 principal: grant.principal, role: grant.role, expires: grant.expires,

@@ -164,7 +164,7 @@ extension Model {
             version: item.versions.last?.number,
             byteCount: item.byteCount == 0 ? nil : item.byteCount,
             digest: item.kind == .file ? toldDigest(of: item.versions.last ?? empty) : nil,
-            saved: item.versions.last?.created, isByOther: item.user == actor.user ? nil : true)
+            saved: item.versions.last?.created, hasHadDenial: hasHadDenial)
     }
 
     func isEditor(_ role: AccessRole?) -> Bool { role == .editor || role == .owner }
@@ -185,14 +185,14 @@ extension Model {
             item.kind == .file
         {
             if isInside(number, root) { throw Refusal(code: .changed) }
-            if wasDeleted(number, in: root),
-                (try? requireMayMove(from: formerWay(up: number), to: parent)) != nil
+            let former = formerWay(up: number)
+            if wasDeleted(number, in: root), (try? requireMayMove(from: former, to: parent)) != nil
             {
                 (item.parent, item.name, item.trashed, item.user) = (parent, name, nil, actor.user)
                 item.revision = record(.restored, number, item)
                 try place(number, item)
                 _ = try inTree(.item(number))
-                try requireOwnersSharesStand(above: number)
+                try requireOwnersSharesStand(above: number, from: former)
                 try save(number, change, state, isRenamed: false, root)
                 return number
             }
@@ -221,6 +221,10 @@ extension Model {
             // Truncated names aren't modelled.
             item.grants = inheritedDenials(of: source)
         }
+        var former: [UInt64] = []
+        if item.grants.isEmpty, let old = change.item, items[old] != nil {
+            former = way(up: old).contains(1) ? way(up: old) : formerWay(up: old)
+        }
         for grant in change.item.flatMap({ items[$0] }).map(inheritedDenials) ?? []
         where !item.grants.contains(where: { Self.isSame($0.principal, grant.principal) }) {
             item.grants.append(grant)
@@ -234,6 +238,7 @@ extension Model {
             item.grants.append(grant)
         }
         _ = try add(item, as: number)
+        if !item.grants.isEmpty { try requireOwnersSharesStand(above: number, from: former) }
         return number
     }
 

@@ -261,14 +261,15 @@ extension Model {
                 throw Refusal(code: .accessKept)
             }
         }
-        try requireMayMove(from: formerWay(up: number), to: item.parent)
+        let former = formerWay(up: number)
+        try requireMayMove(from: former, to: item.parent)
         try checkDepth(item.parent, item.height)
         item.trashed = nil
         item.name = try free(item.name, in: item.parent, .rename)
         item.user = actor.user
         item.revision = record(.restored, number, item)
         try place(number, item)
-        try requireOwnersSharesStand(above: number)
+        try requireOwnersSharesStand(above: number, from: former)
         return result(number)
     }
 

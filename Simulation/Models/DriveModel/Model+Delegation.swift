@@ -57,11 +57,12 @@ extension Model {
         }
     }
 
-    func requireOwnersSharesStand(above number: UInt64) throws(Refusal) {
+    func requireOwnersSharesStand(above number: UInt64, from former: [UInt64]) throws(Refusal) {
         guard let item = items[number],
             item.kind == .folder || !item.grants.isEmpty || item.accessOf != nil
         else { return }
-        for folder in way(up: number).dropFirst() where role(at: folder) != .owner {
+        for folder in way(up: number).dropFirst()
+        where role(at: folder) != .owner && !former.contains(folder) {
             for grant in live(folder)
             where grant.isFirm == true && grant.depth != nil && grant.isEnded != true
                 && grant.grantedBy != actor.user

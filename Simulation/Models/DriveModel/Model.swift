@@ -147,6 +147,7 @@ package struct Model {
     /// The groups and the domain with which each user has last shared something.
     package internal(set) var delegators: [UInt64: Actor] = [:]
     var isDelegationCheckDue = false
+    var hasHadDenial: Bool?
     /// What disabled accounts would be if they were enabled.
     var disabledDelegators: [UInt64: Actor] = [:]
     var endedSharesNoticed: UInt64?
@@ -563,9 +564,6 @@ package struct Model {
         item.user = actor.user
         item.revision = record(.created, number, item)
         try place(number, item)
-        if !item.grants.isEmpty, item.accessOf == nil {
-            try requireOwnersSharesStand(above: number)
-        }
         return result(number)
     }
 
@@ -614,7 +612,9 @@ package struct Model {
         item.user = actor.user
         item.revision = record(.moved, number, item, parentBefore: before.parent)
         try place(number, item)
-        if item.parent != before.parent { try requireOwnersSharesStand(above: number) }
+        if item.parent != before.parent {
+            try requireOwnersSharesStand(above: number, from: way(up: before.parent))
+        }
         return result(number)
     }
 
@@ -649,18 +649,24 @@ package struct Model {
             if request.keepsProperties == true { copy.details.properties = item.details.properties }
             return copy
         }
-        let first = try add(try plain(original, in: parent, name))
+        let first = try addCopy(try plain(original, in: parent, name))
         var copiedCount = 1
         var waiting = request.isShallow == true ? [] : [(number, first.item ?? 0)]
         while let (from, to) = waiting.popLast() {
             copiedCount += children(of: from).count
             if copiedCount > limits.copiedCountMax { throw Refusal(code: .copyTooLarge) }
             for child in sorted(visibleChildren(of: from), by: .name) {
-                let made = try add(try plain(child.item, in: to, child.item.name))
+                let made = try addCopy(try plain(child.item, in: to, child.item.name))
                 if child.item.kind == .folder { waiting.append((child.number, made.item ?? 0)) }
             }
         }
         return first
+    }
+
+    private mutating func addCopy(_ item: Item) throws(Refusal) -> DriveResult {
+        let made = try add(item)
+        if !item.grants.isEmpty { try requireOwnersSharesStand(above: made.item ?? 0, from: []) }
+        return made
     }
 
     /// The grants that a copy of the item gets.

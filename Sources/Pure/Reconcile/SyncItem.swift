@@ -90,15 +90,15 @@ package struct ServerItem: Hashable, Sendable {
     package var isWritable: Bool
     /// When the cluster saved the current version, by its own clock. Folders have zero.
     package var saved: WallTime
-    /// Whether another user than this device's has made the latest change.
-    package var isByOther: Bool
+    /// Whether any item of the drive has ever been hidden from somebody.
+    package var driveHides: Bool
 
     package init(
         id: SyncID, item: SyncItem, revision: UInt64, version: UInt64, isWritable: Bool,
-        saved: WallTime = WallTime(nanosecondsSince1970: 0), isByOther: Bool = false
+        saved: WallTime = WallTime(nanosecondsSince1970: 0), driveHides: Bool = false
     ) {
         self.saved = saved
-        self.isByOther = isByOther
+        self.driveHides = driveHides
         self.id = id
         self.item = item
         self.revision = revision

@@ -111,6 +111,7 @@ def test_a_hidden_folder_that_an_edit_brings_back_stays_hidden(owner, ben, new_c
     pytest.param("hr", "cairn rm -r /p/hr", "mkdir hr", marks=pytest.mark.smoke, id="deleted"),
     pytest.param("hr", "cairn mv /p/hr /private/", "mkdir hr; echo decoy > hr/pay", id="moved"),
     pytest.param("hr", "cairn rm -r /p/hr", "mv kitchen hr", id="renamed"),
+    pytest.param("hr", "cairn rm -r /p/hr; cairn mv /p/kitchen /p/hr", "true", id="by the owner"),
     pytest.param("hr/pay", "cairn rm /p/hr/pay", "echo decoy > hr/pay", id="file"),
 ])
 def test_taking_the_name_of_a_hidden_item_gets_none_of_its_edits(owner, ben, new_computer, hidden, removal, taking):
@@ -133,6 +134,24 @@ def test_taking_the_name_of_a_hidden_item_gets_none_of_its_edits(owner, ben, new
 
     assert secrets(ben.folder / SHARED) == 0
     assert secrets(owner.folder / "p") == secrets(laptop.folder) == (2 if hidden == "hr" else 1)
+
+
+def test_an_ignore_rule_does_not_let_a_hidden_folder_merge_into_another(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir -p p/hr; echo old > p/hr/pay; echo soup > p/menu", p="write")
+    share(owner, ben, "p/hr", "none")
+    laptop, top = new_computer("laptop", owner.user, "/p"), owner.user.api("GET", "files?path=/p")["file_id"]
+    laptop.sync()
+    rules = ben.user.put(top, ".cairnignore", b"hr/*\n")
+    laptop.sync()
+    laptop.work("echo secret > hr/pay")
+    owner.run("cairn rm -r /p/hr")
+    decoy = ben.user.create_folder("hr", top)
+    laptop.run("cairn sync Cairn --once || true")
+    ben.user.api("DELETE", f"files/{rules}")
+    laptop.run("cairn sync Cairn --once || cairn sync confirm Cairn")
+    laptop.sync()
+    assert ben.user.names(decoy) == []
+    assert [path.read_text() for path in laptop.folder.rglob("pay")] == ["secret\n"]
 
 
 def test_a_read_only_folder_that_an_edit_brings_back_stays_read_only(owner, ben, new_computer):

@@ -710,6 +710,19 @@ def test_an_editor_cannot_end_an_owners_share_with_an_item_that_is_hidden_from_t
     editor.api(*request, {"parent_folder_id": plans})
 
 
+def test_an_editor_can_restore_a_hidden_item_to_a_folder_that_an_owner_has_shared_since(anna, ben):
+    editor, friend = Member(), Member()
+    plans = anna.create_folder(unique("plans"))
+    hidden = anna.put(plans, "hidden", b"secret")
+    share(anna, plans, ben, "owner")
+    share(anna, plans, editor)
+    share(anna, hidden, ben, "none")
+    editor.api("DELETE", f"files/{hidden}")
+    share(ben, plans, friend, "read")
+    editor.api("POST", f"files/{hidden}/restore", {})
+    assert [reads(user, hidden) for user in (editor, ben, friend)] == [True, False, False]
+
+
 @pytest.mark.smoke
 def test_a_search_tells_nothing_about_the_words_of_hidden_names(anna, ben):
     plans = anna.create_folder(unique("plans"))

@@ -256,7 +256,7 @@ extension ServerItem {
         self.init(
             id: SyncID(synced.id.number), item: item, revision: synced.revision,
             version: synced.version, isWritable: synced.isWritable, saved: synced.saved,
-            isByOther: synced.isByOther)
+            driveHides: synced.driveHides)
     }
 }
 

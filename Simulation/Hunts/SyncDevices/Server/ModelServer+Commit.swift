@@ -98,7 +98,6 @@ extension ModelServer {
         item.state = target
         item.isTrashed = false
         item.revision = UInt64(state.log.count + 1)
-        item.author = device.id
         if let (bytes, chunks) = content {
             let info = ServerVersion(
                 number: (item.versions.last?.info.number ?? 0) + 1,

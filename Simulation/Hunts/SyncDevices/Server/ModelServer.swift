@@ -21,8 +21,6 @@ package final class ModelServer {
         var revision: UInt64 = 0
         var versions: [Version] = []
         var isTrashed = false
-        /// The id of the device that has made the latest change.
-        var author = ""
     }
 
     struct LogEntry {
@@ -206,7 +204,7 @@ package final class ModelServer {
             id: id, item: item.state, revision: item.revision,
             version: item.versions.last?.info.number ?? 0, isWritable: role(on: id) == .editor,
             saved: item.versions.last?.info.saved ?? WallTime(nanosecondsSince1970: 0),
-            isByOther: hasRoles && item.author != actor)
+            driveHides: hasRoles)
     }
 
     private var rootItem: ServerItem {

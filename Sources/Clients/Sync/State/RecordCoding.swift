@@ -46,7 +46,7 @@ extension SyncRecord: StateValue {
 
     private static let writableFlag: UInt8 = 1
     private static let savedFlag: UInt8 = 2
-    private static let byOtherFlag: UInt8 = 4
+    private static let driveHidesFlag: UInt8 = 4
 
     init(from reader: inout StateReader) throws {
         self.init(synced: try reader.take())
@@ -62,7 +62,7 @@ extension SyncRecord: StateValue {
                 version: reader.takeNumber(), isWritable: false)
             let flags: UInt8 = try reader.takeNumber()
             remote?.isWritable = flags & Self.writableFlag != 0
-            remote?.isByOther = flags & Self.byOtherFlag != 0
+            remote?.driveHides = flags & Self.driveHidesFlag != 0
             if flags & Self.savedFlag != 0 { remote?.saved = try reader.take() }
         }
     }
@@ -82,7 +82,7 @@ extension SyncRecord: StateValue {
             writer.put(number: remote.version)
             var flags = Self.savedFlag
             if remote.isWritable { flags |= Self.writableFlag }
-            if remote.isByOther { flags |= Self.byOtherFlag }
+            if remote.driveHides { flags |= Self.driveHidesFlag }
             writer.put(number: UInt64(flags))
             writer.put(remote.saved)
         }

@@ -65,6 +65,6 @@ struct RemoteFolderID: Sendable {
             id: id, item: item, revision: UInt64(found.revision),
             version: isFolder ? 0 : UInt64(found.version ?? 0),
             isWritable: found.isReadOnly != true,
-            saved: isFolder ? .zero : found.saved ?? .zero, isByOther: found.isByOther == true)
+            saved: isFolder ? .zero : found.saved ?? .zero, driveHides: found.driveHides == true)
     }
 }

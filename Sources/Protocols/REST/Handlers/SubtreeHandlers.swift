@@ -222,6 +222,6 @@ extension API.SyncedItem {
             digest = item.digest
         }
         isReadOnly = item.isWritable ? nil : true
-        isByOther = item.isByOther ? true : nil
+        driveHides = item.driveHides ? true : nil
     }
 }

@@ -19,7 +19,7 @@ extension API {
         package var size: Int?
         package var digest: Digest?
         package var isReadOnly: Bool?
-        package var isByOther: Bool?
+        package var driveHides: Bool?
 
         static let revisionSummary =
             "Grows whenever the item changes. A folder's revision doesn't depend on its children."
@@ -37,7 +37,7 @@ extension API {
             .optional("saved_at", \.saved, "When the cluster saved the version."),
             .optional("size", \.size), .optional("digest", \.digest, digestSummary),
             .optional("read_only", \.isReadOnly, "Set if you may not change the item."),
-            .optional("by_other", \.isByOther, "Set if another user has made the latest change."),
+            .optional("drive_hides", \.driveHides, "Set if the drive has ever hidden an item."),
         ]
     }
 

@@ -44,8 +44,10 @@ extension Transaction {
         }
     }
 
-    /// Refuses an item that has just arrived in a folder, if invariant 9 forbids that.
-    func requireOwnersSharesStand(above number: UInt64) throws(Failure) {
+    /// Refuses an item that has just arrived in a folder, if invariant 9 forbids that. It may always
+    /// return to the folders of its `former` place, or a device's edits would be stuck.
+    func requireOwnersSharesStand(above number: UInt64, from former: AncestorWalk?) throws(Failure)
+    {
         guard !isOwner, case let arrived = try walk(from: number),
             try entry(of: arrived).kind == .folder || !arrived.item.inheritsAllRights
         else { return }
@@ -53,6 +55,7 @@ extension Transaction {
         for step in arrived.steps.dropFirst() where step.item.grantCount != nil {
             // Memberships depend on nobody, and there may be many.
             guard drive.team == nil || step.number != WellKnownItem.root,
+                former?.contains(step.number) != true,
                 try role(on: walk(from: step.number)) != .owner
             else { continue }
             let prefix = keys.grants(on: step.number)

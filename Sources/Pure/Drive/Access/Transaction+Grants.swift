@@ -183,8 +183,6 @@ extension Transaction {
         if !grants.isEmpty {
             drive.grantCount = (drive.grantCount ?? 0) + UInt64(grants.count)
             wantsDelegationCheck = true
-            // A conflicted copy restricts nobody whom its original doesn't.
-            if item.accessOf == nil { try requireOwnersSharesStand(above: entry.item) }
         }
         return result
     }

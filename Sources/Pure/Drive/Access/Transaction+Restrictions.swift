@@ -80,6 +80,7 @@ extension Transaction {
     /// Stores a grant, with its row in the index.
     func putGrant(_ grant: GrantRow, on number: UInt64) throws(Failure) {
         try put(grant, at: keys.grant(number, grant.principal))
+        if grant.role == .denied { drive.hasHadDenial = true }
         if grant.mayRestrict { try put(bytes: [], at: keys.restriction(number, grant.principal)) }
     }
 

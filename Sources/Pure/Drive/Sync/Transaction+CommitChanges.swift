@@ -74,12 +74,15 @@ extension Transaction {
         }
         var grants: [GrantRow] = []
         for source in sources { grants += try inheritedDenials(on: source) }
+        var former: AncestorWalk?
         if let number = change.item, try item(number) != nil, try !walk(from: number).isDoomed {
+            if grants.isEmpty { former = try formerWalk(of: walk(from: number)) }
             grants += try inheritedDenials(on: number) + inheritedLimits(on: number)
         }
         var principals: Set<[UInt8]?> = []
         grants = grants.filter { principals.insert($0.principal.keyBytes).inserted }
         _ = try add(ItemRow(parent: parent.number, name: name), entry, grants: grants)
+        if !grants.isEmpty { try requireOwnersSharesStand(above: entry.item, from: former) }
         return entry.item
     }
 
@@ -373,7 +376,7 @@ extension Transaction {
         _ = try moveOver(walk, item, recording: .restored, parentBefore: nil)
         // The actor's right may have come from a folder that stays in the trash.
         try require(.editor, on: self.walk(from: number))
-        try requireOwnersSharesStand(above: number)
+        try requireOwnersSharesStand(above: number, from: former)
         return true
     }
 

@@ -69,7 +69,7 @@ extension Transaction {
             revision: entry.revision, modified: entry.modified, isWritable: role.includes(.editor),
             isSymlink: entry.isSymlink ? true : nil, mode: entry.mode, version: entry.version,
             byteCount: entry.byteCount, digest: entry.contentDigest, saved: entry.saved,
-            isByOther: entry.user == actor.user ? nil : true)
+            hasHadDenial: drive.hasHadDenial)
     }
 
     /// Skips to the end of the feed if nothing below the folder has changed after `sequence`. So

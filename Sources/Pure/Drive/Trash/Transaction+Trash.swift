@@ -41,14 +41,15 @@ extension Transaction {
                 try parent.item.grantCount == nil ? true : !wasHidden(walk)
             else { throw refusal(.accessKept, item: walk.number, value: 1) }
         }
-        try requireMayMove(formerWalk(of: walk), to: parent)
+        let former = try formerWalk(of: walk)
+        try requireMayMove(former, to: parent)
         try checkDepth(below: parent, height: entry.folder?.height ?? 0)
         var item = walk.item
         item.trashed = nil
         item.parent = parent.number
         item.name = try freeName(item.name, in: parent.number, .rename)
         let result = try moveOver(walk, item, recording: .restored, parentBefore: nil)
-        try requireOwnersSharesStand(above: walk.number)
+        try requireOwnersSharesStand(above: walk.number, from: former)
         return result
     }
 

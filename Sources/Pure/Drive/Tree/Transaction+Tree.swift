@@ -56,7 +56,9 @@ extension Transaction {
         movedEntry.revision = try record(
             .moved, number, moved, parentBefore: walk.item.parent, version: entry.version)
         try relink(number, walk.item, entry, as: moved, movedEntry)
-        if moved.parent != walk.item.parent { try requireOwnersSharesStand(above: number) }
+        if moved.parent != walk.item.parent {
+            try requireOwnersSharesStand(above: number, from: walk)
+        }
         return result(number, moved.name, movedEntry)
     }
 
@@ -108,8 +110,10 @@ extension Transaction {
             entry.modified = original.modified
             (entry.blurHash, entry.media) = (original.blurHash, original.media)
         }
-        return try add(
-            ItemRow(parent: parent, name: name), entry, grants: inheritedDenials(on: original.item))
+        let denials = try inheritedDenials(on: original.item)
+        let result = try add(ItemRow(parent: parent, name: name), entry, grants: denials)
+        if !denials.isEmpty { try requireOwnersSharesStand(above: entry.item, from: nil) }
+        return result
     }
 
     /// The grants that a copy takes over. Principals that are denied the original are denied the

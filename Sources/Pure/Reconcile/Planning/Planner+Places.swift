@@ -97,10 +97,10 @@ extension Planner {
     }
 
     /// Whether the unsynced changes of a local item may go to another item. If the server has
-    /// deleted the first, it may have been hidden from the user who has taken its name since. It
-    /// then returns under another name, with its denials.
+    /// deleted the first, it may have been hidden from users who see the second. It then returns
+    /// under another name, with its denials. The changes of skipped items are unknown.
     private mutating func mayMerge(_ local: SyncID, into remote: SyncID) -> Bool {
-        guard !local.isProvisional, let theirs = trees[remote].remote, theirs.isByOther
+        guard !local.isProvisional, let theirs = trees[remote].remote, theirs.driveHides
         else { return true }
         if theirs.item.kind != .folder, theirs.item.content == trees[local][.local]?.content {
             return true
@@ -108,7 +108,7 @@ extension Planner {
         return ([local] + trees.descendants(of: local, on: .local)).allSatisfy { id in
             let (item, synced) = (trees[id][.local], trees[id].synced)
             return item?.place == synced?.place && item?.content == synced?.content
-                || scope(of: id) != .included
+                && scope(of: id) != .skipped
         }
     }
 

@@ -17,7 +17,7 @@ struct RecordTable: Sendable {
         /// The item in every tree that has it, unless the record is in `divergent`.
         var item: SyncItem
         var isWritable: Bool
-        var isByOther: Bool
+        var driveHides: Bool
         var hasRemote: Bool
         var hasLocal: Bool
         var hasSynced: Bool
@@ -71,7 +71,8 @@ struct RecordTable: Sendable {
             identity: new.local?.identity ?? FileIdentity(inode: 0, birthTime: zero),
             changeTime: new.local?.changeTime ?? zero, revision: new.remote?.revision ?? 0,
             version: new.remote?.version ?? 0, saved: new.remote?.saved ?? zero, item: item,
-            isWritable: new.remote?.isWritable ?? false, isByOther: new.remote?.isByOther ?? false,
+            isWritable: new.remote?.isWritable ?? false,
+            driveHides: new.remote?.driveHides ?? false,
             hasRemote: new.remote != nil,
             hasLocal: new.local != nil, hasSynced: new.synced != nil, isDivergent: isDivergent)
         return old
@@ -151,7 +152,7 @@ struct RecordTable: Sendable {
         if row.hasRemote {
             record.remote = ServerItem(
                 id: id(at: slot), item: row.item, revision: row.revision, version: row.version,
-                isWritable: row.isWritable, saved: row.saved, isByOther: row.isByOther)
+                isWritable: row.isWritable, saved: row.saved, driveHides: row.driveHides)
         }
         return record
     }

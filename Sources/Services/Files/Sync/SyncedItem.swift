@@ -25,8 +25,8 @@ package struct SyncedItem: Hashable, Sendable {
     /// Nil for a folder.
     package let digest: Digest?
     package let isWritable: Bool
-    /// Whether another user than the caller has made the latest change.
-    package let isByOther: Bool
+    /// Whether any item of the drive has ever been hidden from somebody.
+    package let driveHides: Bool
 
     init(_ info: SyncedItemInfo, in drive: DriveID, digest: Digest?) {
         id = ItemID(drive: drive, number: info.item)
@@ -41,7 +41,7 @@ package struct SyncedItem: Hashable, Sendable {
         byteCount = info.byteCount ?? 0
         self.digest = digest
         isWritable = info.isWritable
-        isByOther = info.isByOther == true
+        driveHides = info.hasHadDenial == true
     }
 }
 
