@@ -90,7 +90,7 @@ package struct ServerItem: Hashable, Sendable {
     package var isWritable: Bool
     /// When the cluster saved the current version, by its own clock. Folders have zero.
     package var saved: WallTime
-    /// Whether any item of the drive has ever been hidden from somebody.
+    /// Whether any item of the drive has ever been hidden from a user.
     package var driveHides: Bool
 
     package init(

@@ -15,7 +15,7 @@ package import Schema
 // 6. The drive stores each creator's groups and status. The control group's leader updates them.
 // 7. Links end like grants. But a disabled account's links are only suspended.
 // 8. A lock ends when its holder can't edit the item any more.
-// 9. An editor can't end an owner's share by bringing an item that restricts that owner.
+// 9. An editor can't bring a new item that restricts an owner into a folder that this owner has shared.
 extension Transaction {
     /// The depth of a grant that the actor makes (invariant 2). The grant that it replaces is gone.
     func depth(of grant: GrantAccess, isFirm: Bool, on walk: AncestorWalk) throws(Failure)

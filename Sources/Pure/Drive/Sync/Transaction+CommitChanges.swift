@@ -11,8 +11,8 @@ internal import Schema
 // 4. A folder goes to the trash only if the device knows everything in it.
 // 5. The synced folder itself can't be changed. A file in its place can, but it isn't moved or trashed.
 // 6. An item that the actor has lost access to isn't created again from the device's copy.
-// 7. A new item has the denials of the item that it replaces or was copied from. Those who
-//    could only read the item that it replaces can't edit it either.
+// 7. A new item has the denials of the item that it replaces or was copied from. If the replaced
+//    item was read-only for a user, so is the new one.
 extension Transaction {
     /// `earlier` has the results of the commit's changes before this one.
     func apply(

@@ -96,9 +96,9 @@ extension Planner {
             && (side == .local ? mayMerge(id, into: twin) : mayMerge(twin, into: id))
     }
 
-    /// Whether the unsynced changes of a local item may go to another item. If the server has
-    /// deleted the first, it may have been hidden from users who see the second. It then returns
-    /// under another name, with its denials. The changes of skipped items are unknown.
+    /// Whether a local item that the server has deleted may be merged into a remote one. A merge
+    /// could expose a hidden item's unsynced changes, so such an item is uploaded as a conflicted
+    /// copy, which inherits the denials. A skipped item counts as changed.
     private mutating func mayMerge(_ local: SyncID, into remote: SyncID) -> Bool {
         guard !local.isProvisional, let theirs = trees[remote].remote, theirs.driveHides
         else { return true }

@@ -25,7 +25,7 @@ package struct SyncedItem: Hashable, Sendable {
     /// Nil for a folder.
     package let digest: Digest?
     package let isWritable: Bool
-    /// Whether any item of the drive has ever been hidden from somebody.
+    /// Whether any item of the drive has ever been hidden from a user.
     package let driveHides: Bool
 
     init(_ info: SyncedItemInfo, in drive: DriveID, digest: Digest?) {

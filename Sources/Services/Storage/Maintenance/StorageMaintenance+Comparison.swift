@@ -19,7 +19,7 @@ internal import World
 // 6. A chunk that is whole in another tier is neither counted nor fetched. Its replicas are being
 //    written or removed by a conversion.
 // 7. A chunk that no file needs raises no alarm if none of its replicas can be read. Repair can't
-//    mend it, and garbage collection takes hours. A readable one counts: a rewind may need it.
+//    fix it, and garbage collection takes hours. A readable one counts: a rewind may need it.
 extension StorageMaintenance {
     func compareReplicas() async -> Next {
         guard let view = await client.view, await node.diskFailure == nil else { return .poll }
