@@ -69,9 +69,13 @@ package protocol File: AnyObject, Sendable {
     /// Frees the disk space of a byte range, if the file system supports that. They read as zero
     /// afterwards. The range must cover whole pages.
     func punchHole(_ range: Range<Int>) throws(FileError)
+    /// Fails if the file was deleted since it was opened. Writes and syncs still succeed then.
+    func checkNotDeleted() throws(FileError)
 }
 
 extension File {
+    package func checkNotDeleted() throws(FileError) {}
+
     package func punchHole(_ range: Range<Int>) throws(FileError) { try writeZeros(range) }
 
     /// Overwrites the range with zeros, for file systems that can't punch holes.

@@ -61,6 +61,7 @@ final class Volume {
     func write(_ buffers: [AlignedBuffer], at offset: Int) throws(FileError) {
         try file.write(buffers, at: offset)
         try file.syncData()
+        try file.checkNotDeleted()
     }
 
     private func reserve(through end: Int) throws(FileError) {

@@ -48,6 +48,17 @@ def test_an_upload_does_not_rely_on_an_only_replica_that_nobody_has_found_damage
     assert (user.home / "back").read_bytes() == content
 
 
+@pytest.mark.smoke
+def test_an_upload_does_not_go_into_a_volume_that_was_deleted_while_it_is_open(server):
+    server.put("before", 300_000)
+    for volume in (server.data / "chunks/volumes").iterdir():
+        volume.unlink()
+    eventually(lambda: server.put("after", 300_000), ignoring=AssertionError)
+    server.cluster.run("kill", 1)
+    assert not server.start()
+    assert server.is_readable("after")
+
+
 def test_a_chunk_that_can_be_read_again_is_no_longer_lost(server):
     content = server.put("photo", 300_000)
     volume = next((server.data / "chunks/volumes").iterdir())

@@ -180,6 +180,8 @@ final class EncryptedFile: File, @unchecked Sendable {
 
     func syncData() throws(FileError) { try stored.syncData() }
 
+    func checkNotDeleted() throws(FileError) { try stored.checkNotDeleted() }
+
     // MARK: Reading
 
     func read(into buffer: AlignedBuffer, at offset: Int) throws(FileError) {

@@ -14,15 +14,18 @@ final class SystemFile: File {
     /// The path shown in error messages.
     private let path: String
     private let isDirect: Bool
+    /// False on a file system that doesn't count a file's names.
+    private let hadLinks: Bool
 
     /// Takes ownership of the descriptor, even if it throws.
     init(descriptor: Int32, path: String, isDirect: Bool) throws(FileError) {
         self.descriptor = descriptor
         self.path = path
         self.isDirect = isDirect
+        let status = Result { () throws(FileError) in try Self.status(descriptor, "open", path) }
+        hadLinks = (try? status.get())?.st_nlink != 0
         // Check the file's type, because a folder can be opened for reading as if it were a file.
-        let status = try status("open")
-        guard status.st_mode & S_IFMT != S_IFDIR else {
+        guard try status.get().st_mode & S_IFMT != S_IFDIR else {
             throw FileError("open", path, code: EISDIR)
         }
     }
@@ -113,7 +116,13 @@ final class SystemFile: File {
 
     func byteCount() throws(FileError) -> Int {
         checkMayBlock()
-        return Int(try status("get the size of").st_size)
+        return Int(try Self.status(descriptor, "get the size of", path).st_size)
+    }
+
+    func checkNotDeleted() throws(FileError) {
+        checkMayBlock()
+        guard hadLinks, try Self.status(descriptor, "write", path).st_nlink == 0 else { return }
+        throw FileError("write", path, code: ENOENT)
     }
 
     func truncate(byteCount: Int) throws(FileError) {
@@ -135,7 +144,9 @@ final class SystemFile: File {
         try writeZeros(range)
     }
 
-    private func status(_ operation: String) throws(FileError) -> stat {
+    private static func status(_ descriptor: Int32, _ operation: String, _ path: String)
+        throws(FileError) -> stat
+    {
         var status = stat()
         let (result, code) = retryingOnEINTR { unsafe fstat(descriptor, &status) }
         guard result == 0 else { throw FileError(operation, path, code: code) }
