@@ -48,6 +48,8 @@ extension Transaction {
                 return !skipsMonth
             }
         } while skipsMonth
+        // The rows that follow may be those of hidden photos.
+        if !isOwner, answer.items.count == countMax { answer.cursor = reached }
         return answer
     }
 }
