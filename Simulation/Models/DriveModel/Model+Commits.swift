@@ -174,8 +174,12 @@ extension Model {
     private mutating func create(
         _ change: CommitChange, _ state: CommitState, in root: UInt64
     ) throws(Refusal) -> UInt64 {
-        if let number = change.item, isHidden(number, from: root) {
-            throw Refusal(code: .forbidden)
+        if let number = change.item {
+            let isGone = ![1, 2].contains(way(up: number).last)
+            let mayExpose = hasHadDenial == true && change.version?.item != number
+            if isGone ? mayExpose : isHidden(number, from: root) {
+                throw Refusal(code: .forbidden)
+            }
         }
         guard isInside(state.parent, root) else { throw Refusal(code: .changed) }
         let parent = try folder(.item(state.parent))

@@ -178,6 +178,11 @@ class User:
                 yield here, item["file_id"]
 
 
+def set_quota(user, byte_count):
+    cluster.admin("user", "set", user.name, "--quota", str(byte_count))
+    eventually(lambda: user.api("GET", "me")["quota"]["total"] == byte_count)
+
+
 def create_team(administrator, manager, **members):
     """Promotes a user to administrator, and creates a team drive. `members` maps permissions to users."""
     cluster.admin("user", "set", administrator.name, "--administrator")

@@ -9,7 +9,7 @@ import time
 
 import pytest
 
-from harness.cluster import cluster
+from harness.cluster import cluster, set_quota
 from harness.machine import needs
 from harness.waiting import eventually
 
@@ -83,8 +83,7 @@ def test_each_cause_raises_one_notification(new_computer, new_user, notification
     laptop.stop()
     start()
 
-    cluster.admin("user", "set", new_user.name, "--quota", "1MB")
-    eventually(lambda: new_user.api("GET", "me")["quota"]["total"] == 1_000_000)
+    set_quota(new_user, 1_000_000)
     for count in 2, 3:
         for megabytes in 2, 3:
             laptop.run(f"""

@@ -4,7 +4,7 @@ import os
 
 import pytest
 
-from harness.cluster import cluster
+from harness.cluster import set_quota
 from harness.computers import converge
 from harness.machine import mount_disk
 from harness.waiting import eventually
@@ -51,11 +51,6 @@ def test_a_full_disk_for_the_state_is_a_stop(laptop, desktop):
     assert "free some space" in desktop.sync(code=1).lower()
     (desktop.state / "filler").unlink()
     assert converge(desktop, laptop) == {"a": "new", "b": "b"}
-
-
-def set_quota(user, byte_count):
-    cluster.admin("user", "set", user.name, "--quota", str(byte_count))
-    eventually(lambda: user.api("GET", "me")["quota"]["total"] == byte_count)
 
 
 def test_a_file_beyond_the_quota_stays_local(new_computer, new_user):

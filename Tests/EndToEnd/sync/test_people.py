@@ -5,7 +5,7 @@ import uuid
 
 import pytest
 
-from harness.cluster import User, create_team
+from harness.cluster import User, create_team, set_quota
 from harness.computers import MIB
 from harness.machine import needs
 from harness.waiting import eventually
@@ -107,6 +107,61 @@ def test_a_hidden_folder_that_an_edit_brings_back_stays_hidden(owner, ben, new_c
     assert [path.name for path in (ben.folder / SHARED / "p").iterdir()] == ["menu"]
 
 
+@pytest.mark.parametrize("hidden", ["hr", "hr/pay"])
+def test_an_edit_of_a_permanently_deleted_hidden_item_is_held(owner, ben, new_computer, hidden):
+    start_with(owner, ben, "mkdir -p p/hr; echo old > p/hr/pay; echo old > p/hr/plan", p="write")
+    share(owner, ben, f"p/{hidden}", "none")
+    laptop = new_computer("laptop", owner.user, "/p")
+    laptop.sync()
+    laptop.work("echo secret > hr/pay")
+    owner.run(f"cairn rm --permanent --yes /p/{hidden}")
+    laptop.sync(code=1)
+    assert "deleted permanently" in laptop.problems()[hidden]
+
+    # An editor's rule doesn't turn it into an item that was merely ignored.
+    rules = ben.user.put(owner.user.api("GET", "files?path=/p")["file_id"], ".cairnignore", hidden.encode())
+    laptop.run("cairn sync Cairn --once || true")
+    ben.user.api("DELETE", f"files/{rules}")
+    laptop.sync(code=1)
+    assert "deleted permanently" in laptop.problems()[hidden]
+    ben.sync("--shared")
+    assert "secret" not in ben.files().values()
+
+    laptop.run(f"cairn sync confirm Cairn/{hidden}")
+    laptop.sync()
+    assert owner.run("cairn cat /p/hr/pay").strip() == "secret"
+
+
+@pytest.mark.parametrize("removal", ["cairn rm --permanent --yes /p/hr", "cairn mv /p/hr /private/"], ids=["deleted", "moved"])
+def test_a_rejoin_does_not_upload_a_hidden_folder_that_the_server_lacks(owner, ben, new_computer, removal):
+    start_with(owner, ben, "mkdir -p private p/hr; echo secret > p/hr/pay; echo soup > p/menu", p="write")
+    share(owner, ben, "p/hr", "none")
+    laptop = new_computer("laptop", owner.user, "/p")
+    laptop.sync()
+    owner.run(removal)
+    laptop.run(f"rm -r {laptop.state}")
+    laptop.sync(code=1)
+    assert laptop.problems().keys() == {"hr"}
+    assert ben.user.names(owner.user.api("GET", "files?path=/p")["file_id"]) == ["menu"]
+
+
+def test_a_hidden_file_that_is_renamed_on_its_way_back_stays_hidden(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir p; echo old > p/pay; echo soup > p/menu", p="write")
+    share(owner, ben, "p/pay", "none")
+    laptop = new_computer("laptop", owner.user, "/p")
+    laptop.sync()
+    laptop.work("head -c 2000000 /dev/urandom > pay")
+    owner.run("cairn rm /p/pay")
+    set_quota(owner.user, 1_000_000)
+    laptop.sync(code=1)
+    laptop.work("mv pay wages")
+    set_quota(owner.user, 10_000_000)
+    laptop.sync()
+    top = owner.user.api("GET", "files?path=/p")["file_id"]
+    assert owner.user.names(top) == ["menu", "wages"]
+    assert ben.user.names(top) == ["menu"]
+
+
 @pytest.mark.parametrize("hidden, removal, taking", [
     pytest.param("hr", "cairn rm -r /p/hr", "mkdir hr", marks=pytest.mark.smoke, id="deleted"),
     pytest.param("hr", "cairn mv /p/hr /private/", "mkdir hr; echo decoy > hr/pay", id="moved"),
@@ -136,22 +191,35 @@ def test_taking_the_name_of_a_hidden_item_gets_none_of_its_edits(owner, ben, new
     assert secrets(owner.folder / "p") == secrets(laptop.folder) == (2 if hidden == "hr" else 1)
 
 
-def test_an_ignore_rule_does_not_let_a_hidden_folder_merge_into_another(owner, ben, new_computer):
+@pytest.mark.parametrize("rule, name", [("hr/*", "pay"), ("layoffs", "layoffs")], ids=["edited", "new"])
+def test_an_ignore_rule_does_not_let_a_hidden_folder_merge_into_another(owner, ben, new_computer, rule, name):
     start_with(owner, ben, "mkdir -p p/hr; echo old > p/hr/pay; echo soup > p/menu", p="write")
     share(owner, ben, "p/hr", "none")
     laptop, top = new_computer("laptop", owner.user, "/p"), owner.user.api("GET", "files?path=/p")["file_id"]
     laptop.sync()
-    rules = ben.user.put(top, ".cairnignore", b"hr/*\n")
+    rules = ben.user.put(top, ".cairnignore", rule.encode())
     laptop.sync()
-    laptop.work("echo secret > hr/pay")
+    laptop.work(f"echo secret > hr/{name}")
     owner.run("cairn rm -r /p/hr")
     decoy = ben.user.create_folder("hr", top)
     laptop.run("cairn sync Cairn --once || true")
+    assert list((laptop.folder / "hr").iterdir()) == []
     ben.user.api("DELETE", f"files/{rules}")
     laptop.run("cairn sync Cairn --once || cairn sync confirm Cairn")
     laptop.sync()
     assert ben.user.names(decoy) == []
-    assert [path.read_text() for path in laptop.folder.rglob("pay")] == ["secret\n"]
+    assert ben.user.names(top) == ["hr", "menu"]
+    assert [path.read_text() for path in laptop.folder.rglob(name)] == ["secret\n"]
+
+
+def test_a_folder_is_replaced_by_its_namesake_in_a_drive_that_hides_items(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir -p p/hr p/site/css; echo a > p/site/a; echo b > p/site/css/b", p="write")
+    share(owner, ben, "p/hr", "none")
+    laptop = new_computer("laptop", owner.user, "/p")
+    laptop.sync()
+    owner.run("cairn mkdir /p/new; cairn mv /p/site/css /p/new/; cairn rm -r /p/site; cairn mv /p/new /p/site")
+    laptop.sync()
+    assert laptop.files() == {"hr/": "", "site/css/b": "b"}
 
 
 def test_a_read_only_folder_that_an_edit_brings_back_stays_read_only(owner, ben, new_computer):

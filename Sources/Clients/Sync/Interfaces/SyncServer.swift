@@ -144,7 +144,7 @@ package struct ServerChange: Hashable, Sendable {
     package enum Action: Hashable, Sendable {
         /// Creates an item. Folders have no `source`. If `restoring` is a file in the trash, also
         /// inside a trashed folder, that file returns with its id, versions and shares. If it is an
-        /// item to which the user has lost access, the change is forbidden.
+        /// item to which the user has lost access, or whose denials may be lost, it is forbidden.
         case create(SyncItem, source: ContentSource?, restoring: SyncID?)
         /// Sets place, mode and modification time. With a `source`, it also saves a new version.
         case update(SyncID, revision: UInt64, to: SyncItem, source: ContentSource?)

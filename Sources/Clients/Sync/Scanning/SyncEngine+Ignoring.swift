@@ -174,8 +174,9 @@ extension SyncEngine {
             case .success(let status?):
                 let reason = scanner.ignoreRules.reasonIncludingParents(
                     for: hold.rulePath, isFolder: status.kind == .folder)
-                guard reason == nil, status.kind != nil else { continue }
-                present.append(hold)
+                // An editor's rule must not erase another cause.
+                guard reason == nil || hold.cause != .ignored, status.kind != nil else { continue }
+                if reason == nil { present.append(hold) }
                 // A held path isn't uploaded. If a file was moved there, keep it at its old path too.
                 if hold.cause != .ignored, status.kind != .folder,
                     let id = scanner.missing.byIdentity[status.identity], trees[id].local == nil,

@@ -80,10 +80,10 @@ extension SyncEngine {
             guard let local = trees[new].local else { continue }
             // The file may have moved here from a folder that the scan had already passed.
             for other in trees.ids(with: local.identity) where other != new {
-                if trees[other].synced != nil, hasLeft(other) { depart(other, &scan) }
+                if wasSynced(other), hasLeft(other) { depart(other, &scan) }
             }
             guard let old = scanner.missing.byIdentity[local.identity], old != new,
-                trees[old].local == nil, trees[old].synced != nil,
+                trees[old].local == nil, wasSynced(old),
                 let last = scanner.missing.entries[old]?.last, isSameFile(last, local)
             else {
                 unmatched.append(new)
@@ -97,6 +97,11 @@ extension SyncEngine {
             continueMissing(old, with: moved, of: new)
         }
         scan.createdFiles = keepingUnmatched ? unmatched : []
+    }
+
+    /// Includes a deleted item that is about to be uploaded again. It needs its id to keep its denials.
+    private func wasSynced(_ id: SyncID) -> Bool {
+        trees[id].synced != nil || !id.isProvisional && trees[id].remote == nil
     }
 
     /// Finds the symbolic link that an interrupted operation has moved. Without birth times, a scan

@@ -293,7 +293,7 @@ extension SyncEngine {
                 case .ignored:
                     "Add it to .cairnignore again, or upload it with `cairn sync confirm`."
                 case .refused:
-                    "Copy it elsewhere, discard it with `cairn sync revert PATH`, or try again with `cairn sync confirm PATH`."
+                    "Copy it elsewhere, discard it with `cairn sync revert PATH`, or upload it as a new item with `cairn sync confirm PATH`."
                 case .removed:
                     "Discard it with `cairn sync revert PATH`, or upload it with `cairn sync confirm PATH`."
                 }

@@ -4,8 +4,8 @@ import World
 
 // Without a merge base, a file that only this device has may be new, or others may have deleted or
 // moved it. The trash and the files that only the server has tell which. A file that the server
-// has removed is held, because uploading it would bring it back for everybody. In a share, a rejoin
-// holds all items that the server lacks.
+// has removed is held, because uploading it would bring it back for everybody. In a share, or in a
+// drive that hides items, a rejoin holds all items that the server lacks.
 extension SyncEngine {
     private struct Unpaired {
         /// The topmost items that only this device has, each with its folder on the server.
@@ -19,13 +19,15 @@ extension SyncEngine {
         var unpaired = Unpaired()
         findUnpaired(trees.root, trees.root, &unpaired)
         // Nothing tells what the owner of a share has moved out of it, or has hidden.
-        let isDoubtful = { [isShare = settings.isShare && saved.wasSynced] (parent: SyncID) in
-            isShare || parent.drive != 0
+        let hides = trees.children(of: trees.root, on: .remote).contains {
+            trees[$0].remote?.driveHides == true
         }
+        let isRootDoubtful = saved.wasSynced && (settings.isShare || hides)
+        let isDoubtful = { (parent: SyncID) in isRootDoubtful || parent.drive != 0 }
         let doubtful = unpaired.local.filter { isDoubtful($0.parent) }
         hold(
             doubtful.map {
-                ($0.id, "the share doesn't have it, and its owner may have removed it")
+                ($0.id, "the server doesn't have it, and the drive's owner may have removed it")
             }, .refused)
         unpaired.local.removeAll { isDoubtful($0.parent) }
         guard !unpaired.local.isEmpty else {

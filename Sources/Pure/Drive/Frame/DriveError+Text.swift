@@ -188,6 +188,8 @@ extension DriveError: CustomStringConvertible {
                 + "fewer items at once"
         case .forbidden where self.value == 1:
             "the folder contains items that you may not change; ask the owner"
+        case .forbidden where self.value == 2:
+            "it was deleted permanently, and would no longer be hidden from anybody if it came back"
         case .forbidden: "permission denied; ask the owner for access"
         case .cursorInvalid: "the cursor doesn't belong to this list; start again without one"
         case .resync:

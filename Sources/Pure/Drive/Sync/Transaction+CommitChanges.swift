@@ -13,6 +13,7 @@ internal import Schema
 // 6. An item that the actor has lost access to isn't created again from the device's copy.
 // 7. A new item has the denials of the item that it replaces or was copied from. If the replaced
 //    item was read-only for a user, so is the new one.
+// 8. A permanently deleted item has lost its denials. So nothing replaces it if the drive has had any.
 extension Transaction {
     /// `earlier` has the results of the commit's changes before this one.
     func apply(
@@ -41,8 +42,17 @@ extension Transaction {
     private func create(
         _ change: CommitChange, _ state: CommitState, in folder: UInt64
     ) throws(Failure) -> UInt64 {
-        if let number = change.item, try isHidden(number, from: folder) {
-            throw refusal(.forbidden, item: number)
+        var replaced: AncestorWalk?
+        if let number = change.item {
+            if try item(number) != nil, case let walk = try walk(from: number), !walk.isDoomed {
+                guard try !isHidden(walk, from: folder) else {
+                    throw refusal(.forbidden, item: number)
+                }
+                replaced = walk
+            } else if drive.hasHadDenial == true, change.version?.item != number {
+                // A copy of its own version fails below, which tells a mount that the content is gone.
+                throw refusal(.forbidden, item: number, value: 2)
+            }
         }
         _ = try walk(from: state.parent, within: folder)
         let parent = try editableFolder(ItemReference(number: state.parent))
@@ -75,9 +85,10 @@ extension Transaction {
         var grants: [GrantRow] = []
         for source in sources { grants += try inheritedDenials(on: source) }
         var former: AncestorWalk?
-        if let number = change.item, try item(number) != nil, try !walk(from: number).isDoomed {
-            if grants.isEmpty { former = try formerWalk(of: walk(from: number)) }
-            grants += try inheritedDenials(on: number) + inheritedLimits(on: number)
+        if let replaced {
+            if grants.isEmpty { former = try formerWalk(of: replaced) }
+            grants +=
+                try inheritedDenials(on: replaced.number) + inheritedLimits(on: replaced.number)
         }
         var principals: Set<[UInt8]?> = []
         grants = grants.filter { principals.insert($0.principal.keyBytes).inserted }
@@ -344,12 +355,10 @@ extension Transaction {
 
     // MARK: Deleted files
 
-    /// Whether an item exists, but the actor has no access to it (invariant 6). In the trash, its
-    /// former ancestors decide. The synced folder stands in for those that are permanently deleted.
-    private func isHidden(_ number: UInt64, from folder: UInt64) throws(Failure) -> Bool {
-        guard !isOwner, try item(number) != nil, case let walk = try walk(from: number),
-            !walk.isDoomed
-        else { return false }
+    /// Whether the actor has no access to an item (invariant 6). In the trash, its former ancestors
+    /// decide. The synced folder stands in for those that are permanently deleted.
+    private func isHidden(_ walk: AncestorWalk, from folder: UInt64) throws(Failure) -> Bool {
+        guard !isOwner else { return false }
         let former = try formerWalk(of: walk)
         let rest = try former.isInTree ? [] : self.walk(from: folder).steps
         return try grantedRight(on: AncestorWalk(steps: former.steps + rest)) == nil

@@ -73,7 +73,14 @@ extension Planner {
         guard let scope = scope(of: holder) else { return block(id, .inconsistent) }
         let record = trees[holder]
         if trees.agenda.dormant.contains(holder) || scope == .skipped {
-            return block(id, .nameTaken)
+            // A deleted folder that stays for its ignored files makes way, if it can't be merged.
+            guard side == .local, scope == .included, record.remainingSide == .local,
+                !mayMerge(holder, into: id)
+            else { return block(id, .nameTaken) }
+            if isAvailable(holder) {
+                move(holder, to: copyPlace(for: place), on: .local, isSynced: false)
+            }
+            return block(id, .waiting(for: holder))
         }
         block(id, .waiting(for: holder))
         guard isAvailable(holder), scope == .included else { return }
@@ -98,18 +105,14 @@ extension Planner {
 
     /// Whether a local item that the server has deleted may be merged into a remote one. A merge
     /// could expose a hidden item's unsynced changes, so such an item is uploaded as a conflicted
-    /// copy, which inherits the denials. A skipped item counts as changed.
-    private mutating func mayMerge(_ local: SyncID, into remote: SyncID) -> Bool {
+    /// copy, which inherits the denials. Any folder may have changes, in files that are ignored.
+    private func mayMerge(_ local: SyncID, into remote: SyncID) -> Bool {
         guard !local.isProvisional, let theirs = trees[remote].remote, theirs.driveHides
         else { return true }
-        if theirs.item.kind != .folder, theirs.item.content == trees[local][.local]?.content {
-            return true
-        }
-        return ([local] + trees.descendants(of: local, on: .local)).allSatisfy { id in
-            let (item, synced) = (trees[id][.local], trees[id].synced)
-            return item?.place == synced?.place && item?.content == synced?.content
-                && scope(of: id) != .skipped
-        }
+        guard let item = trees[local][.local], item.kind != .folder else { return false }
+        let synced = trees[local].synced
+        return item.content == theirs.item.content
+            || item.place == synced?.place && item.content == synced?.content
     }
 
     /// Makes one item of two that have the same place. If one of them was to be deleted, the other
