@@ -67,7 +67,7 @@ def test_the_timeline_merges_what_a_user_may_see_page_by_page():
         assert days(ben, limit=limit, order="monthly") == sorted({day[:7]: day for day in sorted(everything)}.values(), reverse=True)
     assert days(ben, folder_id=album) == sorted(shared, reverse=True)
     # Whether a full page has a cursor doesn't tell of photos that he can't see.
-    assert ben.api("GET", f"photos?folder_id={album}&limit={len(shared)}")["cursor"]
+    assert ben.api("GET", f"photos?folder_id={album}&order=asc&limit={len(shared)}")["cursor"]
     assert days(anna)[-1] == "2021-01-01"
     anna.api("DELETE", f"shares/{grant['share_id']}")
     assert days(ben) == sorted(own, reverse=True)

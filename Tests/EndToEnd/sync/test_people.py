@@ -145,6 +145,20 @@ def test_a_rejoin_does_not_upload_a_hidden_folder_that_the_server_lacks(owner, b
     assert ben.user.names(owner.user.api("GET", "files?path=/p")["file_id"]) == ["menu"]
 
 
+@needs("FUSE")
+def test_a_mount_holds_no_placeholder_of_a_permanently_deleted_file(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir -p p/hr; head -c 2000000 /dev/urandom > p/film", p="write")
+    share(owner, ben, "p/hr", "none")
+    laptop = new_computer("laptop", owner.user, "/p")
+    laptop.mount()
+    laptop.settle()
+    laptop.run("cairn sync pause m; mv m/film m/movie")
+    owner.run("cairn rm --permanent --yes /p/film")
+    laptop.run("cairn sync resume m")
+    laptop.settle()
+    assert laptop.run("ls m") == "hr"
+
+
 def test_a_hidden_file_that_is_renamed_on_its_way_back_stays_hidden(owner, ben, new_computer):
     start_with(owner, ben, "mkdir p; echo old > p/pay; echo soup > p/menu", p="write")
     share(owner, ben, "p/pay", "none")
