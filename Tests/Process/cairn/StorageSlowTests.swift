@@ -128,9 +128,7 @@ import Testing
             #expect(verified.output.contains("Node 3 scrubbed 3 chunks, 9.0 MB: no damage found."))
             for _ in 0..<60 where try figures("repaired", cluster)[0] == before { usleep(500_000) }
             let repaired = try figures("repaired", cluster)
-            // The scrub and the periodic repair are separate tasks, and each may copy the chunk once.
-            let copyCount = (Int(repaired[0]) ?? 0) - (Int(before) ?? 0)
-            #expect((1...2).contains(copyCount), "\(before), then \(repaired)")
+            #expect(Int(repaired[0]) == (Int(before) ?? 0) + 1, "\(before), then \(repaired)")
             try waitUntilSafe(cluster)
         }
     }
