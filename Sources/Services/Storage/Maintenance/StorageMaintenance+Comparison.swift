@@ -186,6 +186,13 @@ extension StorageMaintenance {
 
     /// Repairs the replicas that reads have found damaged.
     func repairDamaged(_ view: PlacementView) async {
+        // The scrub and the periodic repair take turns, or both would copy the same chunk.
+        while isRepairingDamaged {
+            guard !isStopped else { return }
+            await pause(.milliseconds(100))
+        }
+        isRepairingDamaged = true
+        defer { isRepairingDamaged = false }
         let damaged = await node.damagedPieces()
         unrepaired = unrepaired.filter { damaged.contains($0.key) }
         unneeded.formIntersection(damaged)

@@ -99,6 +99,7 @@ package actor StorageMaintenance {
     var statistics = StorageReport()
     /// Damaged replicas on this node that could not be replaced yet, and why.
     var unrepaired: [Digest: FetchOutcome] = [:]
+    var isRepairingDamaged = false
     /// Damaged chunks that no file needs, unless a rewind restores a deleted file.
     var unneeded: Set<Digest> = []
     /// Chunks that other nodes listed in the last anti-entropy comparison, but of which no replica

@@ -104,6 +104,21 @@ import World
 
     // MARK: Repair
 
+    @Test func `two repairs at once copy a damaged replica only once`() throws {
+        try cluster.store(replicas)
+        cluster.base.machines[cluster.collector]?.disk.flipBit(8 * 72, of: "00000001.volume")
+        let count = try cluster.run { [id = cluster.id] maintenance, view in
+            try? await maintenance.node.scrub(id, .replica)
+            let other = await Task(executorPreference: maintenance.client.lane) {
+                await maintenance.repairDamaged(view)
+            }
+            await maintenance.repairDamaged(view)
+            await other.value
+            return await maintenance.report().repairedCount
+        }
+        #expect(count == 1)
+    }
+
     @Test func `missing fragments are counted and rebuilt, even without the shards`() throws {
         try cluster.store(fragments[1...4])
         cluster.metadata.isReferenced = nil
