@@ -31,8 +31,8 @@ extension API {
             .optional(
                 "id", \.id,
                 "The item to update or trash. With `create`: the id that the item had. A deleted "
-                    + "file is restored if possible. 403 if you have lost access, or if it is gone "
-                    + "for good from a drive with `drive_hides`."
+                    + "file is restored if possible. 403 if you have lost access, or if it was "
+                    + "deleted permanently from a drive with `drive_hides`."
             ),
             .optional("revision", \.revision, "The revision that `update` and `trash` expect."),
             .optional("parent", \.parent, "`create` and `update` need this and the next 4 fields."),
