@@ -41,10 +41,12 @@ extension SyncEngine {
             if schedule.state == .stopped(.serverRestored) { schedule.state = .syncing }
         case .confirm:
             // A user who confirms deletions may not know about the held items.
-            if try await !confirmDeletions() { releaseHolds { _ in true } }
+            if try await !confirmDeletions() { releaseHolds { $0.cause != .doubtful } }
         case .upload(let path):
             let path = normalized(path)
             releaseHolds { Self.isPath($0.path, within: path) }
+            // Those that have left the trees are held by now.
+            saved.doubtfulFiles = saved.doubtfulFiles.filter { !trees.ids(with: $0).isEmpty }
         case .revert(let path): try await revert(normalized(path))
         case .exclude(let path): try exclude(normalized(path))
         case .include(let path): try include(normalized(path))

@@ -41,6 +41,11 @@ def test_a_restored_computer_undoes_no_change(laptop, desktop, name):
     assert converge(laptop, desktop) == NEWER | {"later": "later"}
 
 
+def test_the_status_says_what_to_do_if_the_state_is_lost(laptop):
+    laptop.sync()
+    assert f"run `cairn sync {laptop.folder}`" in laptop.run("rm -r .local; ! cairn sync status Cairn")
+
+
 def test_a_folder_that_is_restored_under_a_watching_client_undoes_no_change(laptop, desktop):
     laptop.work(BEFORE)
     laptop.watch()
@@ -106,6 +111,8 @@ def test_newer_files_wait_if_a_restore_may_have_undone_a_revocation(small_cluste
 
     log_in()
     anna.run("cairn mkdir d; cairn share d --with ben,eve --permission write")
+    # A share reaches these lists asynchronously.
+    eventually(lambda: all("anna:d" in computers[name].run("cairn share list") for name in ("ben", "eve")))
     laptop.run(f"cairn sync Cairn --once {options}")
     small_cluster.back_up(tmp_path / "backups")
     anna.run("cairn share d --revoke eve")
@@ -120,6 +127,23 @@ def test_newer_files_wait_if_a_restore_may_have_undone_a_revocation(small_cluste
     anna.run("cairn share d --revoke eve")
     laptop.run("cairn sync confirm Cairn")
     assert "secret" in anna.run("cairn ls d")
+
+
+def test_a_held_edit_does_not_block_a_share_that_a_restore_brings_back(small_cluster, new_computer, tmp_path):
+    anna, ben = computers = [new_computer(name, small_cluster.user(name)) for name in ("anna", "ben")]
+    for computer in computers:
+        computer.log_in(small_cluster.user(computer.name))
+    anna.run("mkdir d; echo old | tee d/a d/b; cairn put -r d /; cairn share d --with ben --permission write")
+    eventually(lambda: "anna" in ben.run("cairn share list"))
+    ben.run("cairn sync Cairn --once --shared")
+    small_cluster.back_up(tmp_path / "backups")
+    ben.work("cd Shared*/d; echo new > a")
+    anna.run("cairn share d --revoke ben")
+    assert "its share ended" in ben.run("! cairn sync Cairn --once")
+    small_cluster.restore(tmp_path / "backups")
+    ben.log_in(small_cluster.user("ben"))
+    ben.run("! cairn sync Cairn --once")
+    assert sorted(ben.files().values()) == ["new", "old", "old"]
 
 
 @needs("FUSE")

@@ -133,8 +133,9 @@ def test_an_edit_of_a_permanently_deleted_hidden_item_is_held(owner, ben, new_co
 
 
 @pytest.mark.parametrize("removal", ["cairn rm --permanent --yes /p/hr", "cairn mv /p/hr /private/"], ids=["deleted", "moved"])
-def test_a_rejoin_does_not_upload_a_hidden_folder_that_the_server_lacks(owner, ben, new_computer, removal):
-    start_with(owner, ben, "mkdir -p private p/hr; echo secret > p/hr/pay; echo soup > p/menu", p="write")
+@pytest.mark.parametrize("rest", ["menu", ""], ids=["beside_a_file", "alone"])
+def test_a_rejoin_does_not_upload_a_hidden_folder_that_the_server_lacks(owner, ben, new_computer, removal, rest):
+    start_with(owner, ben, f"mkdir -p private p/hr; echo secret > p/hr/pay; touch p/{rest}", p="write")
     share(owner, ben, "p/hr", "none")
     laptop = new_computer("laptop", owner.user, "/p")
     laptop.sync()
@@ -142,7 +143,54 @@ def test_a_rejoin_does_not_upload_a_hidden_folder_that_the_server_lacks(owner, b
     laptop.run(f"rm -r {laptop.state}")
     laptop.sync(code=1)
     assert laptop.problems().keys() == {"hr"}
-    assert ben.user.names(owner.user.api("GET", "files?path=/p")["file_id"]) == ["menu"]
+    assert ben.user.names(owner.user.api("GET", "files?path=/p")["file_id"]) == rest.split()
+
+
+def test_a_rejoin_does_not_give_a_hidden_file_to_the_user_who_took_its_name(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir -p p/hr; echo secret > p/hr/pay; echo soup > p/menu", p="write")
+    share(owner, ben, "p/hr", "none")
+    laptop = new_computer("laptop", owner.user, "/p")
+    laptop.sync()
+    owner.run("cairn rm -r /p/hr")
+    ben.sync("--shared")
+    ben.work(f"cd '{SHARED}/p'; mkdir hr; echo decoy > hr/pay; echo stew > menu")
+    ben.sync("--shared")
+    laptop.run(f"rm -r {laptop.state}; cairn sync Cairn --remote /p --once || true")
+    ben.sync("--shared")
+    assert "secret" not in ben.files().values()
+    [held] = laptop.problems()
+    assert (laptop.folder / held).read_text() == "secret\n"
+    assert sorted(laptop.files().values()) == ["decoy", "secret", "stew"]
+
+
+def test_an_edit_of_a_hidden_file_stays_hidden_if_it_is_confirmed_after_a_rejoin(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir p; echo old > p/pay", p="write")
+    share(owner, ben, "p/pay", "none")
+    laptop, top = new_computer("laptop", owner.user, "/p"), owner.user.api("GET", "files?path=/p")["file_id"]
+    laptop.sync()
+    laptop.run(f"echo secret > Cairn/pay; rm -r {laptop.state}")
+    laptop.sync(code=1)
+    [held] = laptop.problems()
+    laptop.run(f"cairn sync confirm 'Cairn/{held}'")
+    assert owner.user.names(top) == ["pay", held]
+    assert ben.user.names(top) == []
+
+
+def test_confirming_ignored_files_does_not_upload_a_held_hidden_item(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir p; echo old > p/pay", p="write")
+    share(owner, ben, "p/pay", "none")
+    laptop, top = new_computer("laptop", owner.user, "/p"), owner.user.api("GET", "files?path=/p")["file_id"]
+    rules = ben.user.put(top, ".cairnignore", b"menu")
+    laptop.sync()
+    laptop.work("echo secret > pay; echo soup > menu")
+    owner.run("cairn rm --permanent --yes /p/pay")
+    laptop.sync(code=1)
+    ben.user.api("DELETE", f"files/{rules}")
+    laptop.sync(code=1)
+    assert laptop.problems().keys() == {"menu", "pay"}
+    laptop.run("cairn sync confirm Cairn || true")
+    assert ben.user.names(top) == ["menu"]
+    assert laptop.problems().keys() == {"pay"}
 
 
 @needs("FUSE")

@@ -246,7 +246,7 @@ package final class SyncHunt: @unchecked Sendable {
         for device in world.devices {
             confirmedPaths.formUnion(device.status?.problems.map { $0.path + "/" } ?? [])
         }
-        await runEach(after: [.confirm])
+        await runEach(after: [.confirm, .upload(path: "")])
         await round()
         for device in world.devices {
             for item in device.disk.inode(at: SyncWorld.sharesFolder)?.sortedChildren ?? []
@@ -255,13 +255,13 @@ package final class SyncHunt: @unchecked Sendable {
             }
         }
         if world.team != nil { await round() }
-        // If there are many deletions, the first confirmation is only for them.
+        // A device that had stopped for its deletions may hold more items now.
         guard
             world.devices.contains(where: { !$0.isRunning && $0.status?.problems.isEmpty == false }
             ),
             plan.has(.massDeletions)
         else { return }
-        await runEach(after: [.confirm])
+        await runEach(after: [.confirm, .upload(path: "")])
         await round()
     }
 

@@ -173,6 +173,7 @@ extension SyncEngine {
         if trees.differingCount == 0 {
             saved.rewind = nil
             saved.confirmedDeletions = []
+            saved.doubtfulFiles = []
             try await reportSynced()
         }
         try save()

@@ -22,7 +22,7 @@ extension SyncEngine {
         let isPlaced = operation.action == .createRemote || operation.action == .moveRemote
         if operation.action == .createRemote, place.parent == CombinedServer.sharesFolder {
             return id.isProvisional
-                ? "only shares can be in this folder" : "it is no longer shared with you"
+                ? "only shares can be in this folder" : "its share ended before it was uploaded"
         }
         if isPlaced, !isWritable(place.parent) { return "the folder is read-only for you" }
         if isPlaced, operation.remote?.item.place.parent != place.parent, isPlaintextInVault(place)
@@ -38,7 +38,15 @@ extension SyncEngine {
         let isRemoved = operation.action == .deleteRemote || operation.action == .moveRemote
         // A move to another drive is a copy, followed by a deletion that may be refused by itself.
         let isAllowed = isRemoved ? mayRemove(id) || leavesDrive(operation) : isWritable(id)
-        return isAllowed ? nil : isRemoved ? reasonToStay(id) : "it is read-only for you"
+        guard isAllowed else { return isRemoved ? reasonToStay(id) : "it is read-only for you" }
+        let isUpload = operation.action == .createRemote || operation.action == .resolve
+        return isUpload && isDoubtful(id)
+            ? "it may be a hidden file that was replaced on the server" : nil
+    }
+
+    /// A refusal by the server counts, because the rights that the device knows don't explain it.
+    private func isDoubtful(_ id: SyncID) -> Bool {
+        work.forbidden[id] != nil || identity(of: id).map(saved.doubtfulFiles.contains) == true
     }
 
     private func reasonToStay(_ id: SyncID) -> String {
@@ -107,7 +115,9 @@ extension SyncEngine {
             }
             return true
         }
-        hold(refused, .refused)
+        let byDoubt = Dictionary(grouping: refused) { isDoubtful($0.id) }
+        hold(byDoubt[true] ?? [], .doubtful)
+        hold(byDoubt[false] ?? [], .refused)
         guard hasChanged || !refused.isEmpty else { return false }
         work.attemptCount += 1
         storage.advancesPass = true
@@ -235,15 +245,18 @@ extension SyncEngine {
     func setAside(_ operation: SyncOperation, because reason: String) throws -> NextStep {
         guard let place = operation.local?.item.place else { return .planAgain }
         let name = try holdCopyName(
-            of: place, reason: "your change was kept as this copy, since \(reason)")
+            of: place, isDoubtful(operation.id) ? .doubtful : .refused,
+            reason: "your change was kept as this copy, since \(reason)")
         return .local(operation.settingAside(as: name))
     }
 
-    private func holdCopyName(of place: SyncItem.Place, reason: String) throws -> String {
+    private func holdCopyName(
+        of place: SyncItem.Place, _ cause: Holds.Cause, reason: String
+    ) throws -> String {
         guard let parent = identity(of: place.parent) else { throw ItemFailure.changedLocally }
         let name = try freeCopyName(for: place)
         let path = try requirePath(of: place.parent).appending(name).description
-        add([Holds.Hold(folder: parent, path: path, cause: .refused, reason: reason)])
+        add([Holds.Hold(folder: parent, path: path, cause: cause, reason: reason)])
         return name
     }
 
@@ -258,12 +271,19 @@ extension SyncEngine {
             if parent != trees.root, trees[parent].remote == nil, trees[parent].synced != nil,
                 outOfScope.contains(parent)
             {
+                let strictest =
+                    saved.holds.all.first { $0.folder == hold.folder && $0.cause == .doubtful }
+                    ?? hold
                 releaseHolds { $0.folder == hold.folder && $0.cause != .ignored }
-                self.hold([(parent, hold.reason)], hold.cause)
+                self.hold([(parent, strictest.reason)], strictest.cause)
                 expectWork(at: now)
                 continue
             }
-            guard let id = trees.child(named: name, in: parent, on: .remote) else { continue }
+            // A rejoin hasn't paired the folder yet.
+            let twin = parent.isProvisional ? find(hold.path, on: .remote) : nil
+            guard let id = twin ?? trees.child(named: name, in: parent, on: .remote) else {
+                continue
+            }
             do {
                 try moveAside(hold, from: place)
                 releaseHolds { $0 == hold }
@@ -278,7 +298,7 @@ extension SyncEngine {
         let (parent, name) = (place.parent, hold.names.last ?? "")
         let folderPath = try verifiedPath(ofFolder: parent)
         guard try folder.status(of: folderPath.appending(name)) != nil else { return }
-        let copy = try holdCopyName(of: place, reason: hold.reason)
+        let copy = try holdCopyName(of: place, hold.cause, reason: hold.reason)
         try save(isDurable: true)
         try whileWritable(parent) {
             try folder.rename(folderPath.appending(name), to: folderPath.appending(copy))
@@ -292,6 +312,8 @@ extension SyncEngine {
                 switch hold.cause {
                 case .ignored:
                     "Add it to .cairnignore again, or upload it with `cairn sync confirm`."
+                case .doubtful:
+                    "Copy it elsewhere, or discard it with `cairn sync revert PATH`. If all who can read its folder may see it, name it in `cairn sync confirm PATH`."
                 case .refused:
                     "Copy it elsewhere, discard it with `cairn sync revert PATH`, or upload it as a new item with `cairn sync confirm PATH`."
                 case .removed:

@@ -46,7 +46,7 @@ extension CombinedServer {
         }
         // Shares that can't be opened get no pages, of which the engine takes only so many.
         repeat {
-            page.items += try await nextItems(at: &position)
+            try await readItems(at: &position, into: &page)
         } while page.items.isEmpty && position.page == nil && position.index < position.feeds.count
         if position.index < position.feeds.count { page.nextPage = position.text }
         (position.index, position.page) = (0, nil)
@@ -54,14 +54,19 @@ extension CombinedServer {
         return page
     }
 
-    private func nextItems(at position: inout CombinedPosition) async throws -> [ServerItem] {
+    private func readItems(
+        at position: inout CombinedPosition, into page: inout TreePage
+    ) async throws {
         let feed = position.feeds[position.index]
-        var items: [ServerItem] = []
         do {
             let server = try server(of: feed.drive)
             let answer = try await server.tree(below: server.root, page: position.page)
-            let top = feed.drive == 0 ? nil : answer.root
-            items = try ((top.map { [$0] } ?? []) + answer.items).map { try item($0, of: feed) }
+            if feed.drive == 0 {
+                page.root = answer.root
+            } else if let top = answer.root {
+                page.items.append(try item(top, of: feed))
+            }
+            page.items += try answer.items.map { try item($0, of: feed) }
             position.feeds[position.index].cursor = feed.cursor ?? answer.cursor
             position.page = answer.nextPage
         } catch let error as ServerError where error.endsShare && feed.drive != 0 {
@@ -69,7 +74,6 @@ extension CombinedServer {
             position.page = nil
         }
         if position.page == nil { position.index += 1 }
-        return items
     }
 
     package func changes(since cursor: String, wait: Duration) async throws -> ChangePage {

@@ -77,6 +77,8 @@ struct SavedState: Equatable {
     var changedFiles: [FileIdentity] = []
     /// The latest remote files that were replaced. During a rewind, it also has the current ones.
     var seenFiles: [FileMark] = []
+    /// The files that a rejoin has paired by name alone, and that mustn't be uploaded unconfirmed.
+    var doubtfulFiles: [FileIdentity] = []
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone, .serverRestored]
 }
@@ -103,6 +105,7 @@ extension SavedState: StateValue {
         wasSynced = try reader.takeNumber() != 0
         changedFiles = try reader.take()
         if reader.remainingCount > 0 { seenFiles = try reader.take() }
+        if reader.remainingCount > 0 { doubtfulFiles = try reader.take() }
     }
 
     func write(to writer: inout StateWriter) {
@@ -131,6 +134,7 @@ extension SavedState: StateValue {
         writer.put(number: wasSynced ? 1 : 0)
         writer.put(changedFiles)
         writer.put(seenFiles)
+        writer.put(doubtfulFiles)
     }
 }
 

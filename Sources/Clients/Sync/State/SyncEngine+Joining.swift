@@ -5,30 +5,35 @@ import World
 // Without a merge base, a file that only this device has may be new, or others may have deleted or
 // moved it. The trash and the files that only the server has tell which. A file that the server
 // has removed is held, because uploading it would bring it back for everybody. In a share, or in a
-// drive that hides items, a rejoin holds all items that the server lacks.
+// drive that hides items, a rejoin holds all items that the server lacks. It pairs by name, and an
+// editor may have taken a hidden file's name. So there it uploads no file that differs, either.
 extension SyncEngine {
     private struct Unpaired {
         /// The topmost items that only this device has, each with its folder on the server.
         var local: [(id: SyncID, parent: SyncID)] = []
         var remote: [SyncItem] = []
+        /// The local files that differ from their namesakes, in drives that hide items.
+        var differing: [FileIdentity] = []
     }
 
     /// Returns false while the decision waits for files to be hashed. Nothing is planned until then.
     func holdRemovedFiles() async throws -> Bool {
         guard saved.isJoining, mode != .inspecting else { return true }
+        let isRootDoubtful = try await mayHaveLostItemsUnseen()
         var unpaired = Unpaired()
         findUnpaired(trees.root, trees.root, &unpaired)
-        // Nothing tells what the owner of a share has moved out of it, or has hidden.
-        let hides = trees.children(of: trees.root, on: .remote).contains {
-            trees[$0].remote?.driveHides == true
+        if saved.wasSynced {
+            guard !unpaired.differing.contains(where: scanner.hashing.contains) else {
+                return false
+            }
+            saved.doubtfulFiles = unpaired.differing
         }
-        let isRootDoubtful = saved.wasSynced && (settings.isShare || hides)
         let isDoubtful = { (parent: SyncID) in isRootDoubtful || parent.drive != 0 }
         let doubtful = unpaired.local.filter { isDoubtful($0.parent) }
         hold(
             doubtful.map {
                 ($0.id, "the server doesn't have it, and the drive's owner may have removed it")
-            }, .refused)
+            }, .doubtful)
         unpaired.local.removeAll { isDoubtful($0.parent) }
         guard !unpaired.local.isEmpty else {
             saved.isJoining = false
@@ -64,6 +69,16 @@ extension SyncEngine {
         return true
     }
 
+    /// Nothing tells what the owner of a share has moved out of it, or what was hidden.
+    private func mayHaveLostItemsUnseen() async throws -> Bool {
+        guard saved.wasSynced, !settings.isShare else { return saved.wasSynced }
+        let tops = trees.children(of: trees.root, on: .remote)
+        guard tops.allSatisfy({ $0 == CombinedServer.sharesFolder }) else {
+            return tops.contains { trees[$0].remote?.driveHides == true }
+        }
+        return try await server.tree(below: trees.root, page: nil).root?.driveHides == true
+    }
+
     private func findUnpaired(_ local: SyncID, _ remote: SyncID, _ unpaired: inout Unpaired) {
         var paired: Set<SyncID> = []
         for id in trees.children(of: local, on: .local) {
@@ -75,7 +90,13 @@ extension SyncEngine {
                 continue
             }
             paired.insert(twin)
-            if item.kind == .folder { findUnpaired(id, twin, &unpaired) }
+            if item.kind == .folder {
+                findUnpaired(id, twin, &unpaired)
+            } else if let theirs = trees[twin].remote, theirs.driveHides,
+                theirs.item.content != item.content, let identity = identity(of: id)
+            {
+                unpaired.differing.append(identity)
+            }
         }
         for top in trees.children(of: remote, on: .remote) where !paired.contains(top) {
             unpaired.remote += ([top] + trees.descendants(of: top, on: .remote)).compactMap {

@@ -111,6 +111,11 @@ package struct StateFolder: Sendable {
         for count in item.names.indices.reversed() {
             let folder = RealPath(resolved: item.names[...count].joined(separator: "/"))
             if try StateFolder(of: folder).adopt(for: folder) { return try find(path) }
+            guard !ControlFolder(in: folder).hasMarker else {
+                throw SyncClientError(
+                    "\(folder) was synced before, but this device has no state for it; to rejoin, "
+                        + "run `cairn sync \(folder.quoted)`")
+            }
         }
         throw SyncClientError(
             "\(path) is not in a synced folder; `cairn sync status` lists the synced folders")
