@@ -41,7 +41,7 @@ extension SyncEngine {
             if schedule.state == .stopped(.serverRestored) { schedule.state = .syncing }
         case .confirm:
             // A user who confirms deletions may not know about the held items.
-            if try await !confirmDeletions() { releaseHolds { $0.cause != .doubtful } }
+            if try await !confirmDeletions() { releaseHolds { !needsPath($0) } }
         case .upload(let path):
             let path = normalized(path)
             releaseHolds { Self.isPath($0.path, within: path) }

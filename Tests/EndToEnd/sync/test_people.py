@@ -146,7 +146,8 @@ def test_a_rejoin_does_not_upload_a_hidden_folder_that_the_server_lacks(owner, b
     assert ben.user.names(owner.user.api("GET", "files?path=/p")["file_id"]) == rest.split()
 
 
-def test_a_rejoin_does_not_give_a_hidden_file_to_the_user_who_took_its_name(owner, ben, new_computer):
+@pytest.mark.parametrize("loss", ["rm -r .local", "cairn sync forget Cairn"], ids=["lost", "forgotten"])
+def test_a_rejoin_does_not_give_a_hidden_file_to_the_user_who_took_its_name(owner, ben, new_computer, loss):
     start_with(owner, ben, "mkdir -p p/hr; echo secret > p/hr/pay; echo soup > p/menu", p="write")
     share(owner, ben, "p/hr", "none")
     laptop = new_computer("laptop", owner.user, "/p")
@@ -155,7 +156,7 @@ def test_a_rejoin_does_not_give_a_hidden_file_to_the_user_who_took_its_name(owne
     ben.sync("--shared")
     ben.work(f"cd '{SHARED}/p'; mkdir hr; echo decoy > hr/pay; echo stew > menu")
     ben.sync("--shared")
-    laptop.run(f"rm -r {laptop.state}; cairn sync Cairn --remote /p --once || true")
+    laptop.run(f"{loss}; cairn sync Cairn --remote /p --once || true")
     ben.sync("--shared")
     assert "secret" not in ben.files().values()
     [held] = laptop.problems()
@@ -174,6 +175,24 @@ def test_an_edit_of_a_hidden_file_stays_hidden_if_it_is_confirmed_after_a_rejoin
     laptop.run(f"cairn sync confirm 'Cairn/{held}'")
     assert owner.user.names(top) == ["pay", held]
     assert ben.user.names(top) == []
+
+
+def test_a_hidden_folder_that_was_ignored_during_a_rejoin_must_be_confirmed_by_name(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir -p p/hr; echo secret > p/hr/pay", p="write")
+    share(owner, ben, "p/hr", "none")
+    laptop, top = new_computer("laptop", owner.user, "/p"), owner.user.api("GET", "files?path=/p")["file_id"]
+    laptop.sync()
+    rules = ben.user.put(top, ".cairnignore", b"hr")
+    laptop.run("cairn sync Cairn --once || true")
+    owner.run("cairn rm -r /p/hr")
+    laptop.run(f"rm -r {laptop.state}")
+    laptop.sync()
+    ben.user.api("DELETE", f"files/{rules}")
+    laptop.sync(code=1)
+    laptop.run("cairn sync confirm Cairn || true")
+    assert ben.user.names(top) == []
+    laptop.run("cairn sync confirm Cairn/hr")
+    assert ben.user.names(top) == ["hr"]
 
 
 def test_confirming_ignored_files_does_not_upload_a_held_hidden_item(owner, ben, new_computer):

@@ -306,10 +306,17 @@ extension SyncEngine {
         try flush([parent])
     }
 
+    /// Whether a confirmation of the whole folder must leave an item held, since it may be hidden.
+    func needsPath(_ hold: Holds.Hold) -> Bool {
+        hold.cause == .doubtful || saved.mayHaveHiddenItems && hold.cause != .refused
+    }
+
     var heldProblems: [SyncProblem] {
         scanner.held.prefix(SyncStatus.listCountMax).map { hold in
             let remedy =
                 switch hold.cause {
+                case .ignored where needsPath(hold):
+                    "Add it to .cairnignore again. If all who can read its folder may see it, name it in `cairn sync confirm PATH`."
                 case .ignored:
                     "Add it to .cairnignore again, or upload it with `cairn sync confirm`."
                 case .doubtful:

@@ -11,8 +11,7 @@ struct Holds: Equatable {
         case refused
         /// A rejoin has found that the server has deleted or moved the item.
         case removed
-        /// The item may have been hidden from people who can read its folder. Only a confirmation
-        /// with its path uploads it.
+        /// The item may have been hidden from people who can read its folder.
         case doubtful
     }
 

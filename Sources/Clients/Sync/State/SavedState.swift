@@ -79,6 +79,8 @@ struct SavedState: Equatable {
     var seenFiles: [FileMark] = []
     /// The files that a rejoin has paired by name alone, and that mustn't be uploaded unconfirmed.
     var doubtfulFiles: [FileIdentity] = []
+    /// Whether the folder had items when it joined a drive that hides some. Any of them may be hidden.
+    var mayHaveHiddenItems = false
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone, .serverRestored]
 }
@@ -105,7 +107,9 @@ extension SavedState: StateValue {
         wasSynced = try reader.takeNumber() != 0
         changedFiles = try reader.take()
         if reader.remainingCount > 0 { seenFiles = try reader.take() }
-        if reader.remainingCount > 0 { doubtfulFiles = try reader.take() }
+        guard reader.remainingCount > 0 else { return }
+        doubtfulFiles = try reader.take()
+        mayHaveHiddenItems = try reader.takeNumber() != 0
     }
 
     func write(to writer: inout StateWriter) {
@@ -135,6 +139,7 @@ extension SavedState: StateValue {
         writer.put(changedFiles)
         writer.put(seenFiles)
         writer.put(doubtfulFiles)
+        writer.put(number: mayHaveHiddenItems ? 1 : 0)
     }
 }
 

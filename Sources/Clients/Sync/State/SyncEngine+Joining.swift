@@ -19,15 +19,18 @@ extension SyncEngine {
     /// Returns false while the decision waits for files to be hashed. Nothing is planned until then.
     func holdRemovedFiles() async throws -> Bool {
         guard saved.isJoining, mode != .inspecting else { return true }
-        let isRootDoubtful = try await mayHaveLostItemsUnseen()
+        let hides = try await rootDriveHides()
         var unpaired = Unpaired()
         findUnpaired(trees.root, trees.root, &unpaired)
-        if saved.wasSynced {
-            guard !unpaired.differing.contains(where: scanner.hashing.contains) else {
-                return false
-            }
-            saved.doubtfulFiles = unpaired.differing
+        guard !unpaired.differing.contains(where: scanner.hashing.contains) else { return false }
+        saved.doubtfulFiles = unpaired.differing
+        if hides || anyDriveHides(in: CombinedServer.sharesFolder),
+            !trees.children(of: trees.root, on: .local).isEmpty
+        {
+            saved.mayHaveHiddenItems = true
         }
+        // Nothing tells what the owner of a share has moved out of it, or has hidden.
+        let isRootDoubtful = saved.wasSynced && (settings.isShare || hides)
         let isDoubtful = { (parent: SyncID) in isRootDoubtful || parent.drive != 0 }
         let doubtful = unpaired.local.filter { isDoubtful($0.parent) }
         hold(
@@ -69,14 +72,17 @@ extension SyncEngine {
         return true
     }
 
-    /// Nothing tells what the owner of a share has moved out of it, or what was hidden.
-    private func mayHaveLostItemsUnseen() async throws -> Bool {
-        guard saved.wasSynced, !settings.isShare else { return saved.wasSynced }
+    /// Each item tells whether its drive hides any. If there is none, a rejoin asks the server.
+    private func rootDriveHides() async throws -> Bool {
         let tops = trees.children(of: trees.root, on: .remote)
-        guard tops.allSatisfy({ $0 == CombinedServer.sharesFolder }) else {
-            return tops.contains { trees[$0].remote?.driveHides == true }
+        guard saved.wasSynced, tops.allSatisfy({ $0 == CombinedServer.sharesFolder }) else {
+            return anyDriveHides(in: trees.root)
         }
         return try await server.tree(below: trees.root, page: nil).root?.driveHides == true
+    }
+
+    private func anyDriveHides(in folder: SyncID) -> Bool {
+        trees.children(of: folder, on: .remote).contains { trees[$0].remote?.driveHides == true }
     }
 
     private func findUnpaired(_ local: SyncID, _ remote: SyncID, _ unpaired: inout Unpaired) {

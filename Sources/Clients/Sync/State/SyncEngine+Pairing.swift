@@ -81,6 +81,7 @@ extension SyncEngine {
             rewind: old.marker.pairing == 0 ? old.rewind : nil,
             unlockedFolders: old.unlockedFolders, attributes: old.attributes, holds: old.holds)
         saved.mayHaveLostRevocations = old.mayHaveLostRevocations
+        saved.mayHaveHiddenItems = old.mayHaveHiddenItems
         saved.isJoining = saved.rewind == nil
         if saved.rewind != nil {
             (saved.changedFiles, saved.seenFiles) = (old.changedFiles, old.seenFiles)
