@@ -1,6 +1,7 @@
 """Several people in one folder: changing rights, hidden folders, and `--shared`."""
 
 import json
+import os
 import uuid
 
 import pytest
@@ -195,6 +196,55 @@ def test_a_hidden_folder_that_was_ignored_during_a_rejoin_must_be_confirmed_by_n
     assert ben.user.names(top) == ["hr"]
 
 
+def test_ignored_files_stay_local_when_the_servers_rules_displace_held_ones(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir p; echo old > p/pay", p="write")
+    share(owner, ben, "p/pay", "none")
+    laptop, top = new_computer("laptop", owner.user, "/p"), owner.user.api("GET", "files?path=/p")["file_id"]
+    rules = ben.user.put(top, ".cairnignore", b".env")
+    laptop.sync()
+    laptop.run(f"echo secret > Cairn/.env; rm -r {laptop.state}")
+    ben.user.api("DELETE", f"files/{rules}")
+    laptop.sync(code=1)
+    assert laptop.problems().keys() == {".cairnignore"}
+    # A scan runs during the download of such a large file.
+    ben.user.put(top, ".cairnignore", os.urandom(8 * MIB))
+    laptop.sync(code=1)
+    assert ben.user.names(top) == [".cairnignore"]
+
+
+@pytest.mark.parametrize("change", [
+    "echo secret > hr/pay; cairn rm -r /p/hr", "echo secret > hr/new; cairn sync . --once || cairn rm -r /p/hr",
+    "mkdir new; mv hr new/", "mkdir new; cairn sync . --once || mv hr new/"],
+    ids=["edited", "added", "moved", "moved_into_a_held_folder"])
+def test_a_hidden_item_that_an_editors_fake_vault_held_must_be_confirmed_by_name(owner, ben, new_computer, change):
+    start_with(owner, ben, "mkdir -p p/hr; echo old > p/hr/pay", p="write")
+    share(owner, ben, "p/hr", "none")
+    laptop, top = new_computer("laptop", owner.user, "/p"), owner.user.api("GET", "files?path=/p")["file_id"]
+    laptop.sync()
+    marks = [ben.user.put(top, name, b"") for name in ("vault.cryptomator", "d")]
+    laptop.work(change)
+    laptop.sync(code=1)
+    for mark in marks:
+        ben.user.api("DELETE", f"files/{mark}")
+    laptop.sync(code=1)
+    laptop.run("cairn sync confirm Cairn || true")
+    assert ben.user.names(top) == []
+
+
+def test_a_hidden_folder_that_moved_to_an_ignored_name_must_be_confirmed_by_name(owner, ben, new_computer):
+    start_with(owner, ben, "mkdir -p p/hr; echo secret > p/hr/pay", p="write")
+    laptop, top = new_computer("laptop", owner.user, "/p"), owner.user.api("GET", "files?path=/p")["file_id"]
+    rules = ben.user.put(top, ".cairnignore", b"archive")
+    laptop.sync()
+    share(owner, ben, "p/hr", "none")
+    laptop.work("mv hr archive")
+    laptop.sync()
+    ben.user.api("DELETE", f"files/{rules}")
+    laptop.sync(code=1)
+    laptop.run("cairn sync confirm Cairn || true")
+    assert ben.user.names(top) == []
+
+
 def test_confirming_ignored_files_does_not_upload_a_held_hidden_item(owner, ben, new_computer):
     start_with(owner, ben, "mkdir p; echo old > p/pay", p="write")
     share(owner, ben, "p/pay", "none")
@@ -207,7 +257,7 @@ def test_confirming_ignored_files_does_not_upload_a_held_hidden_item(owner, ben,
     ben.user.api("DELETE", f"files/{rules}")
     laptop.sync(code=1)
     assert laptop.problems().keys() == {"menu", "pay"}
-    laptop.run("cairn sync confirm Cairn || true")
+    laptop.run("cairn sync confirm Cairn || cairn sync confirm Cairn/menu || true")
     assert ben.user.names(top) == ["menu"]
     assert laptop.problems().keys() == {"pay"}
 
@@ -286,7 +336,9 @@ def test_an_ignore_rule_does_not_let_a_hidden_folder_merge_into_another(owner, b
     laptop.run("cairn sync Cairn --once || true")
     assert list((laptop.folder / "hr").iterdir()) == []
     ben.user.api("DELETE", f"files/{rules}")
-    laptop.run("cairn sync Cairn --once || cairn sync confirm Cairn")
+    laptop.run("cairn sync Cairn --once || true")
+    for held in laptop.problems():
+        laptop.run(f"cairn sync confirm 'Cairn/{held}'")
     laptop.sync()
     assert ben.user.names(decoy) == []
     assert ben.user.names(top) == ["hr", "menu"]

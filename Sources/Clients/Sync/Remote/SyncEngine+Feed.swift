@@ -281,6 +281,7 @@ extension SyncEngine {
             return
         }
         noteArrival(of: item)
+        if item.driveHides { saved.mayHaveHiddenItems = true }
         if let known = trees[item.id].remote,
             known.item != item.item || known.isWritable != item.isWritable
         {

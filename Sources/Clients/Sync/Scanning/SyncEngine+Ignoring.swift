@@ -100,9 +100,13 @@ extension SyncEngine {
             guard operation.local?.item.kind == .folder, source != target else { return }
             top = operation.id
         }
+        try holdIgnoredItems(below: top)
+        markDirty(target.parent)
+    }
+
+    func holdIgnoredItems(below top: SyncID) throws {
         let found = try ignoredItems(below: top)
         if !found.isEmpty { saved.holds = Holds(saved.holds.all + found) }
-        markDirty(target.parent)
     }
 
     /// The items that the user's rules ignore, and that the server doesn't have as they are.

@@ -115,9 +115,7 @@ extension SyncEngine {
             }
             return true
         }
-        let byDoubt = Dictionary(grouping: refused) { isDoubtful($0.id) }
-        hold(byDoubt[true] ?? [], .doubtful)
-        hold(byDoubt[false] ?? [], .refused)
+        hold(refused, .refused)
         guard hasChanged || !refused.isEmpty else { return false }
         work.attemptCount += 1
         storage.advancesPass = true
@@ -224,12 +222,18 @@ extension SyncEngine {
         for id in deletions(replacedBy: all).sorted() { cancelDeletion(of: id) }
         var holds: [Holds.Hold] = []
         for (id, reason) in items {
+            // A held item loses its id, by which the server would have kept it hidden.
+            let mayBeHidden = ([id] + trees.descendants(of: id, on: .local)).contains {
+                !$0.isProvisional || isDoubtful($0)
+            }
             work.forbidden[id] = nil
             guard let parent = (trees[id].local?.item.place.parent).flatMap(identity),
                 let path = path(of: id)
             else { continue }
             holds.append(
-                Holds.Hold(folder: parent, path: path.description, cause: cause, reason: reason))
+                Holds.Hold(
+                    folder: parent, path: path.description, cause: mayBeHidden ? .doubtful : cause,
+                    reason: reason))
             trees.forgetLocal(id)
         }
         add(holds)
@@ -271,11 +275,8 @@ extension SyncEngine {
             if parent != trees.root, trees[parent].remote == nil, trees[parent].synced != nil,
                 outOfScope.contains(parent)
             {
-                let strictest =
-                    saved.holds.all.first { $0.folder == hold.folder && $0.cause == .doubtful }
-                    ?? hold
                 releaseHolds { $0.folder == hold.folder && $0.cause != .ignored }
-                self.hold([(parent, strictest.reason)], strictest.cause)
+                self.hold([(parent, hold.reason)], hold.cause)
                 expectWork(at: now)
                 continue
             }
@@ -298,6 +299,7 @@ extension SyncEngine {
         let (parent, name) = (place.parent, hold.names.last ?? "")
         let folderPath = try verifiedPath(ofFolder: parent)
         guard try folder.status(of: folderPath.appending(name)) != nil else { return }
+        if place == ignoreFilePlace { try holdIgnoredItems(below: trees.root) }
         let copy = try holdCopyName(of: place, hold.cause, reason: hold.reason)
         try save(isDurable: true)
         try whileWritable(parent) {
@@ -308,7 +310,7 @@ extension SyncEngine {
 
     /// Whether a confirmation of the whole folder must leave an item held, since it may be hidden.
     func needsPath(_ hold: Holds.Hold) -> Bool {
-        hold.cause == .doubtful || saved.mayHaveHiddenItems && hold.cause != .refused
+        hold.cause == .doubtful || saved.mayHaveHiddenItems
     }
 
     var heldProblems: [SyncProblem] {

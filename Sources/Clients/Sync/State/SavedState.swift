@@ -79,7 +79,7 @@ struct SavedState: Equatable {
     var seenFiles: [FileMark] = []
     /// The files that a rejoin has paired by name alone, and that mustn't be uploaded unconfirmed.
     var doubtfulFiles: [FileIdentity] = []
-    /// Whether the folder had items when it joined a drive that hides some. Any of them may be hidden.
+    /// Whether a synced drive has ever hidden an item. Anything that is held may then contain one.
     var mayHaveHiddenItems = false
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone, .serverRestored]

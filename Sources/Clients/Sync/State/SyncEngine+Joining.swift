@@ -24,11 +24,7 @@ extension SyncEngine {
         findUnpaired(trees.root, trees.root, &unpaired)
         guard !unpaired.differing.contains(where: scanner.hashing.contains) else { return false }
         saved.doubtfulFiles = unpaired.differing
-        if hides || anyDriveHides(in: CombinedServer.sharesFolder),
-            !trees.children(of: trees.root, on: .local).isEmpty
-        {
-            saved.mayHaveHiddenItems = true
-        }
+        if hides { saved.mayHaveHiddenItems = true }
         // Nothing tells what the owner of a share has moved out of it, or has hidden.
         let isRootDoubtful = saved.wasSynced && (settings.isShare || hides)
         let isDoubtful = { (parent: SyncID) in isRootDoubtful || parent.drive != 0 }
@@ -76,13 +72,9 @@ extension SyncEngine {
     private func rootDriveHides() async throws -> Bool {
         let tops = trees.children(of: trees.root, on: .remote)
         guard saved.wasSynced, tops.allSatisfy({ $0 == CombinedServer.sharesFolder }) else {
-            return anyDriveHides(in: trees.root)
+            return tops.contains { trees[$0].remote?.driveHides == true }
         }
         return try await server.tree(below: trees.root, page: nil).root?.driveHides == true
-    }
-
-    private func anyDriveHides(in folder: SyncID) -> Bool {
-        trees.children(of: folder, on: .remote).contains { trees[$0].remote?.driveHides == true }
     }
 
     private func findUnpaired(_ local: SyncID, _ remote: SyncID, _ unpaired: inout Unpaired) {
