@@ -121,13 +121,20 @@ import Testing
     }
 
     private func changingFilesAreNotSaved(_ shell: ShellFolder) throws {
-        let put = try shell.run(
-            """
-            mkdir busy; echo calm >busy/calm; echo 0 >busy/small
+        let script = """
+            now() { date +%s%3N >>times; }
+            mkdir busy; echo calm >busy/calm; now; echo 0 >busy/small
             head -c 100000 /dev/zero >busy/medium; head -c 9000000 /dev/zero >busy/large
-            while :; do for name in small medium large; do echo 1 1<>busy/$name; done; sleep 0.01; done &
-            timeout 60 cairn put busy; code=$?; kill -KILL $!; exit $code
-            """)
+            while :; do now; for name in small medium large; do echo 1 1<>busy/$name; done; sleep 0.01; done &
+            timeout 60 cairn put busy; code=$?; kill -KILL $!; now; exit $code
+            """
+        var put = try shell.run(script)
+        // A busy machine may stall the writer. After 250 ms, `put` rightly takes a file as finished.
+        let stalls = "awk 'NR > 2 && $1 - a >= 240 { print } { a = b; b = $1 }' times"
+        for _ in 1...5 where try !shell.output(stalls).isEmpty {
+            _ = try shell.output("rm -r busy times; cairn rm -r /busy")
+            put = try shell.run(script)
+        }
         #expect(put.code == 1, "\(put)")
         for name in ["small", "medium", "large"] {
             #expect(put.talk.contains("busy/\(name): the file changed while"), "\(put)")
