@@ -257,7 +257,9 @@ def test_confirming_ignored_files_does_not_upload_a_held_hidden_item(owner, ben,
     ben.user.api("DELETE", f"files/{rules}")
     laptop.sync(code=1)
     assert laptop.problems().keys() == {"menu", "pay"}
-    laptop.run("cairn sync confirm Cairn || cairn sync confirm Cairn/menu || true")
+    laptop.run("cairn sync confirm Cairn || true")
+    assert ben.user.names(top) == []
+    laptop.run("cairn sync confirm Cairn/menu || true")
     assert ben.user.names(top) == ["menu"]
     assert laptop.problems().keys() == {"pay"}
 
