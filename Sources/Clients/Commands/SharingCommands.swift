@@ -157,8 +157,7 @@ struct SharingCommands {
         let shares = try client.call(API.ListShares { $0.item = item.id }).items
         var ids: Set<String> = []
         for name in names {
-            var found = shares.filter { $0.name == name || $0.id == name }
-            if found.isEmpty, name == "link" { found = shares.filter { $0.kind == .link } }
+            let found = try self.shares(for: name, among: shares)
             let own = found.filter { $0.item == item.id }
             guard !own.isEmpty else {
                 throw FileCommandError(
@@ -172,6 +171,26 @@ struct SharingCommands {
         for id in ids.sorted() {
             try APITokenCommands(settings).call(API.RevokeShare { $0.id = id })
         }
+    }
+
+    /// Reads a name as `--with` does. A display name is the last resort, since anybody can choose any.
+    private func shares(for text: String, among shares: [API.Share]) throws -> [API.Share] {
+        if let share = shares.first(where: { $0.id == text }) { return [share] }
+        let name = text.lowercased()
+        let parts = name.split(separator: ":", maxSplits: 1).map(String.init)
+        switch parts.count == 2 ? parts[0] : "" {
+        case "user": return shares.filter { $0.user == parts[1] }
+        case "group": return shares.filter { $0.kind == .group && $0.name == parts[1] }
+        case "domain":
+            return shares.filter { $0.kind == .domain && $0.name.hasSuffix(" " + parts[1]) }
+        default: break
+        }
+        if name == "link" { return shares.filter { $0.kind == .link } }
+        let users = try client.call(API.FindRecipients { $0.text = name }).users
+        guard let user = users.first(where: { $0.name == name }) else {
+            return shares.filter { $0.name == text }
+        }
+        return shares.filter { $0.user == user.id }
     }
 
     private func share(_ item: RemoteItem) throws {

@@ -190,6 +190,39 @@ def test_webdav_puts_nothing_hidden_where_it_shows(app_user, anna, ben, method, 
     assert app_user.dav(method, f"Shared with me/{top}-{source}", headers={"Destination": destination}).status == 403
 
 
+def test_revoke_takes_the_names_that_with_takes(admin, anna, ben):
+    folder, impostor = anna.create_folder("d"), Member()
+    number = admin.api("POST", "admin/groups", {"name": ben.name})["group_id"]
+    ben.api("PATCH", "me", {"display_name": "Ben Miller"})
+    impostor.api("PATCH", "me", {"display_name": ben.name})
+    anna.cairn("share", "/d", "--with", f"{ben.name},{impostor.name},group:{ben.name}")
+    anna.cairn("share", "/d", "--revoke", ben.name)
+    assert not reads(ben, folder) and reads(impostor, folder)
+    admin.api("PUT", f"admin/groups/{number}/members/{ben.api('GET', 'me')['user_id']}")
+    assert reads(ben, folder)
+    anna.cairn("share", "/d", "--revoke", f"group:{ben.name}")
+    assert not reads(ben, folder)
+
+
+def test_a_user_is_found_among_many_with_similar_names(admin, anna):
+    name = unique("al")
+    for suffix in [*range(21), ""]:
+        admin_command("user", "create", f"{name}{suffix}")
+    assert anna.api("GET", f"users?q={name}")["items"][0]["name"] == name
+
+
+def test_the_audit_trail_blames_no_guest_for_a_share_that_ends_by_itself(admin, anna, ben):
+    folder, group = anna.create_folder("d"), unique("group")
+    number = admin.api("POST", "admin/groups", {"name": group})["group_id"]
+    membership = f"admin/groups/{number}/members/{ben.api('GET', 'me')['user_id']}"
+    admin.api("PUT", membership)
+    share(anna, folder, f"group:{group}")
+    share(ben, folder, Member(), "read")
+    admin.api("DELETE", membership)
+    eventually(lambda: "unshared" in anna.cairn("account", "audit", "list"))
+    assert "the cluster" in anna.cairn("account", "audit", "list")
+
+
 def test_saving_through_webdav_drops_no_denial(app_user, anna, ben):
     folder = app_user.create_folder("d", "root")
     file = app_user.put(folder, "pay", b"old")

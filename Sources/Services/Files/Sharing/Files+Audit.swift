@@ -117,10 +117,12 @@ extension Files {
             let item = row.item.map { ItemID(drive: drive, number: $0) }
             let target: ShareID.Target? =
                 row.link.map { .link($0) } ?? row.principal.map { .principal($0) }
+            // No guest can revoke. The cluster does, when a share's creator loses access.
+            let nobody = row.kind == .revoked ? "the cluster" : guestName
             return AuditEvent(
                 action: row.kind.action, time: WallTime(stored: row.time),
                 user: AccountID(rawValue: user),
-                userName: user == 0 ? guestName : names[Principal(account: user)],
+                userName: user == 0 ? nobody : names[Principal(account: user)],
                 address: row.administrator == nil ? row.address : nil, device: row.device,
                 item: item, itemName: row.name,
                 share: item.flatMap { item in target.map { ShareID(item, $0) } },

@@ -45,7 +45,14 @@ extension Authenticator {
     {
         guard caller.account != .guest else { throw Self.unauthorized }
         let text = text.lowercased()
-        let users = try await directory.accounts(matching: text, countMax: Self.recipientCountMax)
+        var users = try await directory.accounts(matching: text, countMax: Self.recipientCountMax)
+        // The user with exactly this name mustn't be cut off.
+        if users.cursor != nil, !users.accounts.contains(where: { $0.row.name == text }),
+            case .account(let found)? = try? await directory.ask(.account(AccountQuery(name: text))),
+            found.account.row.status == .active, found.account.row.team == nil
+        {
+            users.accounts = [found.account] + users.accounts.prefix(Self.recipientCountMax - 1)
+        }
         let groups = try await directory.allGroups().map { "group:\($0.row.name)" }
         let domains = try await directory.allDomains().map { "domain:\($0.name)" }
         let others = (groups + domains).filter { text.isEmpty || $0.contains(text) }

@@ -195,7 +195,8 @@ struct DriveView {
             row.link.map { shareID(item, $0) } ?? row.principal.map { shareID(item, $0) }
         }
         return joined([
-            action, row.time, user, directory.displayName(of: user),
+            action, row.time, user,
+            user == 0 && row.kind == .revoked ? "the cluster" : directory.displayName(of: user),
             isByAdministrator ? nil : row.address, row.device, item, row.name, share,
             row.principal.map(directory.displayName),
             row.role.map { "\($0)" } ?? row.link.map { _ in "upload" }, row.number,
