@@ -42,11 +42,7 @@ extension SyncEngine {
         case .confirm:
             // A user who confirms deletions may not know about the held items.
             if try await !confirmDeletions() { releaseHolds { !needsPath($0) } }
-        case .upload(let path):
-            let path = normalized(path)
-            releaseHolds { Self.isPath($0.path, within: path) }
-            // Those that have left the trees are held by now.
-            saved.doubtfulFiles = saved.doubtfulFiles.filter { !trees.ids(with: $0).isEmpty }
+        case .upload(let path): try await upload(normalized(path))
         case .revert(let path): try await revert(normalized(path))
         case .exclude(let path): try exclude(normalized(path))
         case .include(let path): try include(normalized(path))
@@ -68,6 +64,18 @@ extension SyncEngine {
         guard try checkPairing() else { throw Interruption.stop(.folderMissing) }
         try await recoverLocalChanges()
         if work.commits.isEmpty { try await scan() }
+    }
+
+    /// Releases the held items at and below a path.
+    private func upload(_ path: String) async throws {
+        releaseHolds { Self.isPath($0.path, within: path) }
+        // Those that have left the trees are held by now.
+        saved.doubtfulFiles = saved.doubtfulFiles.filter { !trees.ids(with: $0).isEmpty }
+        guard !saved.formerItems.isEmpty else { return }
+        try await scanForCommand()
+        guard let top = find(path, on: .local) else { return }
+        let released = Set(([top] + trees.descendants(of: top, on: .local)).compactMap(identity))
+        saved.formerItems.removeAll(where: released.contains)
     }
 
     /// Returns whether there were enough new deletions for a stop.
@@ -126,7 +134,7 @@ extension SyncEngine {
         forgetSettledItems()
     }
 
-    private static func isPath(_ path: String, within folder: String) -> Bool {
+    static func isPath(_ path: String, within folder: String) -> Bool {
         folder.isEmpty || (path + "/").hasPrefix(folder + "/")
     }
 
@@ -157,6 +165,9 @@ extension SyncEngine {
 
     /// Changes the folder as a user would. The result then syncs like any change.
     private func resolveConflict(_ copy: String, keepsCopy: Bool) async throws {
+        guard !scanner.held.contains(where: { Self.isPath(copy, within: $0.path) }) else {
+            throw SyncCommandError("\"\(copy)\" is held: `cairn sync status` says what to do")
+        }
         guard let id = find(copy, on: .local), let place = trees[id].local?.item.place,
             let name = originalName(ofCopyAt: place)
         else { throw SyncCommandError("\"\(copy)\" is not a conflicted copy") }

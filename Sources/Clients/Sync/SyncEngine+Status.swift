@@ -122,7 +122,7 @@ extension SyncEngine {
         let failed = isReadOnly ? saved.problems.filter { trees[$0.id].differs } : failedItems
         var problems = failed.map(\.problem) + work.leftoverProblems + scanProblems()
         problems += rescueProblems + exclusionProblems()
-        problems += ignoreProblems + heldProblems
+        problems += ignoreProblems + heldProblems + stuckMoveProblems
         for (id, reason) in work.blocked where trees[id].differs {
             let path = displayPath(of: id)
             if reason == .inconsistent {

@@ -6,6 +6,8 @@ import uuid
 
 import pytest
 
+from clients.test_locks import lock, token_of
+from harness.accounts import Account
 from harness.cluster import User, create_team, set_quota
 from harness.computers import MIB
 from harness.machine import needs
@@ -262,6 +264,180 @@ def test_confirming_ignored_files_does_not_upload_a_held_hidden_item(owner, ben,
     laptop.run("cairn sync confirm Cairn/menu || true")
     assert ben.user.names(top) == ["menu"]
     assert laptop.problems().keys() == {"pay"}
+
+
+def item(computer, path):
+    return computer.user.api("GET", f"files?path=/{path}")["file_id"]
+
+
+def seen_by(user, folder):
+    """The texts of all files below a folder."""
+    return {text for entry in user.items(folder) for text in (
+        seen_by(user, entry["file_id"]) if entry["type"] == "folder"
+        else [user.api("GET", f"files/{entry['file_id']}/download").decode().strip()])}
+
+
+PRIVATE_WORK = ["echo secret > private/case/sub/new", "echo secret > private/case/sub/old", "mv private/diary private/case/sub/"]
+SHARED_CASE = "mkdir -p p/case/sub private; echo old > p/case/sub/old; echo secret > private/diary"
+
+
+@pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
+def test_a_lock_that_delays_a_move_out_of_a_share_gets_none_of_the_later_work(owner, tmp_path, work):
+    editor = Account(tmp_path / "editor")
+    owner.work(SHARED_CASE + "; touch p/case/locked")
+    owner.sync()
+    owner.run(f"cairn share /p --with {editor.name} --permission write")
+    eventually(lambda: editor.dav("PROPFIND", f"{SHARED}/p", headers={"Depth": "0"}).status == 207)
+    token = token_of(lock(editor, f"{SHARED}/p/case/locked"))
+    owner.work(f"mv p/case private/; {work}; mv private/case/sub private/case/telling")
+    owner.sync(code=1)
+    assert seen_by(editor, item(owner, "p")) == {"", "old"}
+    assert editor.names(item(owner, "p/case")) == ["locked", "sub"]
+    editor.dav("UNLOCK", f"{SHARED}/p/case/locked", headers={"Lock-Token": token})
+    owner.sync()
+    assert "secret" in seen_by(owner.user, item(owner, "private/case"))
+
+
+@pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
+@pytest.mark.parametrize("taken", ["case", "case/sub"])
+def test_an_editor_who_moves_an_item_first_gets_nothing_from_its_private_place(owner, ben, taken, work):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    owner.work(f"mv p/case private/; {work}")
+    ben.run(f"cairn mv {owner.user.name}:p/{taken} {owner.user.name}:p/taken")
+    owner.sync(code=1)
+    assert owner.problems().keys() == {f"private/{taken}"}
+    owner.run(f"cairn sync confirm Cairn/private/{taken}")
+    owner.sync()
+    assert seen_by(ben.user, item(owner, "p")) == {"old"}
+    assert "secret" in seen_by(owner.user, item(owner, "private/case"))
+
+
+@pytest.mark.parametrize("move", ["mv p/case private/", "cairn mv /p/case /private/"], ids=["local", "remote"])
+@pytest.mark.parametrize("parked, work", [("sub", "new"), ("sub/old", "old")], ids=["folder", "file"])
+def test_an_item_that_an_editor_has_moved_to_an_ignored_place_gets_no_private_work(owner, ben, move, parked, work):
+    start_with(owner, ben, SHARED_CASE + "; echo parked > .cairnignore", p="write")
+    ben.run(f"cairn mv {owner.user.name}:p/case/{parked} {owner.user.name}:p/parked")
+    owner.sync()
+    owner.work(move)
+    owner.sync()
+    owner.work(f"echo secret > private/case/sub/{work}")
+    ben.run(f"cairn mv {owner.user.name}:p/parked {owner.user.name}:p/taken")
+    owner.sync(code=1)
+    assert owner.problems().keys() == {f"private/case/{parked}"}
+    assert seen_by(ben.user, item(owner, "p")) == {"old"}
+
+
+def test_a_new_file_with_the_name_of_one_that_an_editor_has_moved_away_is_not_given_to_him(owner, ben):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    top = f"{owner.user.name}:p"
+    ben.run(f"cairn mv {top}/case/sub/old {top}/.DS_Store")
+    owner.sync()
+    owner.work("mv p/case private/; rm private/case/sub/old")
+    owner.sync()
+    owner.work("echo secret > private/case/sub/old")
+    ben.run(f"cairn mv {top}/.DS_Store {top}/taken")
+    owner.sync(code=1)
+    assert seen_by(ben.user, item(owner, "p")) == {"old"}
+
+
+def test_an_editor_who_moves_a_folder_first_learns_no_private_name(owner, ben):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    owner.work("mv p/case private/; mv private/case/sub private/case/telling")
+    ben.run(f"cairn mv {owner.user.name}:p/case {owner.user.name}:p/taken")
+    owner.sync(code=1)
+    assert ben.user.names(item(owner, "p/taken")) == ["sub"]
+
+
+def test_a_folder_that_an_editor_restores_gets_no_private_work(owner, ben):
+    start_with(owner, ben, SHARED_CASE + "; echo '*.log' > .cairnignore; touch p/case/sub/a.log", p="write")
+    top = f"{owner.user.name}:p"
+    ben.run(f"cairn mv {top}/case/sub {top}/taken; cairn rm -r {top}/taken")
+    owner.sync()
+    owner.work("mv p/case private/")
+    owner.sync()
+    owner.work("echo secret > private/case/sub/new")
+    ben.run(f"cairn trash restore {top}/taken")
+    owner.sync(code=1)
+    assert seen_by(ben.user, item(owner, "p")) == {"old"}
+
+
+def test_everyday_moves_are_not_held_in_a_drive_that_hides_items(owner, ben):
+    start_with(owner, ben, "mkdir -p p/hr work/done old; echo 1 > work/doc; echo 2 > draft; echo 3 > report", p="write")
+    share(owner, ben, "p/hr", "none")
+    owner.work("cairn mv /work/doc /work/done/; mv work old/; echo edited > old/work/doc; mv draft report")
+    owner.sync()
+    owner.work("mv report report.1; echo 4 > report")
+    owner.sync()
+    assert owner.run("cairn cat /old/work/done/doc; cairn cat /report.1") == "edited\n2"
+
+
+def test_a_share_that_comes_back_to_its_place_takes_no_private_work_along(owner, ben):
+    start_with(owner, ben, "mkdir p; echo old > p/old", p="write")
+    ben.sync("--shared")
+    ben.work(f"mkdir mine; mv '{SHARED}/p' mine/; echo secret > mine/p/new")
+    ben.sync(code=1)
+    assert ben.problems().keys() == {"mine/p"}
+    assert seen_by(owner.user, item(owner, "p")) == {"old"}
+
+
+def test_a_move_from_an_ignored_place_is_reported(owner, ben):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    owner.work("echo /p/case > .cairnignore")
+    owner.sync()
+    owner.work("mv p/case private/")
+    owner.sync(code=1)
+    assert "still has it at p/case" in owner.problems()["private/case"]
+    owner.work("echo secret > private/case/new")
+    owner.sync(code=1)
+    assert seen_by(ben.user, item(owner, "p")) == {"old"}
+    owner.run("cairn mv /p/case /private/")
+    owner.sync()
+    assert owner.user.names(item(owner, "private/case")) == ["new", "sub"]
+
+
+@pytest.mark.parametrize("planted, first, second", [
+    ({".cairnignore": b"pay"}, "true", "mv hr/pay back"),
+    ({".cairnignore": b"archive"}, "mv hr archive", "mv archive back"),
+    ({".cairnignore": b"archive"}, "mkdir archive; mv hr archive/", "mv archive/hr back"),
+    ({"vault.cryptomator": b"", "d": b""}, "mkdir new; mv hr new/", "mv new back"),
+    ({}, "mv hr ../trashed", "mv ../trashed back")],
+    ids=["ignored", "ignored_name", "ignored_folder", "held", "deleted"])
+def test_a_hidden_item_that_has_lost_its_id_is_held_under_any_name(owner, ben, new_computer, planted, first, second):
+    start_with(owner, ben, "mkdir -p p/hr; echo secret > p/hr/pay", p="write")
+    laptop, top = new_computer("laptop", owner.user, "/p"), item(owner, "p")
+    laptop.sync()
+    share(owner, ben, "p/hr", "none")
+    files = {name: ben.user.put(top, name, content) for name, content in planted.items()}
+    laptop.sync()
+    laptop.work(first)
+    laptop.sync(code=int("d" in files))
+    for name in files.keys() - {".cairnignore"}:
+        ben.user.api("DELETE", f"files/{files[name]}")
+    laptop.work(second)
+    laptop.sync(code=1)
+    assert laptop.problems().keys() == {"back"}
+    assert "secret" not in seen_by(ben.user, top)
+    laptop.run("cairn sync confirm Cairn/back")
+    assert "secret" in seen_by(ben.user, top)
+
+
+def test_a_hidden_folder_that_has_lost_its_id_is_not_merged_into_a_namesake(owner, ben):
+    start_with(owner, ben, "mkdir -p p/hr; echo old > p/hr/pay", p="write")
+    share(owner, ben, "p/hr", "none")
+    owner.work("mv p/hr ../trashed")
+    owner.sync()
+    owner.work("echo secret > ../trashed/new; mv ../trashed p/hr")
+    ben.user.create_folder("hr", item(owner, "p"))
+    owner.sync(code=1)
+    assert seen_by(ben.user, item(owner, "p")) == set()
+
+
+def test_a_move_between_two_paths_of_one_file_deletes_nothing(owner, ben):
+    start_with(owner, ben, "mkdir -p p/sub; echo x > p/sub/x", p="write", **{"p/sub": "write"})
+    ben.sync("--shared")
+    ben.work(f"cd '{SHARED}'; mv sub/x p/sub/x")
+    assert "sub/x was not deleted" in ben.sync()
+    assert ben.files(ben.folder / SHARED) == {"p/sub/x": "x", "sub/x": "x"}
 
 
 @needs("FUSE")

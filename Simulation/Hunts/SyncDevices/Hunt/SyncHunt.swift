@@ -248,13 +248,21 @@ package final class SyncHunt: @unchecked Sendable {
         }
         await runEach(after: [.confirm, .upload(path: "")])
         await round()
+        var rescued: [String] = []
         for device in world.devices {
             for item in device.disk.inode(at: SyncWorld.sharesFolder)?.sortedChildren ?? []
             where item.path != SyncWorld.teamPath && !world.isDisposable(item.path) {
-                device.user.move(item.path, to: "rescued \(random.next())")
+                let name = "rescued \(random.next())"
+                device.user.move(item.path, to: name)
+                rescued.append(name)
             }
         }
         if world.team != nil { await round() }
+        // If a drive hides items, they stay held at their new places.
+        if !rescued.isEmpty {
+            await runEach(after: rescued.map { .upload(path: $0) })
+            await round()
+        }
         // A device that had stopped for its deletions may hold more items now.
         guard
             world.devices.contains(where: { !$0.isRunning && $0.status?.problems.isEmpty == false }

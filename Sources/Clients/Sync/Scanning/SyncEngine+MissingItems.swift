@@ -32,6 +32,8 @@ extension SyncEngine {
         }
         trees.pruneRemoved()
         matchByIdentity(&scan, keepingUnmatched: false)
+        let gone = scanner.missing.entries.filter { wasSynced($0.key) }.sorted { $0.key > $1.key }
+        noteFormer(gone.compactMap(\.value.last))
     }
 
     /// Restores the record of missing items after a restart.
@@ -79,8 +81,12 @@ extension SyncEngine {
         for new in scan.createdFiles {
             guard let local = trees[new].local else { continue }
             // The file may have moved here from a folder that the scan had already passed.
-            for other in trees.ids(with: local.identity) where other != new {
-                if wasSynced(other), hasLeft(other) { depart(other, &scan) }
+            for other in trees.ids(with: local.identity) where other != new && wasSynced(other) {
+                if isIgnoredWithParents(other) {
+                    noteFormer([local])
+                } else if hasLeft(other) {
+                    depart(other, &scan)
+                }
             }
             guard let old = scanner.missing.byIdentity[local.identity], old != new,
                 trees[old].local == nil, wasSynced(old),
@@ -120,8 +126,7 @@ extension SyncEngine {
     }
 
     private func hasLeft(_ id: SyncID) -> Bool {
-        guard let local = trees[id].local, local.item.kind != .folder, let path = path(of: id),
-            !isIgnoredWithParents(id)
+        guard let local = trees[id].local, local.item.kind != .folder, let path = path(of: id)
         else { return false }
         do {
             return try existingStatus(of: path) == nil

@@ -66,6 +66,10 @@ extension SyncEngine {
     func planAndExecute() async throws -> Bool {
         identifyOutdatedFiles()
         guard try await holdRemovedFiles() else { return true }
+        if !isReadOnly {
+            holdFormerItems()
+            try await holdChangesOfLostMoves()
+        }
         try makeWayForRemoteItems()
         matchByContent()
         keepFilesMovedOverOutdatedOnes()
@@ -73,6 +77,7 @@ extension SyncEngine {
         if !isReadOnly { undoForbiddenDeletions() }
         serveAwaitedFolders()
         var plan = makePlan()
+        noteStuckMoves(after: plan)
         work.foldersOutsideVaults = []
         if feed.listing != nil { plan.operations.removeAll { $0.action != .createLocal } }
         if !isReadOnly, screen(&plan.operations) {

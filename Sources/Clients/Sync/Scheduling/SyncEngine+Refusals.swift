@@ -35,6 +35,9 @@ extension SyncEngine {
         {
             return "a shared folder keeps its mode"
         }
+        if operation.action == .deleteRemote, wasMovedOntoItself(id) {
+            return "it was moved to another path of the same file"
+        }
         let isRemoved = operation.action == .deleteRemote || operation.action == .moveRemote
         // A move to another drive is a copy, followed by a deletion that may be refused by itself.
         let isAllowed = isRemoved ? mayRemove(id) || leavesDrive(operation) : isWritable(id)
@@ -47,6 +50,12 @@ extension SyncEngine {
     /// A refusal by the server counts, because the rights that the device knows don't explain it.
     private func isDoubtful(_ id: SyncID) -> Bool {
         work.forbidden[id] != nil || identity(of: id).map(saved.doubtfulFiles.contains) == true
+    }
+
+    /// An item is in the folder twice if one share contains another.
+    private func wasMovedOntoItself(_ id: SyncID) -> Bool {
+        guard let last = scanner.missing.entries[id]?.last else { return false }
+        return trees.ids(with: last.identity).contains { $0.withoutDrive == id.withoutDrive }
     }
 
     private func reasonToStay(_ id: SyncID) -> String {
@@ -201,6 +210,7 @@ extension SyncEngine {
         guard trees[id].local != nil, let path = pathText(of: id, on: .remote) else { return }
         announce("\(path) was not moved to \(displayPath(of: id)): \(reason).")
         trees.revert(id, .place)
+        saved.movedItems.append(id)
     }
 
     /// Makes a missing item return from the server.
@@ -220,6 +230,7 @@ extension SyncEngine {
         guard !items.isEmpty else { return }
         let all = items.flatMap { [$0.id] + trees.descendants(of: $0.id, on: .local) }
         for id in deletions(replacedBy: all).sorted() { cancelDeletion(of: id) }
+        let held = all.reversed().compactMap { trees[$0].local }
         var holds: [Holds.Hold] = []
         for (id, reason) in items {
             // A held item loses its id, by which the server would have kept it hidden.
@@ -237,6 +248,7 @@ extension SyncEngine {
             trees.forgetLocal(id)
         }
         add(holds)
+        noteFormer(held)
     }
 
     private func add(_ holds: [Holds.Hold]) {
@@ -247,10 +259,11 @@ extension SyncEngine {
 
     /// Turns a refused edit into a held copy.
     func setAside(_ operation: SyncOperation, because reason: String) throws -> NextStep {
-        guard let place = operation.local?.item.place else { return .planAgain }
+        guard let local = operation.local else { return .planAgain }
         let name = try holdCopyName(
-            of: place, isDoubtful(operation.id) ? .doubtful : .refused,
+            of: local.item.place, isDoubtful(operation.id) ? .doubtful : .refused,
             reason: "your change was kept as this copy, since \(reason)")
+        noteFormer([local])
         return .local(operation.settingAside(as: name))
     }
 
@@ -317,6 +330,8 @@ extension SyncEngine {
         scanner.held.prefix(SyncStatus.listCountMax).map { hold in
             let remedy =
                 switch hold.cause {
+                case _ where place(of: hold)?.parent == CombinedServer.sharesFolder:
+                    "Copy what you need elsewhere, and then discard it with `cairn sync revert PATH`."
                 case .ignored where needsPath(hold):
                     "Add it to .cairnignore again. If all who can read its folder may see it, name it in `cairn sync confirm PATH`."
                 case .ignored:

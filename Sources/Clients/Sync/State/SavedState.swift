@@ -81,6 +81,11 @@ struct SavedState: Equatable {
     var doubtfulFiles: [FileIdentity] = []
     /// Whether a synced drive has ever hidden an item. Anything that is held may then contain one.
     var mayHaveHiddenItems = false
+    /// The moves that were unsent at the last plan, since only the next read of the feed shows
+    /// whether they were overtaken, and the server's moves that this device couldn't follow.
+    var movedItems: [SyncID] = []
+    /// The latest local items that have lost their ids, and with them any denials.
+    var formerItems: [FileIdentity] = []
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone, .serverRestored]
 }
@@ -110,6 +115,9 @@ extension SavedState: StateValue {
         guard reader.remainingCount > 0 else { return }
         doubtfulFiles = try reader.take()
         mayHaveHiddenItems = try reader.takeNumber() != 0
+        guard reader.remainingCount > 0 else { return }
+        movedItems = try reader.take()
+        formerItems = try reader.take()
     }
 
     func write(to writer: inout StateWriter) {
@@ -140,6 +148,8 @@ extension SavedState: StateValue {
         writer.put(seenFiles)
         writer.put(doubtfulFiles)
         writer.put(number: mayHaveHiddenItems ? 1 : 0)
+        writer.put(movedItems)
+        writer.put(formerItems)
     }
 }
 

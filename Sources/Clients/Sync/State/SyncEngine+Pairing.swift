@@ -82,6 +82,7 @@ extension SyncEngine {
             unlockedFolders: old.unlockedFolders, attributes: old.attributes, holds: old.holds)
         saved.mayHaveLostRevocations = old.mayHaveLostRevocations
         saved.mayHaveHiddenItems = old.mayHaveHiddenItems
+        saved.formerItems = old.formerItems
         saved.isJoining = saved.rewind == nil
         if saved.rewind != nil {
             (saved.changedFiles, saved.seenFiles) = (old.changedFiles, old.seenFiles)

@@ -64,7 +64,8 @@ extension SyncEngine {
         try rejoin()
         announce(
             "The server seems to have been restored from a backup. Items that you deleted and "
-                + "shares that you revoked may be back; check with `cairn share list --by-me`.")
+                + "shares that you revoked may be back; check with `cairn share list --by-me` "
+                + "and `cairn team shares`.")
     }
 
     /// The stop of invariant 4, if the operations call for it.

@@ -8,6 +8,8 @@ internal import Names
 /// 2. An item has one operation at a time, and keeps its id while an operation refers to it.
 /// 3. Each conflict is reduced to plain changes. An item that survives a deletion loses its synced
 ///    state and so becomes new. An item that loses a name is renamed as a user would rename it.
+/// 4. Nothing is added to a moved item before the server has the move, since other people may be
+///    able to read its old folder.
 struct Planner {
     typealias Place = SyncItem.Place
 
@@ -94,7 +96,7 @@ struct Planner {
                 return modify(id) { $0.synced?.place = local.place }
             }
             place(id, (side == .local ? local : remote).moved(to: merged.place), on: side)
-            // An edit needn't wait for a move that is blocked.
+            // An edit needn't wait for a rename that is blocked.
             if busy.contains(id) || obstacles[id] == nil || record.hasContentConflict { return }
         }
         if record.hasContentConflict { return emit(.resolve, id, merged, advancing: []) }
@@ -219,8 +221,26 @@ struct Planner {
         if let parent = operation.parents.first(where: creating.contains) {
             return block(id, .waiting(for: parent))
         }
+        if let moved = unsentMove(before: operation) {
+            // The move's own obstacle stays, because it may be part of a cycle.
+            if obstacles[id] == nil { block(id, .waiting(for: moved)) }
+            return
+        }
         operations.append(operation)
         lock(operation)
+    }
+
+    /// The item whose move must reach the server before an operation does (invariant 4).
+    private func unsentMove(before operation: SyncOperation) -> SyncID? {
+        guard !trees.unsentMoves.isEmpty else { return nil }
+        let receiver: SyncID? =
+            switch operation.action {
+            case .createRemote, .moveRemote: operation.target.place.parent
+            case .updateRemote where operation.changesContent, .resolve: operation.id
+            default: nil
+            }
+        let lineage = receiver.flatMap { trees.lineage(of: $0, on: .local) }
+        return lineage?.last { trees.unsentMoves.contains($0.id) }?.id
     }
 
     private mutating func lock(_ operation: SyncOperation) {

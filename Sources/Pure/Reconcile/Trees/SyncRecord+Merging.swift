@@ -64,6 +64,20 @@ extension SyncRecord {
         return local == nil ? .remote : .local
     }
 
+    var hasUnsentMove: Bool {
+        guard let parent = local?.item.place.parent, synced != nil || remote != nil else {
+            return false
+        }
+        return parent != synced?.place.parent && parent != remote?.item.place.parent
+    }
+
+    /// A deleted folder counts too, since it may be restored to another place.
+    var hasUnappliedMove: Bool {
+        guard let local = local?.item ?? synced else { return false }
+        guard let place = remote?.item.place else { return synced?.kind == .folder }
+        return place.parent != local.place.parent && place != synced?.place
+    }
+
     var hasContentConflict: Bool {
         guard let local = local?.item.content, let remote = remote?.item.content else {
             return false

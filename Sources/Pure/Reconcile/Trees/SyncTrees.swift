@@ -19,6 +19,10 @@ package struct SyncTrees: Sendable {
     private(set) var unremovable: Set<SyncID> = []
     private var unsaved: Set<SyncID> = []
     private var copies: Set<SyncID> = []
+    /// The items that this device has moved to another folder, in which the server doesn't have them.
+    package private(set) var unsentMoves: Set<SyncID> = []
+    /// The local items that the server has taken out of their folders.
+    package private(set) var unappliedMoves: Set<SyncID> = []
     private var lastProvisional = SyncID.firstProvisional
     /// The folders that have left a side since `pruneRemoved`.
     private var removed: [(id: SyncID, side: Side)] = []
@@ -36,6 +40,8 @@ package struct SyncTrees: Sendable {
     package var outOfScope: [SyncID] { agenda.dormant.sorted() }
     /// The local items that have the name of a conflicted copy.
     package var conflictedCopies: [SyncID] { copies.sorted() }
+
+    package func isOutOfScope(_ id: SyncID) -> Bool { agenda.dormant.contains(id) }
 
     // MARK: Persistence
 
@@ -198,6 +204,8 @@ package struct SyncTrees: Sendable {
         let old = table.update(id, to: new)
         lastProvisional = max(lastProvisional, id, new.synced?.place.parent ?? id)
         if new.differs { agenda.insert(id) } else if !old.isEmpty { agenda.remove(id) }
+        if new.hasUnsentMove { unsentMoves.insert(id) } else { unsentMoves.remove(id) }
+        if new.hasUnappliedMove { unappliedMoves.insert(id) } else { unappliedMoves.remove(id) }
         let name = new.local?.item.place.name
         guard name != old.local?.item.place.name else { return }
         if name.flatMap(Names.original) != nil {

@@ -43,6 +43,15 @@ import Testing
         #expect(home.server.listing == "d/ d/s/ d/s/n=6")
     }
 
+    @Test mutating func `nothing is added to a folder before the server has its move`() throws {
+        setScope(.skipped, of: "d/s")
+        try sync("", "mv d/s s; write s/n 5; mv d/f s/f")
+        #expect(home.server.listing == "d/ d/f=1 d/s/ d/s/g=2")
+        setScope(.included, of: "d/s")
+        try home.converge()
+        #expect(home.server.listing == "d/ s/ s/f=1 s/g=2 s/n=5")
+    }
+
     @Test mutating func `deleting a folder spares the excluded folder in it`() throws {
         setScope(.excluded, of: "d/s")
         try sync("", "")
