@@ -47,6 +47,8 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
         }
     }
 
+    func isShared(drive: UInt64) async throws -> Bool { server.isShared }
+
     func deletedFiles() async throws -> [DeletedFile] {
         // A user may edit a lookalike between the scan and the answer.
         try await send { [device, before = [scanned, device.snapshot]] server in

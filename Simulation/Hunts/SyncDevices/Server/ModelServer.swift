@@ -52,6 +52,7 @@ package final class ModelServer {
     package var idlePageCounts = (feed: 0, tree: 0)
     /// The names of the items that another client has locked.
     package var lockedNames: Set<String> = []
+    package var isShared = false
     package var isWritable = true {
         didSet { relist(Self.root) }
     }

@@ -79,6 +79,8 @@ final class ObservedServer: SyncServer {
         try await server.reportSynced(cursor: cursor)
     }
 
+    func isShared(drive: UInt64) async throws -> Bool { try await server.isShared(drive: drive) }
+
     func interruptWaiting() { server.interruptWaiting() }
 
     private func enter(_ call: @autoclosure () -> String, isChange: Bool = false) throws {

@@ -160,7 +160,8 @@ extension SyncEngine {
             }
         }
         completeChange(operation, at: target, isContentKnown: local.changeTime != .zero)
-        if local.item.kind == .folder, !scanner.ignoreText.isEmpty {
+        // A scan applies the rules to the new paths, and gives the held items theirs.
+        if local.item.kind == .folder, !scanner.ignoreText.isEmpty || !scanner.held.isEmpty {
             scanner.dirty[local.identity] = DirtyFolder(needsListing: true, isDeep: true)
         }
     }

@@ -11,11 +11,10 @@ extension SyncEngine {
     /// at the new place, by moving the item, or one below it, first.
     func holdChangesOfLostMoves() async throws {
         guard !trees.unsentMoves.isEmpty || !saved.movedItems.isEmpty else { return }
-        let lost = trees.unsentMoves.union(saved.movedItems).sorted().flatMap { top in
-            ([top] + trees.descendants(of: top, on: .local)).filter {
-                isLeaving($0, top) && hasChanges(atOrBelow: $0)
-            }
+        let leaving = trees.unsentMoves.union(saved.movedItems).sorted().flatMap { top in
+            ([top] + trees.descendants(of: top, on: .local)).filter { isLeaving($0, top) }
         }
+        let lost = leaving.filter(hasChanges)
         var shared: Set<UInt64> = []
         for drive in Set(lost.map(\.drive)).sorted() {
             let isShared = saved.mayHaveHiddenItems ? true : try await server.isShared(drive: drive)
@@ -26,7 +25,7 @@ extension SyncEngine {
         let stuck = saved.movedItems.filter {
             trees.unappliedMoves.contains($0) || trees[$0].remote == nil && trees[$0].synced != nil
         }
-        saved.movedItems = trees.unsentMoves.union(stuck).sorted()
+        saved.movedItems = trees.unsentMoves.union(stuck + leaving).sorted()
     }
 
     /// An item that can't follow the server's move stays in its old folder. That folder may become
@@ -36,6 +35,7 @@ extension SyncEngine {
         let blocked = Set(plan.operations.isEmpty ? plan.blocked.map(\.id) : [])
         let stuck = trees.unappliedMoves.filter {
             trees.isOutOfScope($0) || blocked.contains($0) || work.failures[$0]?.isProblem == true
+                || isLeavingMovedFolder($0)
         }
         saved.movedItems = stuck.union(saved.movedItems).sorted()
     }
@@ -52,13 +52,24 @@ extension SyncEngine {
         }
     }
 
-    /// Whether the server has moved an item out of its folder, and not just within `top`.
+    /// Whether the server has moved an item out of its folder, and not just within `top`. A local
+    /// move is lost too if the server has put the new folder into the item.
     private func isLeaving(_ id: SyncID, _ top: SyncID) -> Bool {
-        guard trees.unappliedMoves.contains(id), trees[id].local != nil,
+        let isUndone =
+            trees.unsentMoves.contains(id)
+            && trees[id][.local].map { trees.closesCycle(id, in: $0.place.parent) } == true
+        guard isUndone || trees.unappliedMoves.contains(id), trees[id].local != nil,
             let place = trees[id][.remote]?.place
         else { return false }
         let above = sequence(first: place.parent) { self.trees[$0][.remote]?.place.parent }
         return !above.prefix(2048).contains(top)
+    }
+
+    private func isLeavingMovedFolder(_ id: SyncID) -> Bool {
+        trees.lineage(of: id, on: .local)?.dropFirst().contains {
+            trees.unappliedMoves.contains($0.id) && trees[$0.id].remote != nil
+                && isLeaving(id, $0.id)
+        } == true
     }
 
     /// The time counts too, because an edited file may not have been hashed yet.

@@ -48,17 +48,6 @@ extension Planner {
         emit(.move(on: side), id, item.moved(to: place), advancing: isSynced ? .place : [])
     }
 
-    /// Whether `folder` would be below `id` after all moves of both sides.
-    func closesCycle(_ id: SyncID, in folder: SyncID) -> Bool {
-        var next = folder
-        for _ in 0..<SyncTrees.depthMax {
-            if next == id { return true }
-            guard let parent = trees[next].merged?.place.parent else { break }
-            next = parent
-        }
-        return false
-    }
-
     private func hasFolder(_ id: SyncID, on side: Side) -> Bool {
         id == trees.root || trees.table.item(id, on: side)?.kind == .folder
     }
@@ -134,7 +123,7 @@ extension Planner {
         let (ours, theirs) = (trees[local], trees[remote])
         guard let localItem = ours[.local], let remoteItem = theirs[.remote] else { return }
         // A move that will be undone gives the name up by itself.
-        if ours.remote != nil, closesCycle(local, in: place.parent) { return }
+        if ours.remote != nil, trees.closesCycle(local, in: place.parent) { return }
         let isNew = ours.remote == nil
         var remoteYields = false
         switch (localItem.kind, remoteItem.kind) {

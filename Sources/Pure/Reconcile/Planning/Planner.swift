@@ -91,7 +91,7 @@ struct Planner {
         else { return }
         if local.place != remote.place {
             let side: Side = merged.place == local.place ? .remote : .local
-            if side == .remote, closesCycle(id, in: merged.place.parent) {
+            if side == .remote, trees.closesCycle(id, in: merged.place.parent) {
                 // The move counts as synced, so the server's place is now the later one.
                 return modify(id) { $0.synced?.place = local.place }
             }

@@ -51,8 +51,19 @@ extension SyncTrees {
         occupant(of: place, on: .local) == nil && occupant(of: place, on: .remote) == nil
     }
 
+    /// Whether `folder` would be below `id` after all moves of both sides.
+    package func closesCycle(_ id: SyncID, in folder: SyncID) -> Bool {
+        var next = folder
+        for _ in 0..<Self.depthMax {
+            if next == id { return true }
+            guard let parent = self[next].merged?.place.parent else { break }
+            next = parent
+        }
+        return false
+    }
+
     /// An item and its ancestors without the root, or nil if the item isn't below the root.
-    func lineage(of id: SyncID, on side: Side) -> [(id: SyncID, item: SyncItem)]? {
+    package func lineage(of id: SyncID, on side: Side) -> [(id: SyncID, item: SyncItem)]? {
         var lineage: [(id: SyncID, item: SyncItem)] = []
         lineage.reserveCapacity(8)
         var next = id

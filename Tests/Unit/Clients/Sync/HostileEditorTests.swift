@@ -195,6 +195,43 @@ import Testing
             ["r/.git/commondir", "r/.git/config", "r/.git/hooks/pre-commit"])
     }
 
+    @Test func aMoveThatClosesACycleTakesNoPrivateWorkBack() {
+        let story = Story(["case/old": "old", "team/hidden/": ""])
+        story.server.isShared = true
+        story.a.user.move("case", to: "team/hidden/case")
+        story.a.user.write("team/hidden/case/new", "secret")
+        story.server.move(story.server.id(at: "team")!, into: story.server.id(at: "case")!)
+        story.expect(story.run(story.a)?.problems.map(\.path), ["case/team/hidden/case"])
+        story.expect(stolen(story), [])
+        story.run(story.a, after: .upload(path: "case/team/hidden/case"))
+        story.expect(story.server.snapshot.tree["case/team/hidden/case/new"], "secret")
+    }
+
+    @Test(arguments: Side.allCases)
+    func aFileThatIsSlowToFollowAnEditorsMoveGetsNoPrivateWork(ownerMovesOn side: Side) {
+        let story = Story(["shared/case/old": "old", "private/": ""])
+        let server = story.server
+        server.isShared = true
+        // Each of these folders takes a pass, so no plan is empty while the file waits.
+        let bottom = (0..<40).reduce(server.id(at: "shared")!) { parent, _ in
+            server.plant(.folder, named: "d", in: parent)
+        }
+        server.move(server.id(at: "shared/case/old")!, into: bottom)
+        switch side {
+        case .local: story.a.user.move("shared/case", to: "private/case")
+        case .remote: server.move(server.id(at: "shared/case")!, into: server.id(at: "private")!)
+        }
+        var count = 0
+        story.a.beforeCall = { [unowned story] call in
+            guard call.hasPrefix("rename") else { return }
+            count += 1
+            if count == 20 { story.a.user.write("private/case/old", "secret") }
+        }
+        story.watch(story.a)
+        story.expect(heldNames(story.settle(story.a)), ["old"])
+        story.expect(stolen(story), [])
+    }
+
     @Test func aLongFeedWithoutNewsIsReplacedByAListing() {
         let story = Story()
         story.server.plant(.file, named: "f")
