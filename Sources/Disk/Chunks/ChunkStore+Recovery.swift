@@ -232,6 +232,9 @@ private final class VolumeScan {
     private func read(_ header: RecordHeader) throws(FileError) -> Record? {
         guard header.place.byteCount <= ChunkBuffer.byteCountMax else { return nil }
         guard header.kind != .reservation else { return .unfinished(header.place) }
+        // A record that is torn in its padding would replace an older one, and then be dropped.
+        let end = blockCount * RecordHeader.blockByteCount
+        guard header.place.range.upperBound <= end else { return nil }
         record.removeAll()
         try record.withCapacityLimit(header.place.range.count) { () throws(FileError) in
             try fill(record, from: block)

@@ -13,7 +13,7 @@ REGRESSIONS = {
     "chunks": [57083932140, 59008921223],
     "devices": [19941662789, 1798938458141502],
     "shards": [131, 261, 863, 900011, 56639823270, 58661745654, 1798958222725755],
-    "stores": [57153333281, 87962923389],
+    "stores": [57153333281, 87962923389, 1799058567479011],
 }
 # The multiples of the time for new seeds. The bugs of sync have shown once in a thousand seeds.
 NEW_SEED_WEIGHTS = {"devices": 10, "run --scenario servers": 10}

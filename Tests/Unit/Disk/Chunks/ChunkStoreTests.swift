@@ -172,6 +172,19 @@ import World
         }
     }
 
+    @Test func `a new record that is torn in its padding doesn't replace the old one`() throws {
+        try open().write([chunk(Self.large)], at: 0)
+        let (old, new) = (
+            URL(filePath: folder(Volume.name(1))), URL(filePath: folder(Volume.name(2)))
+        )
+        let before = try Data(contentsOf: old)
+        try open().write([chunk(Self.large)], at: 0, areReplaced: true)
+        // The power fails before the write is complete, and so before the old record is freed.
+        try before.write(to: old)
+        try Data(contentsOf: new).prefix(chunk(Self.large).recordByteCount - 1).write(to: new)
+        #expect(try open().reader().content(of: id(of: Self.large)) == Self.large)
+    }
+
     private func damageVolume(_ change: (inout Data) -> Void) throws {
         let url = URL(filePath: folder(try #require(try files.list(".").first)))
         var bytes = try Data(contentsOf: url)
