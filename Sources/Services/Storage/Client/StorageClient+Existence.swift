@@ -24,8 +24,9 @@ extension StorageClient {
             await withCheckedContinuation { continuation in
                 count.whenDone = { continuation.resume() }
                 ask(count.first, count, view.epoch, deadline)
-                ring(at: now + Self.hedgeDelay) { [self, weak count] in
-                    if let count { askRest(count, view.epoch, deadline) }
+                ring(at: now + Self.hedgeDelay) { [self, weak count, isUse] in
+                    guard let count else { return }
+                    LastUse.$isRecorded.withValue(isUse) { askRest(count, view.epoch, deadline) }
                 }
             }
             do throws(StorageError) { return try count.byteCounts() } catch {
