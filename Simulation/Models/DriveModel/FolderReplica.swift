@@ -32,7 +32,8 @@ package struct FolderReplica<Cursor, Position> {
     }
 
     package mutating func take(listed states: [SyncedState], next: Position?, cursor: Cursor) {
-        for state in states { items[state.item] = state }
+        // An inner folder may have moved above the root since the feed named it.
+        for state in states where state.item != root { items[state.item] = state }
         listings[0].seen.formUnion(states.map(\.item))
         listings[0].position = next
         guard next == nil else { return }

@@ -11,9 +11,10 @@ SEED_COUNTS = {"raft": 100, "stores": 100, "shards": 40, "devices": 100}
 # Seeds that once found a bug. The hunts of `run` have plans for that.
 REGRESSIONS = {
     "chunks": [57083932140, 59008921223],
-    "devices": [19941662789, 1798938458141502],
-    "shards": [131, 261, 863, 900011, 56639823270, 58661745654, 1798958222725755],
+    "devices": [19941662789, 1798938458141502, 1799059238362693],
+    "shards": [131, 261, 863, 900011, 56639823270, 58661745654, 1798958222725755, 1799059165804008],
     "stores": [57153333281, 87962923389, 1799058567479011],
+    "tiers": [1799058661205687],
 }
 # The multiples of the time for new seeds. The bugs of sync have shown once in a thousand seeds.
 NEW_SEED_WEIGHTS = {"devices": 10, "run --scenario servers": 10}

@@ -240,14 +240,23 @@ package final class SyncHunt: @unchecked Sendable {
         device.fail(10, "the hidden \(summary(of: bytes)) is published as \(name)")
     }
 
+    private var problems: [SyncProblem] { world.devices.flatMap { $0.status?.problems ?? [] } }
+
     /// Follows the advice for held items. Those that no drive can take are moved to the top.
     private func releaseHeldItems() async {
         await round()
-        for device in world.devices {
-            confirmedPaths.formUnion(device.status?.problems.map { $0.path + "/" } ?? [])
-        }
+        confirmedPaths.formUnion(problems.map { $0.path + "/" })
         await runEach(after: [.confirm, .upload(path: "")])
         await round()
+        // One device's upload may take a file out of the folder in which another has changed it.
+        let lost = problems.filter {
+            $0.reason.hasSuffix("in another folder") && !confirmedPaths.contains($0.path + "/")
+        }
+        if !lost.isEmpty {
+            confirmedPaths.formUnion(lost.map { $0.path + "/" })
+            await runEach(after: lost.map { .upload(path: $0.path) })
+            await round()
+        }
         var rescued: [String] = []
         for device in world.devices {
             for item in device.disk.inode(at: SyncWorld.sharesFolder)?.sortedChildren ?? []
