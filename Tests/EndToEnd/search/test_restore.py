@@ -36,6 +36,18 @@ def files_with_text(folder):
     return [path for path in Path(folder).rglob("*") if path.is_file() and MARK in path.read_bytes()]
 
 
+def damage_text(volume):
+    """The node may have compressed the text's record, so this finds it by the sizes in its header."""
+    with open(volume, "r+b") as opened:
+        headers = re.finditer(rb"cairnchk\x01\0\0\0(.{4}).{8}(.{4})", opened.read(), re.S)
+        starts = [header.start() for header in headers
+                  if max(int.from_bytes(size, "little") for size in header.groups()) > len(LONG)]
+        assert starts
+        for start in starts:
+            opened.seek(start + 100)
+            opened.write(b"rot")
+
+
 def finished_job_count(small):
     return sum(map(int, re.findall(r'^cairn_job_attempts_total{.*"text".*"done".*} (\d+)', small.metrics(), re.M)))
 
@@ -81,10 +93,7 @@ def test_a_damaged_text_is_extracted_again_and_delays_no_other(small, anna):
     file = put(anna, "long.docx", LONG)
     anna.find("narwhal")
     small.run("down")
-    [volume] = files_with_text(small.folder / "1/data/chunks")
-    with open(volume, "r+b") as opened:
-        opened.seek(opened.read().index(MARK))
-        opened.write(b"rot")
+    damage_text(small.folder / "1/data/chunks/volumes/00000001.volume")
     small.run("up", 1)
     put(anna, "later.txt", b"narwhal")
     small.admin("search", "rebuild")

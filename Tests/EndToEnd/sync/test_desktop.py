@@ -167,6 +167,7 @@ def test_link_and_versions_take_local_paths(new_computer, new_user, laptop, remo
     laptop.sync()
     laptop.run(f"cairn share $REMOTE --with {new_user.name} --permission write")
     guest = new_computer("guest", new_user, f"anna:{remote[1:]}")
+    eventually(lambda: remote[1:] in guest.run("cairn share list"))  # A share reaches this list asynchronously.
     guest.sync()
     versions = laptop.run("cairn versions $REMOTE/d/a --json")
     for path in "$PWD/d/a", "d/a", "./d/a", "../Cairn/d/a":

@@ -103,9 +103,14 @@ def test_with_scim_a_login_creates_no_second_account(provider, anna):
     address = f"{name}@example.org"
     path = "Users/" + scim("POST", "Users", {"userName": name, "externalId": name, "emails": [{"value": address}]})["id"]
     claims = {"sub": subject, "preferred_username": name, "email": address, "email_verified": True}
-    assert anna.refusal(*begin(provider, anna, **claims), node=2) == (403, "not_provisioned")
+
+    def is_refusal_logged():
+        assert anna.refusal(*begin(provider, anna, **claims), node=2) == (403, "not_provisioned")
+        return subject in cluster.run("logs", "2")
+
+    # After the failed logins of other tests, the log suppresses further ones for a while.
+    eventually(is_refusal_logged, pause_max=10)
     assert f"{name}-2" not in admin_command("user", "list")
-    eventually(lambda: subject in cluster.run("logs", "2"))
     scim.patch(path, {"op": "replace", "path": "externalId", "value": subject})
     assert log_in(provider, anna, **claims).api("GET", "me")["name"] == name
 
