@@ -235,6 +235,8 @@ struct Planner {
         guard !trees.unsentMoves.isEmpty else { return nil }
         let receiver: SyncID? =
             switch operation.action {
+            // The planner's own renames add nothing, and the move may be waiting for one.
+            case .moveRemote where operation.advances.isEmpty: nil
             case .createRemote, .moveRemote: operation.target.place.parent
             case .updateRemote where operation.changesContent, .resolve: operation.id
             default: nil
