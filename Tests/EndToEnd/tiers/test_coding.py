@@ -4,6 +4,7 @@ import hashlib
 import json
 import os
 import shutil
+import time
 
 import pytest
 
@@ -73,6 +74,7 @@ def test_chunks_follow_the_code(start_cluster):
 def test_conversions_that_are_killed_halfway_are_finished(start_cluster):
     coded = Coded(start_cluster(3), 30)
     coded.cluster.admin("settings", "set", "repair.bytes-per-second", 1 << 20)
+    time.sleep(2)  # A new code starts one round, which skips the chunks that are too new.
     for victim, code, piece_count in (2, "4+2", 6), (3, "off", 3):
         before = coded.total("chunks")
         coded.cluster.admin("storage", "coding", "set", code, "--accept-less")
