@@ -379,6 +379,8 @@ package final class ChunkStore {
         // A hole may lack a removal record. The index must not fall back to its location then.
         if !punched.isSuperset(of: pending) { try index.flush() }
         var areDurable = true
+        // A failed sync may undo holes, so forget them even if the index fails next.
+        defer { punched = [] }
         for (volume, places) in Dictionary(grouping: pending, by: \.volume).sorted(by: {
             $0.key < $1.key
         }) {
@@ -391,7 +393,6 @@ package final class ChunkStore {
             }
         }
         if areDurable { mayHaveStrayRemoval = false }
-        punched = []
         try index.flush()
     }
 
