@@ -43,6 +43,8 @@ package final class Device: @unchecked Sendable {
     var written: Set<[UInt8]> = []
     /// The folder in which only this device's user works, and its items as the user left them.
     var owned: (folder: String, items: FolderSnapshot)?
+    /// The folder that the user has last excluded, unless an inclusion has followed.
+    var lastExcluded: String?
     private let machine: Machine
     private(set) var process: EngineProcess?
 

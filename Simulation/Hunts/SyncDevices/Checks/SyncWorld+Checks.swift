@@ -28,12 +28,18 @@ extension SyncWorld {
     }
 
     /// Stops owing the lines that neither a device nor the server has any more.
-    package func writeOffDestroyedLines(without lost: Device? = nil) {
-        // A download that isn't in its place yet is no copy that a user has.
+    package func writeOffDestroyedLines(
+        without lost: Device? = nil, rewoundFrom former: FolderSnapshot = [:]
+    ) {
         let places =
-            devices.filter { $0 !== lost }.map {
-                $0.disk.snapshot(includingEngineFolder: true).filter {
-                    !$0.key.hasPrefix(".cairn/part-")
+            devices.filter { $0 !== lost }.map { device in
+                device.disk.snapshot(includingEngineFolder: true).filter { path, entry in
+                    // A running engine may be removing an excluded file that the server just had.
+                    let isLeaving =
+                        device.isRunning && former[path]?.bytes == entry.bytes
+                        && device.lastExcluded.map { path.hasPrefix($0 + "/") } == true
+                    // A download that isn't in its place yet is no copy that a user has.
+                    return !isLeaving && !path.hasPrefix(".cairn/part-")
                 }
             } + [serverSnapshot ?? [:]]
         ledger.writeOff(allBut: Set(places.flatMap(Ledger.lines)))

@@ -71,7 +71,9 @@ extension SyncHunt {
         case .exclusions:
             let folders = device.disk.top.descendants.filter { $0.isVisible && $0.kind == .folder }
             guard let path = folders.randomElement(using: &random)?.path else { return }
-            command(random.chance(0.7) ? .exclude(path: path) : .include(path: path), on: device)
+            let excludes = random.chance(0.7)
+            device.lastExcluded = excludes ? path : nil
+            command(excludes ? .exclude(path: path) : .include(path: path), on: device)
         case .ignoreRules:
             let user = world.devices[0].user
             guard world.devices[0].disk.isMounted else { return }
@@ -179,8 +181,9 @@ extension SyncHunt {
                 return
             }
             world.note("the server is rewound")
+            let former = world.serverSnapshot ?? [:]
             server.rewind(to: backup)
-            world.writeOffDestroyedLines()
+            world.writeOffDestroyedLines(rewoundFrom: former)
         default: break
         }
     }
