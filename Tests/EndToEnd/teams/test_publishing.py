@@ -64,6 +64,16 @@ def test_a_comment_reaches_its_thread_and_mentioned_users_who_have_access():
     assert (listed["text"], listed["resolved_by_name"]) == ("Is it final?", carla.name)
 
 
+def test_the_retry_of_a_reply_gets_the_first_answer_although_the_share_has_ended():
+    anna, ben = Member(), Member()
+    file = anna.put("root", "plan.txt", b"plan")
+    shared = share(anna, file, ben, "comment")
+    reply = "POST", f"files/{file}/comments", {"text": "Yes", "reply_to": comment(anna, file, "Is it final?")}
+    first = ben.api(*reply, headers={"Idempotency-Key": "reply"})
+    anna.api("DELETE", f"shares/{shared['share_id']}")
+    assert ben.api(*reply, headers={"Idempotency-Key": "reply"}) == first
+
+
 @pytest.mark.smoke
 def test_a_published_folder_keeps_versions_comments_addresses_and_the_mover_s_link(team, anna):
     ben, root = Member(), team["root_folder_id"]

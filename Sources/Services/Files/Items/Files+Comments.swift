@@ -47,24 +47,31 @@ extension Files {
     package func addComment(
         _ text: String, on id: ItemID, replyingTo replyTo: UInt64? = nil, for caller: Caller
     ) async throws -> UInt64 {
-        var comment = PutComment(item: id.reference, replyTo: replyTo, text: text)
-        var users = Self.mentions(in: text).map { AccountQuery(name: $0) }
-        if let replyTo {
+        let comment = PutComment(item: id.reference, replyTo: replyTo, text: text)
+        return try await put(comment, on: id, caller)
+    }
+
+    private func recipients(of comment: PutComment, on id: ItemID, _ caller: Caller) async throws
+        -> [CommentRecipient]
+    {
+        var recipients: [CommentRecipient] = []
+        var users = Self.mentions(in: comment.text).map { AccountQuery(name: $0) }
+        if let replyTo = comment.replyTo {
             users += try await authors(inThreadOf: replyTo, on: id, caller)
                 .map { AccountQuery(account: $0) }
         }
         for user in users.prefix(Self.recipientCountMax) {
             guard let found = try await authenticator.account(user),
                 found.account.row.status == .active, found.account.row.team == nil,
-                !comment.recipients.contains(where: { $0.drive == found.drive })
+                !recipients.contains(where: { $0.drive == found.drive })
             else { continue }
             let actor = Schema.Actor(
                 user: found.account.account,
                 groups: found.groups.map { ActorGroup(group: $0.group) }, domain: found.domain)
-            comment.recipients.append(
+            recipients.append(
                 CommentRecipient(actor: actor, drive: found.drive, isMentioned: user.name != nil))
         }
-        return try await put(comment, on: id, caller)
+        return recipients
     }
 
     private static let recipientCountMax = 25
@@ -135,9 +142,14 @@ extension Files {
             throw ServiceError(
                 .invalid, "comment_too_long", "a comment has at most 8192 bytes; shorten it")
         }
-        let result = try await change(
-            .putComment(put), in: id.drive, caller, request: caller.request)
-        guard let number = result.comment else { throw ServiceError.unexpectedAnswer }
+        let answer = try await change(in: id.drive, caller, request: caller.request) {
+            var put = put
+            if put.comment == nil { put.recipients = try await recipients(of: put, on: id, caller) }
+            return [DriveOperation(action: .putComment(put))]
+        }
+        guard let number = answer.results.first?.comment else {
+            throw ServiceError.unexpectedAnswer
+        }
         return number
     }
 }
