@@ -3,6 +3,7 @@
 import json
 import os
 import uuid
+from urllib.parse import quote
 
 import pytest
 
@@ -281,13 +282,41 @@ PRIVATE_WORK = ["echo secret > private/case/sub/new", "echo secret > private/cas
 SHARED_CASE = "mkdir -p p/case/sub private; echo old > p/case/sub/old; echo secret > private/diary"
 
 
-@pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
-def test_a_lock_that_delays_a_move_out_of_a_share_gets_none_of_the_later_work(owner, tmp_path, work):
+@pytest.fixture
+def editor(owner, tmp_path):
+    """An editor of `p`, who uses WebDAV."""
     editor = Account(tmp_path / "editor")
-    owner.work(SHARED_CASE + "; touch p/case/locked")
+    owner.work(SHARED_CASE + "; touch p/case/locked; mkdir p/trap")
     owner.sync()
     owner.run(f"cairn share /p --with {editor.name} --permission write")
     eventually(lambda: editor.dav("PROPFIND", f"{SHARED}/p", headers={"Depth": "0"}).status == 207)
+    return editor
+
+
+@pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
+@pytest.mark.parametrize("steps", [
+    ["MKCOL case/a", "MKCOL case/a/b", "MOVE trap case/a/b/trap", "MOVE case/sub case/a/b/trap/sub"],
+    ["DELETE case/sub", "MOVE trap case/sub"]], ids=["detour", "merge"])
+def test_a_shared_folder_that_is_moved_into_a_delayed_one_gets_no_private_work(owner, editor, steps, work):
+    owner.work(f"mv p/case private/; {work}")
+    for method, path, *target in map(str.split, steps):
+        headers = {"Destination": f"/dav/{quote(SHARED)}/p/{name}" for name in target}
+        assert editor.dav(method, f"{SHARED}/p/{path}", headers=headers).status < 300
+    token_of(lock(editor, f"{SHARED}/p/case/locked"))
+    owner.sync(code=1)
+    assert "secret" not in seen_by(editor, item(owner, "p"))
+
+
+def test_an_editor_who_delays_a_move_cannot_guess_the_names_of_later_work(owner, editor):
+    owner.work("mv p/case private/; mkdir private/case/layoffs")
+    editor.put(item(owner, "p/case"), "layoffs", b"")
+    token_of(lock(editor, f"{SHARED}/p/case/locked"))
+    owner.sync(code=1)
+    assert editor.names(item(owner, "p/case")) == ["layoffs", "locked", "sub"]
+
+
+@pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
+def test_a_lock_that_delays_a_move_out_of_a_share_gets_none_of_the_later_work(owner, editor, work):
     token = token_of(lock(editor, f"{SHARED}/p/case/locked"))
     owner.work(f"mv p/case private/; {work}; mv private/case/sub private/case/telling")
     owner.sync(code=1)

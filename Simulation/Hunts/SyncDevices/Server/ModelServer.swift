@@ -376,6 +376,12 @@ package final class ModelServer {
         if !wasInside, item.kind == .folder { relist(id) }
     }
 
+    /// Moves an item to the trash without any check.
+    package func delete(_ id: SyncID) {
+        state.items[id]!.isTrashed = true
+        record(id, key: nil)
+    }
+
     private static func item(_ kind: SyncItem.Kind, named name: String, in parent: SyncID)
         -> SyncItem
     {

@@ -14,18 +14,53 @@ extension SyncEngine {
         let leaving = trees.unsentMoves.union(saved.movedItems).sorted().flatMap { top in
             ([top] + trees.descendants(of: top, on: .local)).filter { isLeaving($0, top) }
         }
-        let lost = leaving.filter(hasChanges)
-        var shared: Set<UInt64> = []
-        for drive in Set(lost.map(\.drive)).sorted() {
-            let isShared = saved.mayHaveHiddenItems ? true : try await server.isShared(drive: drive)
-            if isShared { shared.insert(drive) }
-        }
-        let reason = "you have changed it here, but the server has it in another folder"
-        hold(lost.filter { shared.contains($0.drive) }.map { ($0, reason) }, .doubtful)
+        _ = try await holdIfChanged(leaving)
         let stuck = saved.movedItems.filter {
             trees.unappliedMoves.contains($0) || trees[$0].remote == nil && trees[$0].synced != nil
         }
         saved.movedItems = trees.unsentMoves.union(stuck + leaving).sorted()
+    }
+
+    /// Makes the last check before the engine takes items out of moved folders on the disk. An
+    /// editor can delay a batch at will, so these moves run alone, right after a scan.
+    func screenDepartures(_ operations: [SyncOperation]) async throws -> [SyncOperation] {
+        let tops = trees.unsentMoves.union(saved.movedItems)
+        let departures = tops.isEmpty ? [] : operations.filter { isDeparture($0, from: tops) }
+        guard !departures.isEmpty else { return operations }
+        for local in departures.compactMap(\.local) {
+            markDirty(local.item.place.parent)
+            guard local.item.kind == .folder else { continue }
+            scanner.dirty[local.identity, default: DirtyFolder()]
+                .merge(DirtyFolder(needsListing: true, isDeep: true))
+        }
+        try await scan()
+        guard try await !holdIfChanged(departures.map(\.id)) else { return [] }
+        return departures.filter { trees[$0.id].local == $0.local }
+    }
+
+    private func isDeparture(_ operation: SyncOperation, from tops: Set<SyncID>) -> Bool {
+        guard operation.action == .moveLocal, let from = operation.local?.item.place.parent,
+            case let to = operation.target.place.parent, from != to
+        else { return false }
+        func topsAbove(_ folder: SyncID) -> Set<SyncID> {
+            tops.intersection(trees.lineage(of: folder, on: .local)?.map(\.id) ?? [])
+        }
+        // A merge of two folders leaves an item at the path that the user has chosen.
+        return tops.contains(operation.id) && !operation.advances.isEmpty
+            || !topsAbove(from).isSubset(of: topsAbove(to))
+    }
+
+    /// Returns whether it has held any item.
+    private func holdIfChanged(_ ids: [SyncID]) async throws -> Bool {
+        let changed = ids.filter { trees[$0].local != nil && hasChanges(atOrBelow: $0) }
+        var shared: Set<UInt64> = []
+        for drive in Set(changed.map(\.drive)).sorted() {
+            let isShared = saved.mayHaveHiddenItems ? true : try await server.isShared(drive: drive)
+            if isShared { shared.insert(drive) }
+        }
+        let reason = "you have changed it here, but the server has it in another folder"
+        hold(changed.filter { shared.contains($0.drive) }.map { ($0, reason) }, .doubtful)
+        return !shared.isEmpty
     }
 
     /// An item that can't follow the server's move stays in its old folder. That folder may become

@@ -100,7 +100,7 @@ extension SyncEngine {
         var local: [SyncOperation] = []
         var remote: [CommitRequest] = []
         var byteCount = 0
-        for operation in prioritized(plan.operations) {
+        for operation in try await screenDepartures(prioritized(plan.operations)) {
             try checkNotStopping()
             do {
                 if operation.action.side == .local {

@@ -137,8 +137,10 @@ extension Planner {
             }
             remoteYields = isNew && localItem.modified > remoteItem.modified
         }
+        // A rename on the server would tell the old folder's readers which names the user has added.
         if remoteYields, theirs.remote?.isWritable == true, !options.immovable.contains(remote),
-            trees[place.parent].remote?.isWritable != false
+            trees[place.parent].remote?.isWritable != false,
+            unsentMoves(atOrAbove: place.parent).isEmpty
         {
             move(remote, to: copyPlace(for: place), on: .remote, isSynced: false)
         } else {
@@ -158,7 +160,9 @@ extension Planner {
         guard let item = trees[source][.local], !trees.unremovable.contains(source),
             mayMerge(source, into: folder),
             let lineage = trees.lineage(of: folder, on: .local),
-            !lineage.contains(where: { $0.id == source })
+            !lineage.contains(where: { $0.id == source }),
+            // The children would no longer wait for a move that they had to wait for (invariant 4).
+            unsentMoves(atOrAbove: source).allSatisfy(unsentMoves(atOrAbove: folder).contains)
         else { return false }
         let children = trees.children(of: source, on: .local)
         guard children.allSatisfy({ scope(of: $0) == .included }) else { return false }

@@ -232,7 +232,6 @@ struct Planner {
 
     /// The item whose move must reach the server before an operation does (invariant 4).
     private func unsentMove(before operation: SyncOperation) -> SyncID? {
-        guard !trees.unsentMoves.isEmpty else { return nil }
         let receiver: SyncID? =
             switch operation.action {
             // The planner's own renames add nothing, and the move may be waiting for one.
@@ -241,8 +240,12 @@ struct Planner {
             case .updateRemote where operation.changesContent, .resolve: operation.id
             default: nil
             }
-        let lineage = receiver.flatMap { trees.lineage(of: $0, on: .local) }
-        return lineage?.last { trees.unsentMoves.contains($0.id) }?.id
+        return receiver.flatMap { unsentMoves(atOrAbove: $0).last }
+    }
+
+    func unsentMoves(atOrAbove id: SyncID) -> [SyncID] {
+        guard !trees.unsentMoves.isEmpty else { return [] }
+        return trees.lineage(of: id, on: .local)?.map(\.id).filter(trees.unsentMoves.contains) ?? []
     }
 
     private mutating func lock(_ operation: SyncOperation) {

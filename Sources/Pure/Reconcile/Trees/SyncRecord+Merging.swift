@@ -64,11 +64,11 @@ extension SyncRecord {
         return local == nil ? .remote : .local
     }
 
+    /// A move that the server has made too counts until the planner has seen it, because the server
+    /// may have made it later, and other changes in between.
     var hasUnsentMove: Bool {
-        guard let parent = local?.item.place.parent, synced != nil || remote != nil else {
-            return false
-        }
-        return parent != synced?.place.parent && parent != remote?.item.place.parent
+        guard let local, let before = synced ?? remote?.item else { return false }
+        return local.item.place.parent != before.place.parent
     }
 
     /// A deleted folder counts too, since it may be restored to another place.

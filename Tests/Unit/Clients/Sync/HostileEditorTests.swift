@@ -232,6 +232,30 @@ import Testing
         story.expect(stolen(story), [])
     }
 
+    @Test func workDuringThePassThatUndoesAMoveIsHeld() {
+        let story = Story(["shared/case/old": "old", "private/": ""])
+        let server = story.server
+        server.isShared = true
+        story.a.user.move("shared/case", to: "private/case")
+        server.move(server.id(at: "shared/case")!, into: server.id(at: "shared")!, as: "taken")
+        story.before("changes", on: story.a) { story.a.user.write("private/case/new", "secret") }
+        story.sync(story.a)
+        story.expect(story.run(story.a)?.problems.map(\.path), ["private/case"])
+        story.expect(stolen(story), [])
+    }
+
+    @Test func aMoveThatTheOwnerRepeatsOnTheServerTakesNoPrivateWorkBack() {
+        let story = Story(["shared/case/old": "old", "private/": ""])
+        let server = story.server
+        server.isShared = true
+        story.a.user.move("shared/case", to: "private/case")
+        story.a.user.write("private/case/old", "secret")
+        server.move(server.id(at: "shared/case/old")!, into: server.id(at: "shared")!)
+        server.move(server.id(at: "shared/case")!, into: server.id(at: "private")!)
+        story.expect(story.run(story.a)?.problems.map(\.path), ["private/case/old"])
+        story.expect(stolen(story), [])
+    }
+
     @Test func aLongFeedWithoutNewsIsReplacedByAListing() {
         let story = Story()
         story.server.plant(.file, named: "f")
