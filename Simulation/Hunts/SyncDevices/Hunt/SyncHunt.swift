@@ -269,6 +269,7 @@ package final class SyncHunt: @unchecked Sendable {
                 let name = "rescued \(random.next())"
                 device.user.move(item.path, to: name)
                 rescued.append(name)
+                confirmedPaths.insert(name + "/")
             }
         }
         if world.team != nil { await round() }
