@@ -35,7 +35,8 @@ extension Transaction {
         // The stamp adds each folder's own role, so the hash mustn't depend on a folder.
         let anywhere = VisiblePlace(walk: AncestorWalk(steps: []), role: .viewer)
         return FolderTags(
-            latest: try cachedChangesToRaise(), base: try epoch ^ rightsHash(in: anywhere))
+            latest: try cachedChangesToRaise(),
+            base: try epoch ^ rightsHash(in: anywhere, isForTag: true))
     }
 
     /// Clients poll the tags of drives that seldom change, so queries share this result.

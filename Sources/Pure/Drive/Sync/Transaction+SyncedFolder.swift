@@ -91,7 +91,10 @@ extension Transaction {
     /// A hash that changes if the actor's rights below the folder may have changed without an entry
     /// in the feed: a grant has expired, or the account has joined or left a group. It also covers the
     /// grants that reach into the folder from outside, whose entries `skippingOtherChanges` skips.
-    func rightsHash(in folder: VisiblePlace) throws(Failure) -> UInt64 {
+    ///
+    /// An expired grant may be removed without an entry, so a cursor covers the grants that have yet
+    /// to expire too. A folder's tag needn't, since the removal comes with a change of the item.
+    func rightsHash(in folder: VisiblePlace, isForTag: Bool = false) throws(Failure) -> UInt64 {
         guard !isOwner else { return 0 }
         var bytes = [UInt8(truncatingIfNeeded: folder.role.rawValue)]
         bytes += [UInt8](packing: actor.groups.map(\.group).sorted()) + (actor.domain ?? "").utf8
@@ -101,6 +104,7 @@ extension Transaction {
             let grant = try decode(GrantRow.self, value, at: prefix + rest)
             var reader = KeyReader(rest)
             if isActor(grant.principal), let item = reader.ordered() {
+                if grant.expires != nil, !isForTag { bytes += rest }
                 if isOver(grant.expires) {
                     bytes += rest
                 } else if try hasConflictedCopies(item) || folder.walk.contains(item) {
