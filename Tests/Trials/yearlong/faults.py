@@ -137,10 +137,13 @@ def schedule(count, dice):
     # The number of other draws depends on timing, and must not change the order of later rounds.
     order = random.Random(dice.random())
     yield from (rolling_upgrade, key_rotation)
-    passing, restarting = [freeze, wrong_clock], [kill, full_disk, damaged_metadata]
+    passing, restarting = [freeze], [kill, full_disk, damaged_metadata]
     if count >= 3:
-        passing += [partition, partition, damaged_chunks]
+        passing += [wrong_clock, partition, partition, damaged_chunks]
         restarting += [replaced_node]
+    else:
+        # A date that jumps ahead ends the marks on garbage, as a restart does.
+        restarting += [wrong_clock] * 6
     while True:
         yield from order.sample(passing + restarting, len(passing + restarting))
         # Garbage collection begins anew after a restart or a new placement. It takes four minutes here, which stand for two days.
