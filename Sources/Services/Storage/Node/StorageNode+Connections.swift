@@ -10,6 +10,8 @@ package import World
 /// `@unchecked Sendable`: used in the node's isolation only.
 final class InboundStorageConnection: @unchecked Sendable {
     let link: any MessageConnection
+    /// Counts the node's connections in the order of their arrival.
+    let number: Int
     /// The chunks that are being received, by request number.
     var arriving: [UInt64: ChunkBuffer] = [:]
     /// The chunks that are being sent, interleaved piece by piece.
@@ -28,8 +30,9 @@ final class InboundStorageConnection: @unchecked Sendable {
         var offset = 0
     }
 
-    init(_ link: any MessageConnection) {
+    init(_ link: any MessageConnection, number: Int) {
         self.link = link
+        self.number = number
     }
 }
 
@@ -70,7 +73,9 @@ extension StorageNode {
             accept: { [weak self] link in
                 guard let self, isMember(link) else { return nil }
                 assumeIsolated {
-                    $0.callers[ObjectIdentifier(link)] = InboundStorageConnection(link)
+                    $0.acceptedCount += 1
+                    $0.callers[ObjectIdentifier(link)] = InboundStorageConnection(
+                        link, number: $0.acceptedCount)
                 }
                 return InboundConnectionHandler(self)
             }, refused: refused)
@@ -81,7 +86,15 @@ extension StorageNode {
     package func stopListening() {
         listener?.close()
         listener = nil
-        for caller in callers.values { caller.link.close() }
+        closeCallers { _ in true }
+    }
+
+    /// The dictionary's order depends on addresses, which would make simulations differ.
+    func closeCallers(where isClosed: (any MessageConnection) -> Bool) {
+        for caller in callers.values.sorted(by: { $0.number < $1.number })
+        where isClosed(caller.link) {
+            caller.link.close()
+        }
     }
 
     fileprivate func received(_ message: RawSpan, on link: any MessageConnection) {

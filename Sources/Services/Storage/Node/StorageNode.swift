@@ -102,6 +102,7 @@ package actor StorageNode {
     /// The changes of the disks' states that `watchDisks` has yet to return.
     private var diskEvents: [DiskReport] = []
     var callers: [ObjectIdentifier: InboundStorageConnection] = [:]
+    var acceptedCount = 0
     var listener: (any Listener)?
     var frame = StorageFrame()
     private(set) var problems: @Sendable () async -> NodeProblems = { NodeProblems() }
@@ -167,7 +168,7 @@ package actor StorageNode {
 
     /// Closes the connections of nodes that the cluster has removed.
     package func closeRemovedPeers(_ isMember: (any MessageConnection) -> Bool) {
-        for caller in callers.values where !isMember(caller.link) { caller.link.close() }
+        closeCallers { !isMember($0) }
     }
 
     /// Sets the callback that lists this process's health problems, which gateways fetch for
