@@ -63,6 +63,14 @@ package final class Device: @unchecked Sendable {
     package var isRunning: Bool { process != nil }
     package var snapshot: FolderSnapshot { disk.snapshot() }
 
+    /// For a join to a real server, whose items the world doesn't know. A copy of another device's
+    /// file may look like one that was deleted or moved there.
+    package func noteCopiesAsLookalikes() {
+        if world.devices.contains(where: { $0 !== self && !$0.written.isDisjoint(with: written) }) {
+            world.hasLookalikes = true
+        }
+    }
+
     /// The names in the engine's own folder.
     package var engineFiles: [String] { disk.inode(at: ".cairn")?.descendants.map(\.path) ?? [] }
 

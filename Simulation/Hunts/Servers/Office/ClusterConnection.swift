@@ -123,7 +123,8 @@ final class ClusterConnection: SyncServer, @unchecked Sendable {
     }
 
     func deletedFiles() async throws -> [Sync.DeletedFile] {
-        try await send { [self] files, caller in
+        defer { device.noteCopiesAsLookalikes() }
+        return try await send { [self] files, caller in
             var (found, cursor) = ([] as [Sync.DeletedFile], nil as String?)
             repeat {
                 let page = try await files.deletedFiles(
