@@ -135,7 +135,10 @@ package final class ServerRun: @unchecked Sendable {
             office.isStopping = true
         }
         office.note("people stop working")
-        if features.contains(.accounts) { await office.makeLastChange() }
+        if features.contains(.accounts) {
+            if office.chance(0.8) { await office.changeQuotaUnderTwoLeaders() }
+            await office.makeLastChange()
+        }
         await office.wait { try await office.unfinishedWork() }
         await office.wait { try await office.unsettledAccount() }
         // The background loops get the time to delete what they shouldn't, such as a closed team.

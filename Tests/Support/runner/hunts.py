@@ -8,11 +8,12 @@ from .part import FAILED, PASSED, RELEASE, tail
 SIMULATOR = RELEASE / "cairn-sim"
 # The number of fixed seeds, where it isn't ten.
 SEED_COUNTS = {"raft": 100, "stores": 100, "shards": 40, "devices": 100}
-# Seeds that once found a bug. The hunts of `run` have plans for that.
+# Seeds that once found a bug. The hunts of `run` also have plans for that.
 REGRESSIONS = {
     "chunks": [57083932140, 59008921223],
     "devices": [19941662789, 1798938458141502, 1799059238362693, 1799059238365366, 1799065425164198,
                 1799069670131605, 1799072578474657],
+    "run --scenario servers --brief": [38],
     "shards": [131, 261, 863, 900011, 56639823270, 58661745654, 1798958222725755, 1799059165804008,
                1799072519337564],
     "stores": [57153333281, 87962923389, 1799058567479011, 1799062326668656],
@@ -51,7 +52,8 @@ def run_fixed_seeds(part):
     for hunt in all_hunts(part):
         if not hunt.startswith("run"):
             run(hunt, SEED_COUNTS.get(hunt, 10))
-        for seed in REGRESSIONS.get(hunt, []):
+    for hunt, seeds in REGRESSIONS.items():
+        for seed in seeds:
             record(part, f"{hunt} {seed}", run_seeds(part, hunt, seed, 1)[1])
     # These seeds take all scenarios in turn, after the plans that once failed.
     first, second = (

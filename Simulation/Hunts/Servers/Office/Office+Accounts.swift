@@ -143,6 +143,24 @@ extension Office {
         cluster.count("passwords revoked")
     }
 
+    /// The control group's leader is replaced while it waits for a shard. It must not undo the quota
+    /// that its successor applies.
+    func changeQuotaUnderTwoLeaders() async {
+        guard !cluster.isCalm, let old = cluster.leaders[StateMachineFactory.control],
+            let shard = cluster.leader, shard !== old,
+            let drive = drives.first(where: { !$0.keeper.isDeleted && !$0.isTeam })
+        else { return }
+        cluster.network.cut(from: old.name, to: shard.name, for: .seconds(8))
+        await changeQuota(of: drive, to: 1 << 31)
+        await cluster.sleep(.seconds(2))
+        for other in cluster.members where other !== old {
+            cluster.network.cut(from: old.name, to: other.name, for: .seconds(6))
+        }
+        await changeQuota(of: drive, to: 1 << 32)
+        await cluster.sleep(.seconds(10))
+        await wait { try await unsettledAccount() }
+    }
+
     /// A later change would repeat the work that this one leaves to the control group's next leader.
     func makeLastChange() async {
         let givers = drives.flatMap(\.folders).flatMap { $0.grants.sorted { $0.key < $1.key } }
@@ -156,6 +174,7 @@ extension Office {
     }
 
     func changeQuota(of drive: KnownDrive, to quota: UInt64) async {
+        note("the administrator sets the quota of \(drive.name) to \(quota)")
         drive.quota = nil
         let operation: any AdminOperation =
             drive.isTeam

@@ -139,7 +139,7 @@ extension Office {
                 return "the drive \(drive.name) doesn't keep deleted data for the cluster's times"
             }
             if let quota = drive.quota, row.byteCountMax != quota {
-                return "the drive \(drive.name) lacks its new quota"
+                return "the drive \(drive.name) has the quota \(row.byteCountMax), not \(quota)"
             }
         }
         return nil

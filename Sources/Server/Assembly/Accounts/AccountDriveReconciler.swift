@@ -17,9 +17,12 @@ internal import World
 ///    Only an administrator opens a drive that a restore has blocked.
 /// 4. An account that fails is tried again, and holds up no other. A shard that doesn't answer is
 ///    waited for once in a pass.
+/// 5. A former leader must not undo its successor's work. It stops once it has read a drive, and
+///    the successor checks all accounts again after the commands in flight have timed out.
 actor AccountDriveReconciler {
     private static let interval = Duration.seconds(2)
     private static let intervalOfAll = Duration.seconds(3_600)
+    private static let intervalAfterElection = Duration.seconds(60)
 
     private let replicas: Replicas
     private let control: LocalControlClient
@@ -37,7 +40,7 @@ actor AccountDriveReconciler {
     private var slots = SlotMap.initial
     private var failure: (any Error)?
     private var clockOffset: UInt64 = 0
-    private var lastFullCheck = Instant(nanoseconds: 0)
+    private var nextFullCheck = Instant(nanoseconds: 0)
 
     init(_ replicas: Replicas) {
         self.replicas = replicas
@@ -67,8 +70,7 @@ actor AccountDriveReconciler {
             (seen, clockOffset) = (nil, offset)
         }
         let index = await replicas.controlIndex
-        guard seen == nil || index != checkedIndex || now - lastFullCheck >= Self.intervalOfAll
-        else { return }
+        guard seen == nil || index != checkedIndex || now >= nextFullCheck else { return }
         if case .slots(let table) = try await control.ask(.slots(SlotsQuery())) {
             slots.take(table)
         }
@@ -81,10 +83,11 @@ actor AccountDriveReconciler {
     }
 
     private func look() async throws {
-        guard let seen, now - lastFullCheck < Self.intervalOfAll else {
+        guard let seen, now < nextFullCheck else {
             let latest = try await audit(before: nil).first?.sequence ?? 0
             try await settleAll()
-            (seen, lastFullCheck) = (latest, now)
+            nextFullCheck = now + (seen == nil ? Self.intervalAfterElection : Self.intervalOfAll)
+            seen = latest
             return
         }
         var changes: [AuditRowInfo] = []
@@ -150,6 +153,10 @@ actor AccountDriveReconciler {
         var description: String { "account \(account): \(cause)" }
     }
 
+    private struct LeadershipLost: Error, CustomStringConvertible {
+        var description: String { "another node leads now" }
+    }
+
     private func audit(before: UInt64?) async throws -> [AuditRowInfo] {
         let query = AuditQuery(before: before, countMax: 100)
         let answer = try await control.ask(query)
@@ -208,6 +215,7 @@ actor AccountDriveReconciler {
         let answer = try await replicas.client.query(
             drive: drive, by: Actor(user: account.account), .driveStat(DriveStatQuery()),
             until: now + .seconds(10))
+        guard await isLeading else { throw LeadershipLost() }
         silentShards.remove(shard(of: account.account))
         if account.row.team != nil { try await settleTeam(account, quota, answer) }
         // A drive refuses its deletion until it has learned that a hold was released.
