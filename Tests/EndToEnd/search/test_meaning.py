@@ -92,7 +92,12 @@ def tag(user, item, *tags):
 
 
 def suggested(user, item, node=1):
-    return user.api("GET", f"files/{item}/suggested-tags", node=node)["tags"]
+    """Asks again if the answer says so. An index may miss its deadline on a busy machine."""
+    def ask():
+        answer = user.api("GET", f"files/{item}/suggested-tags", node=node)
+        return "Try again" not in answer.get("reason", "") and answer
+
+    return eventually(ask)["tags"]
 
 
 def scores(answer):
@@ -106,9 +111,9 @@ def test_a_synonym_finds_a_file_whose_tags_are_suggested(server, anna):
     tag(anna, red, "garage")
     answer = anna.find("automobile", 2)
     assert names(answer) == ["red.txt", "blue.txt"] and answer["results"][0]["snippet"] == "red car"
-    assert names(anna.search("automobile -red")) == ["blue.txt"] == names(anna.search('automobile "fast car"'))
-    assert names(anna.search("xqzv")) == []
-    assert anna.run("file", "tag", "blue.txt", "--suggest") == "garage\n"
+    assert names(anna.find("automobile -red")) == ["blue.txt"] == names(anna.find('automobile "fast car"'))
+    anna.find("xqzv", 0)
+    assert eventually(lambda: anna.run("file", "tag", "blue.txt", "--suggest")) == "garage\n"
     tag(anna, blue, "Garage")
     assert suggested(anna, blue) == []
     assert KEY not in json.dumps([admin("settings", "list"), admin("embeddings", "show")])
