@@ -147,6 +147,7 @@ def schedule(count, dice):
     while True:
         yield from order.sample(passing + restarting, len(passing + restarting))
         # Garbage collection begins anew after a restart or a new placement. It takes four minutes here, which stand for two days.
-        end = time.monotonic() + 270
+        # A single node has no replacement that empties its disk.
+        end = time.monotonic() + (270 if count >= 3 else 390)
         while time.monotonic() < end:
             yield dice.choice(passing)
