@@ -72,6 +72,7 @@ extension SyncHunt {
             let folders = device.disk.top.descendants.filter { $0.isVisible && $0.kind == .folder }
             guard let path = folders.randomElement(using: &random)?.path else { return }
             let excludes = random.chance(0.7)
+            guard !device.isRunning || device.process?.job == .watch else { return }
             device.lastExcluded = excludes ? path : nil
             command(excludes ? .exclude(path: path) : .include(path: path), on: device)
         case .ignoreRules:

@@ -266,10 +266,16 @@ package final class SyncHunt: @unchecked Sendable {
         for device in world.devices {
             for item in device.disk.inode(at: SyncWorld.sharesFolder)?.sortedChildren ?? []
             where item.path != SyncWorld.teamPath && !world.isDisposable(item.path) {
-                let name = "rescued \(random.next())"
+                let (name, source) = ("rescued \(random.next())", item.path + "/")
                 device.user.move(item.path, to: name)
                 rescued.append(name)
-                confirmedPaths.insert(name + "/")
+                // The check for needless copies knows its exceptions by their paths.
+                func moved(_ paths: Set<String>) -> [String] {
+                    paths.filter { $0.hasPrefix(source) }
+                        .map { name + "/" + $0.dropFirst(source.count) }
+                }
+                world.moveTargets.formUnion(moved(world.moveTargets))
+                confirmedPaths.formUnion(moved(confirmedPaths))
             }
         }
         if world.team != nil { await round() }
