@@ -175,9 +175,10 @@ extension Model {
         return way.dropLast().reversed().compactMap { items[$0]?.name }.joined(separator: "/")
     }
 
-    /// Returns 0 if the path doesn't exist.
+    /// Returns 0 if the path doesn't exist. None starts at the trash, where names may repeat.
     private func number(at path: String, below start: UInt64) -> UInt64 {
-        path.split(separator: "/").reduce(start) { folder, name in
+        guard start != WellKnownItem.trash else { return 0 }
+        return path.split(separator: "/").reduce(start) { folder, name in
             children(of: folder).first { Array($0.item.name.utf8) == Array(name.utf8) }?.number ?? 0
         }
     }
