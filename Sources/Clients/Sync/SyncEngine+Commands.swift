@@ -63,7 +63,10 @@ extension SyncEngine {
     private func scanForCommand() async throws {
         guard try checkPairing() else { throw Interruption.stop(.folderMissing) }
         try await recoverLocalChanges()
-        if work.commits.isEmpty { try await scan() }
+        guard work.commits.isEmpty else { return }
+        try await scan()
+        // A scan renames items whose names are equal in NFC, and only the next scan finds them.
+        for _ in 0..<8 where !scanner.dirty.isEmpty { try await scan() }
     }
 
     /// Releases the held items at and below a path.

@@ -248,18 +248,13 @@ package final class SyncHunt: @unchecked Sendable {
         confirmedPaths.formUnion(problems.map { $0.path + "/" })
         await runEach(after: [.confirm, .upload(path: "")])
         await round()
-        let later = problems.filter {
-            // One device's upload may take a file out of the folder in which another has changed it.
-            let isLost = $0.reason.hasSuffix("in another folder")
-            // Of two names that are equal in NFC, a confirmation sees only one. The other is renamed.
-            let isTwin =
-                plan.has(.unicodeNames) && $0.reason.hasPrefix("it may have been hidden")
-                && $0.path.parentAndName.name.hasPrefix("é (")
-            return (isLost || isTwin) && !confirmedPaths.contains($0.path + "/")
+        // One device's upload may take a file out of the folder in which another has changed it.
+        let lost = problems.filter {
+            $0.reason.hasSuffix("in another folder") && !confirmedPaths.contains($0.path + "/")
         }
-        if !later.isEmpty {
-            confirmedPaths.formUnion(later.map { $0.path + "/" })
-            await runEach(after: later.map { .upload(path: $0.path) })
+        if !lost.isEmpty {
+            confirmedPaths.formUnion(lost.map { $0.path + "/" })
+            await runEach(after: lost.map { .upload(path: $0.path) })
             await round()
         }
         var rescued: [String] = []
