@@ -15,6 +15,7 @@ def lose_all_chunks(cluster):
     cluster.run("down")
     cluster.replace_chunk_disk()
     cluster.run("up", 1)
+    eventually(lambda: "haven't finished their search" not in cluster.attempt("storage", "lost-file", "list").stdout)
 
 
 def put(user, name, size=50_000, folder="root"):
