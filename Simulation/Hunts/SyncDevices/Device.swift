@@ -63,8 +63,8 @@ package final class Device: @unchecked Sendable {
     package var isRunning: Bool { process != nil }
     package var snapshot: FolderSnapshot { disk.snapshot() }
 
-    /// For a join to a real server, whose items the world doesn't know. A copy of another device's
-    /// file may look like one that was deleted or moved there.
+    /// A joining device holds a copied file if the server has deleted or moved the original. The
+    /// world can't see a real server's items, so any copy of another device's file counts.
     package func noteCopiesAsLookalikes() {
         if world.devices.contains(where: { $0 !== self && !$0.written.isDisjoint(with: written) }) {
             world.hasLookalikes = true
