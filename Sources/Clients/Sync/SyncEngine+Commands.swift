@@ -127,11 +127,17 @@ extension SyncEngine {
                     paths.contains { Self.isPath($0, within: hold.path) }
                 }
         }
-        for id in ids { try await hashNow(id) }
+        // An item that is elsewhere on the disk comes back, and keeps its edits.
+        let absent = Set(
+            ids.filter {
+                pathText(of: $0, on: .local).map { Self.isPath($0, within: path) } == false
+            })
+        let discarded = ids.filter { !absent.contains($0) }
+        for id in discarded { try await hashNow(id) }
         // The originals of the discarded items stay, as after a move to another drive.
-        for id in deletions(replacedBy: ids).sorted() { cancelDeletion(of: id) }
+        for id in deletions(replacedBy: discarded).sorted() { cancelDeletion(of: id) }
         for id in ids {
-            trees.revert(id)
+            trees.revert(id, absent.contains(id) ? .place : .all)
             work.failures[id] = nil
         }
         forgetSettledItems()

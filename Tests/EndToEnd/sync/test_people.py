@@ -390,6 +390,85 @@ def test_a_folder_that_an_editor_restores_gets_no_private_work(owner, ben):
     assert seen_by(ben.user, item(owner, "p")) == {"old"}
 
 
+@pytest.mark.parametrize("steps", [
+    "mv @/case/sub @/taken", "mv @/case @/taken; cairn mkdir @/case", "rm -r @/case; cairn mkdir @/case"],
+    ids=["emptied", "renamed", "deleted"])
+@pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
+def test_what_an_editor_did_before_a_folder_was_hidden_gets_him_no_private_work(owner, ben, steps, work):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    ben.run("cairn " + steps.replace("@", f"{owner.user.name}:p"))
+    share(owner, ben, "p/case", "none")
+    owner.work(work.replace("private/case", "p/case"))
+    owner.sync(code=1)
+    assert "secret" not in seen_by(ben.user, item(owner, "p"))
+
+
+@pytest.mark.parametrize("removal", ["rm @/old", "mv @/old @/taken"], ids=["deleted", "renamed"])
+def test_hiding_a_file_that_an_editor_has_swapped_gets_him_no_private_work(owner, ben, removal):
+    start_with(owner, ben, "mkdir p; echo old > p/old; echo bait > p/bait", p="write")
+    ben.run(f"cairn {removal}; cairn mv @/bait @/old".replace("@", f"{owner.user.name}:p"))
+    owner.work(f"cairn share /p/old --with {ben.user.name} --permission none; echo secret > p/old")
+    owner.sync(code=1)
+    assert "secret" not in seen_by(ben.user, item(owner, "p"))
+
+
+def test_a_folder_that_an_editor_took_before_a_revocation_gets_no_private_work(owner, ben):
+    start_with(owner, ben, SHARED_CASE + "; mkdir q", p="write", q="write")
+    ben.run(f"cairn mv {owner.user.name}:p/case {owner.user.name}:q/")
+    owner.work(f"cairn share /p --revoke {ben.user.name}; echo secret > p/case/new")
+    owner.sync(code=1)
+    assert owner.problems().keys() == {"p/case"}
+    assert seen_by(ben.user, item(owner, "q")) == {"old"}
+
+
+@pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
+@pytest.mark.parametrize("steps, sharing", [
+    ("mv @/trap @/case/; cairn mv @/case/sub @/case/trap/", "share /p/trap --with $BEN --permission write"),
+    ("mv @/trap @/case/; cairn mv @/case/sub @/case/trap/", "link /p/trap"),
+    ("rm -r @/case/sub; cairn mv @/trap @/case/sub", "link /p/trap")], ids=["share", "link", "merge"])
+def test_a_folder_with_a_share_of_its_own_gets_no_private_work(owner, ben, steps, sharing, work):
+    start_with(owner, ben, SHARED_CASE + "; mkdir p/trap", p="write")
+    owner.run("cairn " + sharing.replace("$BEN", ben.user.name))
+    trap = item(owner, "p/trap")
+    owner.work(f"mv p/case private/; {work}")
+    ben.run("cairn " + steps.replace("@", f"{owner.user.name}:p"))
+    owner.sync(code=1)
+    assert "secret" not in seen_by(owner.user, trap)
+
+
+def test_an_open_file_that_an_editor_restores_gets_no_private_work(owner, ben):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    top = f"{owner.user.name}:p"
+    with open(owner.folder / "p/case/sub/old", "a") as file:
+        ben.run(f"cairn mv {top}/case/sub/old {top}/taken; cairn rm {top}/taken")
+        owner.sync(code=1)
+        owner.work("mv p/case private/")
+        owner.sync(code=1)
+        file.write("secret")
+    ben.run(f"cairn trash restore {top}/taken")
+    owner.sync(code=1)
+    assert seen_by(ben.user, item(owner, "p")) == {"old"}
+
+
+def test_reverting_a_shared_folder_neither_publishes_nor_discards_the_work_that_has_left_it(owner, ben):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    owner.work("mv p/case private/; echo secret | tee private/case/new > private/case/sub/old")
+    owner.run("cairn sync revert Cairn/p || true")
+    owner.sync(code=1)
+    assert seen_by(ben.user, item(owner, "p")) == {"old"}
+    assert (owner.folder / "private/case/sub/old").read_text() == "secret\n"
+
+
+def test_an_edit_follows_a_move_that_gives_nobody_access(owner, ben):
+    start_with(owner, ben, SHARED_CASE + "; mkdir p/done; echo 1 > p/case/doc", p="write")
+    ben.sync("--shared")
+    ben.work(f"echo edited > '{SHARED}/p/case/doc'")
+    owner.work("cairn mv /p/case/doc /p/done/; cairn rm -r /p/case/sub; cairn mv /p/case /private/; echo new > p/case/new")
+    ben.sync()
+    owner.sync()
+    assert owner.run("cairn cat /p/done/doc /private/case/new") == "edited\nnew"
+
+
 def test_everyday_moves_are_not_held_in_a_drive_that_hides_items(owner, ben):
     start_with(owner, ben, "mkdir -p p/hr work/done old; echo 1 > work/doc; echo 2 > draft; echo 3 > report", p="write")
     share(owner, ben, "p/hr", "none")

@@ -47,7 +47,11 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
         }
     }
 
-    func isShared(drive: UInt64) async throws -> Bool { server.isShared }
+    func isShared(drive: UInt64) async throws -> Bool { !server.sharedFolders.isEmpty }
+
+    func sharing(of id: SyncID) async throws -> ServerSharing? {
+        try await send { $0.sharing(of: id) }
+    }
 
     func deletedFiles() async throws -> [DeletedFile] {
         // A user may edit a lookalike between the scan and the answer.

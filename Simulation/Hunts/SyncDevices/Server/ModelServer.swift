@@ -52,7 +52,8 @@ package final class ModelServer {
     package var idlePageCounts = (feed: 0, tree: 0)
     /// The names of the items that another client has locked.
     package var lockedNames: Set<String> = []
-    package var isShared = false
+    /// The folders that have shares of their own, which the devices don't use.
+    package var sharedFolders: Set<SyncID> = []
     package var isWritable = true {
         didSet { relist(Self.root) }
     }
@@ -115,6 +116,14 @@ package final class ModelServer {
             100
         ).compactMap { own[$0] }
         return found.contains(.hidden) ? .hidden : found.first ?? (isWritable ? .editor : .viewer)
+    }
+
+    func sharing(of id: SyncID) -> ServerSharing? {
+        guard isInside(id) else { return nil }
+        let sources = [id] + folders(above: id)
+        return ServerSharing(
+            shared: sources.filter(sharedFolders.contains),
+            hidden: sources.filter { source in roles.values.contains { $0[source] == .hidden } })
     }
 
     // MARK: Reading

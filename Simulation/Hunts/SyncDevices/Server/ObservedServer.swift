@@ -81,6 +81,11 @@ final class ObservedServer: SyncServer {
 
     func isShared(drive: UInt64) async throws -> Bool { try await server.isShared(drive: drive) }
 
+    func sharing(of id: SyncID) async throws -> ServerSharing? {
+        try enter("sharing")
+        return try await server.sharing(of: id)
+    }
+
     func interruptWaiting() { server.interruptWaiting() }
 
     private func enter(_ call: @autoclosure () -> String, isChange: Bool = false) throws {

@@ -51,6 +51,8 @@ package protocol SyncServer: AnyObject, Sendable {
 
     /// Whether other people have access to any part of a drive, as in `SyncID.drive`.
     func isShared(drive: UInt64) async throws -> Bool
+    /// Where the shares, links and denials of an item come from. Nil if the server doesn't tell.
+    func sharing(of id: SyncID) async throws -> ServerSharing?
     /// Records that this device is up to date as of `cursor`, for the list of devices.
     func reportSynced(cursor: String) async throws
     /// Makes a waiting call of `changes` return or fail soon.
@@ -63,6 +65,8 @@ extension SyncServer {
     package var warning: String? { nil }
 
     package func isShared(drive: UInt64) async throws -> Bool { false }
+
+    package func sharing(of id: SyncID) async throws -> ServerSharing? { ServerSharing() }
 
     package func children(of folder: SyncID) async throws -> [ServerItem]? { nil }
 
@@ -207,6 +211,19 @@ package struct ServerVersion: Hashable, Sendable {
         self.content = content
         self.saved = saved
         self.device = device
+    }
+}
+
+/// The items whose settings apply to an item: the item itself, the folders above it, and the
+/// originals of conflicted copies.
+package struct ServerSharing: Sendable {
+    /// Those with a share or a link through which somebody can read.
+    package var shared: [SyncID]
+    /// Those that are hidden from somebody.
+    package var hidden: [SyncID]
+
+    package init(shared: [SyncID] = [], hidden: [SyncID] = []) {
+        (self.shared, self.hidden) = (shared, hidden)
     }
 }
 

@@ -14,6 +14,9 @@ struct FeedState {
     var hasInvalidItems = false
     /// Whether the current read has brought a right to write.
     var hasNewRights = false
+    /// The shares that the last read has left out. Nothing syncs in them, since any folder may have
+    /// moved.
+    var unreadDrives: Set<UInt64> = []
     var listing: FirstListing?
 
     mutating func forget() {
@@ -103,6 +106,7 @@ extension SyncEngine {
         var wasRequested = false
         var unshown = saved.receipts
         var budget = PageBudget()
+        var unread: Set<UInt64> = []
         var next = known == nil ? nil : first
         while true {
             let page: ChangePage
@@ -135,6 +139,7 @@ extension SyncEngine {
                     restless, to: CombinedPosition(start)
                 ).text
                 announce("A share is being reorganized, and will be synced when that has ended.")
+                unread = restless
                 break
             }
             // A listing isn't a snapshot, so the feed is read again after it.
@@ -148,6 +153,7 @@ extension SyncEngine {
         for case .listing(let folder, _) in steps { removeOrphans(afterListing: folder) }
         trees.pruneRemoved()
         saved.cursor = cursor
+        feed.unreadDrives = unread
     }
 
     /// Suppose that `a/b` is moved into the synced folder, and `b` out of `a` before `a` is listed.

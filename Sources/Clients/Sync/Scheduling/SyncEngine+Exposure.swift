@@ -1,32 +1,64 @@
 import Reconcile
 import World
 
-// A local move mustn't show anything to people whom the user didn't choose. That could happen if
-// the move is lost, or if it costs a hidden item its id.
+// Work mustn't reach people who couldn't read the place where the user did it. That could happen if
+// the server has moved an item, or if a hidden item loses its id.
 extension SyncEngine {
     private static let formerItemCountMax = 4096
 
-    /// Holds the changed items that the server is about to take out of the folder to which the user
-    /// has moved them. Otherwise an editor of the old folder could get whatever the user has written
-    /// at the new place, by moving the item, or one below it, first.
-    func holdChangesOfLostMoves() async throws {
-        guard !trees.unsentMoves.isEmpty || !saved.movedItems.isEmpty else { return }
-        let leaving = trees.unsentMoves.union(saved.movedItems).sorted().flatMap { top in
-            ([top] + trees.descendants(of: top, on: .local)).filter { isLeaving($0, top) }
-        }
-        _ = try await holdIfChanged(leaving)
-        let stuck = saved.movedItems.filter {
-            trees.unappliedMoves.contains($0) || trees[$0].remote == nil && trees[$0].synced != nil
-        }
-        saved.movedItems = trees.unsentMoves.union(stuck + leaving).sorted()
+    /// The folders that a move takes an item out of and into, below the first common one.
+    private struct Route {
+        let id: SyncID
+        let left: [SyncID]
+        let entered: [SyncID]
     }
 
-    /// Makes the last check before the engine takes items out of moved folders on the disk. An
-    /// editor can delay a batch at will, so these moves run alone, right after a scan.
+    /// Holds the changed items that the server has in a place with more readers. Otherwise an editor
+    /// could get whatever the user writes in a private folder, by moving an item out of it while he
+    /// still has access.
+    func holdExposedChanges() async throws {
+        // A local move is undone if the server has put the new folder into the item.
+        let undone = trees.unsentMoves.filter { id in
+            trees[id][.local].map { trees.closesCycle(id, in: $0.place.parent) } == true
+        }
+        let moved = trees.unappliedMoves.union(undone)
+        var routes = moved.compactMap { id in
+            trees[id][.remote].flatMap { route(of: id, into: $0.place.parent, on: .remote) }
+        }
+        // The user may have hidden an item that has taken the name of the one on the disk.
+        for id in saved.mayHaveHiddenItems ? moved.union(trees.vanished) : [] {
+            guard let place = trees[id][.local]?.place,
+                let namesake = trees.child(named: place.name, in: place.parent, on: .remote)
+            else { continue }
+            routes.append(Route(id: id, left: [namesake], entered: []))
+        }
+        _ = try await holdIfExposed(
+            routes.filter { !($0.left + $0.entered).isEmpty && hasChanges(atOrBelow: $0.id) })
+    }
+
+    /// Makes the last check before the engine moves items to other folders on the disk. An editor
+    /// can delay a batch at will, so these moves run alone, right after a scan.
     func screenDepartures(_ operations: [SyncOperation]) async throws -> [SyncOperation] {
-        let tops = trees.unsentMoves.union(saved.movedItems)
-        let departures = tops.isEmpty ? [] : operations.filter { isDeparture($0, from: tops) }
+        let isTheirTurn = !work.hasRunDepartures
+        work.hasRunDepartures = false
+        let moves = operations.filter {
+            $0.action == .moveLocal && $0.local?.item.place.parent != $0.target.place.parent
+        }
+        func drive(of move: SyncOperation) -> UInt64 {
+            (move.id.isProvisional ? move.target.place.parent : move.id).drive
+        }
+        var shared: Set<UInt64> = []
+        for drive in Set(moves.map(drive)).sorted() {
+            let isShared = saved.mayHaveHiddenItems ? true : try await server.isShared(drive: drive)
+            if isShared { shared.insert(drive) }
+        }
+        let departures = moves.filter { shared.contains(drive(of: $0)) }
         guard !departures.isEmpty else { return operations }
+        guard isTheirTurn || departures.count == operations.count else {
+            let ids = Set(departures.map(\.id))
+            return operations.filter { !ids.contains($0.id) }
+        }
+        work.hasRunDepartures = true
         for local in departures.compactMap(\.local) {
             markDirty(local.item.place.parent)
             guard local.item.kind == .folder else { continue }
@@ -34,45 +66,53 @@ extension SyncEngine {
                 .merge(DirtyFolder(needsListing: true, isDeep: true))
         }
         try await scan()
-        guard try await !holdIfChanged(departures.map(\.id)) else { return [] }
-        return departures.filter { trees[$0.id].local == $0.local }
+        let current = departures.filter { trees[$0.id].local == $0.local }
+        // A merge of two folders moves what the user has put into one of them.
+        let changed = current.filter { $0.advances.isEmpty || hasChanges(atOrBelow: $0.id) }
+        // The others wait, since the user could change them while the server is asked.
+        guard !changed.isEmpty else { return current }
+        let routes = changed.compactMap {
+            route(of: $0.id, into: $0.target.place.parent, on: .local)
+        }
+        return try await holdIfExposed(routes) ? [] : changed
     }
 
-    private func isDeparture(_ operation: SyncOperation, from tops: Set<SyncID>) -> Bool {
-        guard operation.action == .moveLocal, let from = operation.local?.item.place.parent,
-            case let to = operation.target.place.parent, from != to
-        else { return false }
-        func topsAbove(_ folder: SyncID) -> Set<SyncID> {
-            tops.intersection(trees.lineage(of: folder, on: .local)?.map(\.id) ?? [])
-        }
-        // A merge of two folders leaves an item at the path that the user has chosen.
-        return tops.contains(operation.id) && !operation.advances.isEmpty
-            || !topsAbove(from).isSubset(of: topsAbove(to))
+    /// Leads from the item's place on the disk to `folder`, where that is on `side`. A common folder
+    /// needs no check here: it has a route of its own, or uploads wait for its move.
+    private func route(of id: SyncID, into folder: SyncID, on side: Side) -> Route? {
+        guard let old = trees.lineage(of: id, on: .local)?.dropFirst().map(\.id),
+            let new = trees.lineage(of: folder, on: side)?.map(\.id)
+        else { return nil }
+        let common = new.first(where: Set(old).contains)
+        return Route(
+            id: id, left: Array(old.prefix { $0 != common }),
+            entered: Array(new.prefix { $0 != common }))
     }
 
-    /// Returns whether it has held any item.
-    private func holdIfChanged(_ ids: [SyncID]) async throws -> Bool {
-        let changed = ids.filter { trees[$0].local != nil && hasChanges(atOrBelow: $0) }
-        var shared: Set<UInt64> = []
-        for drive in Set(changed.map(\.drive)).sorted() {
-            let isShared = saved.mayHaveHiddenItems ? true : try await server.isShared(drive: drive)
-            if isShared { shared.insert(drive) }
+    /// Holds the items that would enter a shared folder or leave a hidden one. Returns whether there
+    /// were any.
+    private func holdIfExposed(_ routes: [Route]) async throws -> Bool {
+        var (shared, hidden): (Set<SyncID>, Set<SyncID>) = ([], [])
+        for id in Set(routes.flatMap { $0.left + $0.entered }).sorted() where !id.isProvisional {
+            guard !isShare(id), let sharing = try await server.sharing(of: id) else {
+                shared.insert(id)
+                if saved.mayHaveHiddenItems { hidden.insert(id) }
+                continue
+            }
+            // A conflicted copy has the shares of its original, while that is beside it.
+            let parent = trees[id][.remote]?.place.parent
+            func isOwn(_ source: SyncID) -> Bool {
+                source == id || parent != nil && trees[source][.remote]?.place.parent == parent
+            }
+            if sharing.shared.contains(where: isOwn) { shared.insert(id) }
+            if sharing.hidden.contains(where: isOwn) { hidden.insert(id) }
         }
-        let reason = "you have changed it here, but the server has it in another folder"
-        hold(changed.filter { shared.contains($0.drive) }.map { ($0, reason) }, .doubtful)
-        return !shared.isEmpty
-    }
-
-    /// An item that can't follow the server's move stays in its old folder. That folder may become
-    /// private later, without the server's item.
-    func noteStuckMoves(after plan: Plan) {
-        guard !trees.unappliedMoves.isEmpty else { return }
-        let blocked = Set(plan.operations.isEmpty ? plan.blocked.map(\.id) : [])
-        let stuck = trees.unappliedMoves.filter {
-            trees.isOutOfScope($0) || blocked.contains($0) || work.failures[$0]?.isProblem == true
-                || isLeavingMovedFolder($0)
+        let exposed = routes.filter {
+            !shared.isDisjoint(with: $0.entered) || !hidden.isDisjoint(with: $0.left)
         }
-        saved.movedItems = stuck.union(saved.movedItems).sorted()
+        let reason = "you have changed it here, but more people could read it on the server"
+        hold(Set(exposed.map(\.id)).sorted().map { ($0, reason) }, .doubtful)
+        return !exposed.isEmpty
     }
 
     var stuckMoveProblems: [SyncProblem] {
@@ -85,26 +125,6 @@ extension SyncEngine {
                 path: path, reason: "the server still has it at \(old), which doesn't sync",
                 remedy: "Move it there too, with `cairn mv` or in the browser.")
         }
-    }
-
-    /// Whether the server has moved an item out of its folder, and not just within `top`. A local
-    /// move is lost too if the server has put the new folder into the item.
-    private func isLeaving(_ id: SyncID, _ top: SyncID) -> Bool {
-        let isUndone =
-            trees.unsentMoves.contains(id)
-            && trees[id][.local].map { trees.closesCycle(id, in: $0.place.parent) } == true
-        guard isUndone || trees.unappliedMoves.contains(id), trees[id].local != nil,
-            let place = trees[id][.remote]?.place
-        else { return false }
-        let above = sequence(first: place.parent) { self.trees[$0][.remote]?.place.parent }
-        return !above.prefix(2048).contains(top)
-    }
-
-    private func isLeavingMovedFolder(_ id: SyncID) -> Bool {
-        trees.lineage(of: id, on: .local)?.dropFirst().contains {
-            trees.unappliedMoves.contains($0.id) && trees[$0.id].remote != nil
-                && isLeaving(id, $0.id)
-        } == true
     }
 
     /// The time counts too, because an edited file may not have been hashed yet.

@@ -19,6 +19,8 @@ struct WorkState {
     var immovable: Set<SyncID> = []
     /// What the checks of the current plan have found, so that they climb each folder's path once.
     var foldersOutsideVaults: Set<SyncID> = []
+    /// Whether the last batch had only local moves. They take turns with the other operations.
+    var hasRunDepartures = false
     /// What a rejoin has learned about the trash.
     var deletedFiles: [DeletedFile]?
     /// The items that have a transfer running or queued.
@@ -68,7 +70,7 @@ extension SyncEngine {
         guard try await holdRemovedFiles() else { return true }
         if !isReadOnly {
             holdFormerItems()
-            try await holdChangesOfLostMoves()
+            try await holdExposedChanges()
         }
         try makeWayForRemoteItems()
         matchByContent()
@@ -77,7 +79,6 @@ extension SyncEngine {
         if !isReadOnly { undoForbiddenDeletions() }
         serveAwaitedFolders()
         var plan = makePlan()
-        noteStuckMoves(after: plan)
         work.foldersOutsideVaults = []
         if feed.listing != nil { plan.operations.removeAll { $0.action != .createLocal } }
         if !isReadOnly, screen(&plan.operations) {
@@ -193,6 +194,13 @@ extension SyncEngine {
         held.formUnion(heldDeletions())
         work.lostFolders = work.lostFolders.filter(hasItemsToDelete)
         held.formUnion(work.lostFolders)
+        if !feed.unreadDrives.isEmpty {
+            held.formUnion(
+                trees.differing.filter {
+                    !feed.unreadDrives.isDisjoint(
+                        with: [$0.drive, trees[$0][.local]?.place.parent.drive ?? 0])
+                })
+        }
         for identity in scanner.unhashed.keys { held.formUnion(trees.ids(with: identity)) }
         work.failures = work.failures.filter { trees[$0.key].differs || $0.value.retryAt > now }
         for (id, backoff) in work.failures where isWaiting(backoff) { held.insert(id) }

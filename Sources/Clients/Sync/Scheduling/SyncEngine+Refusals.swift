@@ -63,7 +63,7 @@ extension SyncEngine {
     }
 
     /// Whether an item is the top of a share, or the folder that holds those.
-    private func isShare(_ id: SyncID) -> Bool {
+    func isShare(_ id: SyncID) -> Bool {
         [id, trees[id].remote?.item.place.parent].contains(CombinedServer.sharesFolder)
     }
 
@@ -210,7 +210,6 @@ extension SyncEngine {
         guard trees[id].local != nil, let path = pathText(of: id, on: .remote) else { return }
         announce("\(path) was not moved to \(displayPath(of: id)): \(reason).")
         trees.revert(id, .place)
-        saved.movedItems.append(id)
     }
 
     /// Makes a missing item return from the server.

@@ -227,6 +227,16 @@ package final class CombinedServer: SyncServer {
         return try await server(of: drive).isShared(drive: 0)
     }
 
+    package func sharing(of item: SyncID) async throws -> ServerSharing? {
+        let drive = item.drive
+        guard let found = try await server(of: drive).sharing(of: item.withoutDrive) else {
+            return nil
+        }
+        return try ServerSharing(
+            shared: found.shared.map { try id($0, in: drive) },
+            hidden: found.hidden.map { try id($0, in: drive) })
+    }
+
     package func reportSynced(cursor: String) async throws {
         guard let cursor = try CombinedPosition(cursor).feeds[0].cursor else { return }
         try await own.reportSynced(cursor: cursor)

@@ -81,9 +81,6 @@ struct SavedState: Equatable {
     var doubtfulFiles: [FileIdentity] = []
     /// Whether a synced drive has ever hidden an item. Anything that is held may then contain one.
     var mayHaveHiddenItems = false
-    /// The moves that were unsent at the last plan, since only the next read of the feed shows
-    /// whether they were overtaken, and the server's moves that this device couldn't follow.
-    var movedItems: [SyncID] = []
     /// The latest local items that have lost their ids, and with them any denials.
     var formerItems: [FileIdentity] = []
 
@@ -116,7 +113,8 @@ extension SavedState: StateValue {
         doubtfulFiles = try reader.take()
         mayHaveHiddenItems = try reader.takeNumber() != 0
         guard reader.remainingCount > 0 else { return }
-        movedItems = try reader.take()
+        // This list is no longer used.
+        let _: [SyncID] = try reader.take()
         formerItems = try reader.take()
     }
 
@@ -148,7 +146,7 @@ extension SavedState: StateValue {
         writer.put(seenFiles)
         writer.put(doubtfulFiles)
         writer.put(number: mayHaveHiddenItems ? 1 : 0)
-        writer.put(movedItems)
+        writer.put([SyncID]())
         writer.put(formerItems)
     }
 }

@@ -171,6 +171,10 @@ final class LoginFollowingServer: SyncServer {
         try await use { try await $0.isShared(drive: drive) }
     }
 
+    func sharing(of id: SyncID) async throws -> ServerSharing? {
+        try await use { try await $0.sharing(of: id) }
+    }
+
     func reportSynced(cursor: String) async throws {
         try await use { try await $0.reportSynced(cursor: cursor) }
     }

@@ -147,6 +147,26 @@ package final class RESTSyncServer: SyncServer {
         }
     }
 
+    package func sharing(of id: SyncID) async throws -> ServerSharing? {
+        do {
+            let operation = API.ListShares { $0.item = folder.text(id) }
+            let list = try await connections.call(operation, .listing)
+            guard !list.isTruncated else { return nil }
+            var sharing = ServerSharing()
+            for share in list.items where share.permission != .upload {
+                let source = try folder.id(share.item)
+                if share.permission == .denied {
+                    sharing.hidden.append(source)
+                } else {
+                    sharing.shared.append(source)
+                }
+            }
+            return sharing
+        } catch let error as ServerError where error.kind == .forbidden || error.kind == .notFound {
+            return nil
+        }
+    }
+
     package func reportSynced(cursor: String) async throws {
         guard let device else { return }
         let operation = API.ListChanges {

@@ -71,11 +71,9 @@ extension SyncRecord {
         return local.item.place.parent != before.place.parent
     }
 
-    /// A deleted folder counts too, since it may be restored to another place.
     var hasUnappliedMove: Bool {
-        guard let local = local?.item ?? synced else { return false }
-        guard let place = remote?.item.place else { return synced?.kind == .folder }
-        return place.parent != local.place.parent && place != synced?.place
+        guard let local, let place = remote?.item.place else { return false }
+        return place != local.item.place && place != synced?.place
     }
 
     var hasContentConflict: Bool {

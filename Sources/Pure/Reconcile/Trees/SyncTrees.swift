@@ -21,8 +21,10 @@ package struct SyncTrees: Sendable {
     private var copies: Set<SyncID> = []
     /// The items that this device has moved to another folder, in which the server doesn't have them.
     package private(set) var unsentMoves: Set<SyncID> = []
-    /// The local items that the server has taken out of their folders.
+    /// The local items that the server has moved or renamed.
     package private(set) var unappliedMoves: Set<SyncID> = []
+    /// The local items that the server had, and no longer shows.
+    package private(set) var vanished: Set<SyncID> = []
     private var lastProvisional = SyncID.firstProvisional
     /// The folders that have left a side since `pruneRemoved`.
     private var removed: [(id: SyncID, side: Side)] = []
@@ -206,6 +208,8 @@ package struct SyncTrees: Sendable {
         if new.differs { agenda.insert(id) } else if !old.isEmpty { agenda.remove(id) }
         if new.hasUnsentMove { unsentMoves.insert(id) } else { unsentMoves.remove(id) }
         if new.hasUnappliedMove { unappliedMoves.insert(id) } else { unappliedMoves.remove(id) }
+        let hasVanished = new.local != nil && new.remote == nil && !id.isProvisional
+        if hasVanished { vanished.insert(id) } else { vanished.remove(id) }
         let name = new.local?.item.place.name
         guard name != old.local?.item.place.name else { return }
         if name.flatMap(Names.original) != nil {

@@ -197,7 +197,8 @@ import Testing
 
     @Test func aMoveThatClosesACycleTakesNoPrivateWorkBack() {
         let story = Story(["case/old": "old", "team/hidden/": ""])
-        story.server.isShared = true
+        story.server.sharedFolders = [ModelServer.root]
+        story.server.setRole(.hidden, of: story.b, on: story.server.id(at: "team/hidden")!)
         story.a.user.move("case", to: "team/hidden/case")
         story.a.user.write("team/hidden/case/new", "secret")
         story.server.move(story.server.id(at: "team")!, into: story.server.id(at: "case")!)
@@ -211,7 +212,7 @@ import Testing
     func aFileThatIsSlowToFollowAnEditorsMoveGetsNoPrivateWork(ownerMovesOn side: Side) {
         let story = Story(["shared/case/old": "old", "private/": ""])
         let server = story.server
-        server.isShared = true
+        server.sharedFolders = [server.id(at: "shared")!]
         // Each of these folders takes a pass, so no plan is empty while the file waits.
         let bottom = (0..<40).reduce(server.id(at: "shared")!) { parent, _ in
             server.plant(.folder, named: "d", in: parent)
@@ -235,7 +236,7 @@ import Testing
     @Test func workDuringThePassThatUndoesAMoveIsHeld() {
         let story = Story(["shared/case/old": "old", "private/": ""])
         let server = story.server
-        server.isShared = true
+        server.sharedFolders = [server.id(at: "shared")!]
         story.a.user.move("shared/case", to: "private/case")
         server.move(server.id(at: "shared/case")!, into: server.id(at: "shared")!, as: "taken")
         story.before("changes", on: story.a) { story.a.user.write("private/case/new", "secret") }
@@ -247,13 +248,43 @@ import Testing
     @Test func aMoveThatTheOwnerRepeatsOnTheServerTakesNoPrivateWorkBack() {
         let story = Story(["shared/case/old": "old", "private/": ""])
         let server = story.server
-        server.isShared = true
+        server.sharedFolders = [server.id(at: "shared")!]
         story.a.user.move("shared/case", to: "private/case")
         story.a.user.write("private/case/old", "secret")
         server.move(server.id(at: "shared/case/old")!, into: server.id(at: "shared")!)
         server.move(server.id(at: "shared/case")!, into: server.id(at: "private")!)
         story.expect(story.run(story.a)?.problems.map(\.path), ["private/case/old"])
         story.expect(stolen(story), [])
+    }
+
+    @Test func workInAFolderThatIsAboutToFollowAnEditorsMoveIsHeld() {
+        let story = Story(["case/sub/old": "old"])
+        let server = story.server
+        server.sharedFolders = [ModelServer.root]
+        server.move(server.id(at: "case/sub")!, into: ModelServer.root)
+        server.setRole(.hidden, of: story.b, on: server.id(at: "case")!)
+        story.before("changes", on: story.a) { story.a.user.write("case/sub/new", "secret") }
+        story.sync(story.a)
+        story.expect(story.run(story.a)?.problems.map(\.path), ["case/sub"])
+        story.expect(stolen(story), [])
+    }
+
+    @Test func aFileThatIsMovedAllTheTimeHoldsUpNoUpload() {
+        let story = Story(["shared/a/f": "f", "shared/b/": ""])
+        let server = story.server
+        server.sharedFolders = [server.id(at: "shared")!]
+        let (file, folders) = (server.id(at: "shared/a/f")!, ["b", "a"].map { "shared/" + $0 })
+        server.move(file, into: server.id(at: folders[0])!)
+        story.a.user.write("mine", "mine")
+        var count = 0
+        story.a.beforeCall = { [unowned server] call in
+            guard call.hasPrefix("rename"), server.id(at: "mine") == nil, count < 20 else { return }
+            count += 1
+            server.move(file, into: server.id(at: folders[count % 2])!)
+        }
+        story.watch(story.a)
+        story.settle(story.a)
+        story.check(count < 5, "the upload has waited for \(count) moves")
     }
 
     @Test func aLongFeedWithoutNewsIsReplacedByAListing() {

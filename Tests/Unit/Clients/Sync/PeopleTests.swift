@@ -67,6 +67,14 @@ import World
         story.converge(to: ["d/a": "a", "d/b": "b", "d/c": "c", "e": "kept"])
     }
 
+    @Test func revertKeepsTheEditsOfWhatHasLeftThePath() {
+        let story = Story(["d/e/f": "f", "g/": ""])
+        story.b.user.move("d/e", to: "g/e")
+        story.b.user.write("g/e/f", "edited")
+        story.run(story.b, after: .revert(path: "d"))
+        story.converge(to: ["d/e/f": "edited", "g/": ""])
+    }
+
     @Test func aFolderWithAHiddenSubfolderReturnsAfterItsDeletion() throws {
         let story = Story(["hr/salaries/s": "s", "hr/f": "f"])
         story.server.setRole(
@@ -257,9 +265,12 @@ import World
         let (story, team) = storyWithTeam()
         team.plant(.folder, named: "news")
         story.b.user.write("mine", "mine")
+        story.b.user.write("\(Self.team)/new", "new")
         story.b.beforeCall = { if $0 == "changes" { team.setRole(nil, of: story.b) } }
-        story.sync(story.b)
+        story.expect(story.run(story.b)?.isUpToDate, false)
         story.expect(story.server.history(of: "mine"), ["mine"])
+        // Without the feed, the device can't know where its folders are.
+        story.expect(team.history(of: "new"), [])
         story.b.beforeCall = nil
         story.converge()
     }

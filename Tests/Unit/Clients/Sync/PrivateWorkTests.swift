@@ -6,7 +6,8 @@ import VirtualWorld
 import World
 
 /// The owner moves items from `shared` to `private`, and works in them. Meanwhile an editor changes,
-/// at random, whatever the server still shows him. `SEED_COUNT` makes the search longer.
+/// at random, whatever the server still shows him. That includes `trap`, which has a share of its own.
+/// `SEED_COUNT` makes the search longer.
 @Suite struct PrivateWorkTests {
     @Test(arguments: ["private", "shared/team/private"], [false, true])
     func noChangeByAnEditorExposesIt(privatePath: String, isWatching: Bool) {
@@ -24,6 +25,7 @@ private final class Race {
 
     let story: Story
     private let privateFolder: SyncID
+    private let trap: SyncID
     private var random: SeededGenerator
     private var secretCount = 0
     private var deleted: (id: SyncID, folder: SyncID)?
@@ -34,13 +36,20 @@ private final class Race {
         story = Story(
             [
                 "shared/case/sub/old": "old", "shared/case/sub/sub/": "",
-                "shared/case/old": "older", "shared/trap/": "", privatePath + "/diary": "secret",
+                "shared/case/old": "older", "shared/trap/mark": "mark",
+                privatePath + "/diary": "secret", privatePath + "/sub/old": "oldest",
             ], seed: seed)
         story.variant = "seed \(seed):"
         story.world.expect("bait")
         privateFolder = story.server.id(at: privatePath)!
+        trap = story.server.id(at: "shared/trap")!
         random = SeededGenerator(seed: seed, for: "race")
-        server.isShared = true
+        server.sharedFolders = [server.id(at: "shared")!, trap]
+        if random.chance(0.5) {
+            // The editor has done this before he lost his access to the private folder.
+            let taken = server.id(at: privatePath + pick(["/sub", "/sub/old"])!)!
+            server.move(taken, into: server.id(at: "shared")!)
+        }
         if privatePath != "private" { server.setRole(.hidden, of: story.b, on: privateFolder) }
     }
 
@@ -76,7 +85,9 @@ private final class Race {
     }
 
     private func isShared(_ path: String) -> Bool {
-        path.hasPrefix("shared") && !path.contains("private")
+        ["shared", server.path(of: trap)].contains {
+            (path + "/").hasPrefix($0 + "/") && !path.dropFirst($0.count).contains("private")
+        }
     }
 
     private func work() {
@@ -84,6 +95,9 @@ private final class Race {
         let folders = items.filter { $1.kind == .folder && $0.contains("private") }
         guard let folder = pick(folders.keys) else { return }
         let path = "\(folder)/\(pick(Self.names)!)"
+        // The owner knows that `trap` is shared, wherever it is.
+        let marks = items.keys.filter { $0.hasSuffix("/mark") }.map { String($0.dropLast(4)) }
+        guard !isShared(path), !marks.contains(where: (path + "/").hasPrefix) else { return }
         secretCount += 1
         switch draw(below: 7) {
         case 0: user.move(pick(items.keys.filter { $0.hasSuffix("diary") }) ?? "none", to: path)
@@ -104,10 +118,12 @@ private final class Race {
         let folder = pick(items.filter { $1.kind == .folder && isShared($0) }.keys)!
         let name = random.chance(0.05) ? ".DS_Store" : pick(Self.names)!
         let path = pickShared(in: items) ?? "shared"
+        // A share doesn't let its editor move the shared folder out of a private one.
+        guard path != server.path(of: trap) || !path.contains("private") else { return }
         let (parent, id) = (server.id(at: folder)!, server.id(at: path)!)
         let isFree = items["\(folder)/\(name)"] == nil
         switch draw(below: 8) {
-        case 0 where path != "shared" && !holdsPrivateFolder(path):
+        case 0 where path != "shared" && !holdsPrivateFolder(path) && !holdsTrap(path):
             deleted = (id, server.id(at: String(path[..<path.lastIndex(of: "/")!]))!)
             server.delete(id)
         case 1...2 where isFree: server.plant(.folder, named: name, in: parent)
@@ -133,8 +149,12 @@ private final class Race {
         server.path(of: privateFolder).hasPrefix(path + "/")
     }
 
+    private func holdsTrap(_ path: String) -> Bool {
+        (server.path(of: trap) + "/").hasPrefix(path + "/")
+    }
+
     private func pickShared(in items: FolderSnapshot) -> String? {
-        pick(items.keys.filter { isShared($0) && $0 != "shared" })
+        pick(items.keys.filter { isShared($0) && $0 != "shared" && !$0.hasSuffix("/mark") })
     }
 
     private func pick(_ texts: some Sequence<String>) -> String? {
