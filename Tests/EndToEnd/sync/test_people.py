@@ -412,6 +412,32 @@ def test_hiding_a_file_that_an_editor_has_swapped_gets_him_no_private_work(owner
     assert "secret" not in seen_by(ben.user, item(owner, "p"))
 
 
+@pytest.mark.parametrize("steps, work", [
+    ("mv @/case/sub @/taken", "cairn mv /p/case /private/"),
+    ("mv @/case/sub @/taken", "cairn mkdir /p/hr; HIDE /p/hr; cairn mv /p/case /p/hr/"),
+    ("mv @/case @/taken", "cairn mkdir /p/hr; HIDE /p/hr; mkdir p/hr; mv p/case p/hr/"),
+    ("mv @/case @/taken; cairn mkdir @/case; cairn mkdir @/case/sub", "HIDE /p/case/sub")],
+    ids=["moved", "moved to hidden", "new and hidden", "subfolder"])
+def test_work_in_a_folder_that_was_made_private_on_the_server_stays_private(owner, ben, steps, work):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    ben.run("cairn " + steps.replace("@", f"{owner.user.name}:p"))
+    work = work.replace("HIDE", f"cairn share --with {ben.user.name} --permission none")
+    owner.work(f"{work}; echo secret > $(find p -name sub)/new")
+    owner.sync(code=1)
+    assert "secret" not in seen_by(ben.user, item(owner, "p"))
+
+
+@pytest.mark.parametrize("name", ["sub", "new"])
+def test_a_shared_folder_that_is_not_on_the_disk_gets_no_private_work(owner, ben, name):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    owner.run("cairn mkdir /p/trap; cairn link /p/trap")
+    trap, top = item(owner, "p/trap"), f"{owner.user.name}:p"
+    owner.work(f"mv p/case private/; mkdir -p private/case/{name}; echo secret > private/case/{name}/new")
+    ben.run(f"cairn rm -r {top}/case/sub; cairn mv {top}/trap {top}/case/{name}")
+    owner.sync(code=1)
+    assert seen_by(owner.user, trap) == set()
+
+
 def test_a_folder_that_an_editor_took_before_a_revocation_gets_no_private_work(owner, ben):
     start_with(owner, ben, SHARED_CASE + "; mkdir q", p="write", q="write")
     ben.run(f"cairn mv {owner.user.name}:p/case {owner.user.name}:q/")
@@ -461,9 +487,11 @@ def test_reverting_a_shared_folder_neither_publishes_nor_discards_the_work_that_
 
 def test_an_edit_follows_a_move_that_gives_nobody_access(owner, ben):
     start_with(owner, ben, SHARED_CASE + "; mkdir p/done; echo 1 > p/case/doc", p="write")
+    # Only Ben's own drive hides anything.
+    ben.run(f"cairn mkdir /hr; cairn share /hr --with {owner.user.name} --permission none")
     ben.sync("--shared")
     ben.work(f"echo edited > '{SHARED}/p/case/doc'")
-    owner.work("cairn mv /p/case/doc /p/done/; cairn rm -r /p/case/sub; cairn mv /p/case /private/; echo new > p/case/new")
+    owner.work("cairn mv /p/case/doc /p/done/; cairn mv /p/case /private/; echo new > p/case/new")
     ben.sync()
     owner.sync()
     assert owner.run("cairn cat /p/done/doc /private/case/new") == "edited\nnew"

@@ -6,14 +6,14 @@ import World
 extension SyncEngine {
     private static let formerItemCountMax = 4096
 
-    /// The folders that a move takes an item out of and into, below the first common one.
+    /// The items whose shares and denials would stop or start to apply to an item.
     private struct Route {
         let id: SyncID
-        let left: [SyncID]
-        let entered: [SyncID]
+        var left: [SyncID] = []
+        var entered: [SyncID] = []
     }
 
-    /// Holds the changed items that the server has in a place with more readers. Otherwise an editor
+    /// Holds the changed items that would end up in a place with more readers. Otherwise an editor
     /// could get whatever the user writes in a private folder, by moving an item out of it while he
     /// still has access.
     func holdExposedChanges() async throws {
@@ -21,19 +21,13 @@ extension SyncEngine {
         let undone = trees.unsentMoves.filter { id in
             trees[id][.local].map { trees.closesCycle(id, in: $0.place.parent) } == true
         }
-        let moved = trees.unappliedMoves.union(undone)
-        var routes = moved.compactMap { id in
+        let moves = trees.unappliedMoves.union(undone).compactMap { id in
             trees[id][.remote].flatMap { route(of: id, into: $0.place.parent, on: .remote) }
         }
-        // The user may have hidden an item that has taken the name of the one on the disk.
-        for id in saved.mayHaveHiddenItems ? moved.union(trees.vanished) : [] {
-            guard let place = trees[id][.local]?.place,
-                let namesake = trees.child(named: place.name, in: place.parent, on: .remote)
-            else { continue }
-            routes.append(Route(id: id, left: [namesake], entered: []))
+        let routes = (moves + trees.localOnly.compactMap(routeIntoNamesake)).filter {
+            !($0.left.isEmpty && $0.entered.isEmpty) && hasChanges(atOrBelow: $0.id)
         }
-        _ = try await holdIfExposed(
-            routes.filter { !($0.left + $0.entered).isEmpty && hasChanges(atOrBelow: $0.id) })
+        _ = try await holdIfExposed(routes)
     }
 
     /// Makes the last check before the engine moves items to other folders on the disk. An editor
@@ -66,6 +60,7 @@ extension SyncEngine {
                 .merge(DirtyFolder(needsListing: true, isDeep: true))
         }
         try await scan()
+        try await hashChangedFiles()
         let current = departures.filter { trees[$0.id].local == $0.local }
         // A merge of two folders moves what the user has put into one of them.
         let changed = current.filter { $0.advances.isEmpty || hasChanges(atOrBelow: $0.id) }
@@ -84,19 +79,71 @@ extension SyncEngine {
             let new = trees.lineage(of: folder, on: side)?.map(\.id)
         else { return nil }
         let common = new.first(where: Set(old).contains)
+        var route = Route(id: id, left: old.prefix { $0 != common })
+        route.entered = new.prefix { $0 != common }
+        // The user may have moved one of the old folders on the server, or hidden a namesake there.
+        let target = Set(trees.lineage(of: folder, on: .remote)?.map(\.id) ?? [])
+        for moved in route.left where trees.unappliedMoves.contains(moved) {
+            let above = Set(trees.lineage(of: moved, on: .remote)?.map(\.id) ?? [])
+            route.left += above.subtracting(target)
+            route.entered += target.subtracting(above)
+        }
+        if saved.mayHaveHiddenItems {
+            route.left += namesakes(of: id).filter { !target.contains($0) }
+        }
+        return route
+    }
+
+    /// An item that the server lacks is merged into the one that has its name there, or becomes a
+    /// conflicted copy beside it. A first run and a rejoin pair everything by name.
+    private func routeIntoNamesake(of id: SyncID) -> Route? {
+        guard saved.lastSynced != nil || !id.isProvisional, let place = trees[id][.local]?.place,
+            let namesake = trees.child(named: place.name, in: place.parent, on: .remote)
+        else { return nil }
+        let found = namesakes(below: id, in: namesake) + [namesake]
+        // The user knows the namesakes that have been on the disk, and hasn't hidden a new item.
         return Route(
-            id: id, left: Array(old.prefix { $0 != common }),
-            entered: Array(new.prefix { $0 != common }))
+            id: id, left: id.isProvisional || !saved.mayHaveHiddenItems ? [] : found,
+            entered: found.filter { trees[$0].local == nil && trees[$0].synced == nil })
+    }
+
+    /// The other items that the server has on the path to an item, and at its changes.
+    private func namesakes(of top: SyncID) -> [SyncID] {
+        var (found, last): ([SyncID], SyncID) = ([], trees.root)
+        for (id, item) in trees.lineage(of: top, on: .local)?.reversed() ?? [] {
+            guard let next = trees.child(named: item.place.name, in: last, on: .remote) else {
+                return found
+            }
+            if next != id { found.append(next) }
+            last = next
+        }
+        return last == top ? found : found + namesakes(below: top, in: last)
+    }
+
+    private func namesakes(below local: SyncID, in remote: SyncID) -> [SyncID] {
+        var (pairs, next) = ([(local: local, remote: remote)], 0)
+        while next < pairs.count {
+            let pair = pairs[next]
+            for id in trees.children(of: pair.local, on: .local) {
+                guard let name = trees[id][.local]?.place.name,
+                    let other = trees.child(named: name, in: pair.remote, on: .remote), other != id,
+                    hasChanges(atOrBelow: id)
+                else { continue }
+                pairs.append((id, other))
+            }
+            next += 1
+        }
+        return pairs.dropFirst().map(\.remote)
     }
 
     /// Holds the items that would enter a shared folder or leave a hidden one. Returns whether there
     /// were any.
     private func holdIfExposed(_ routes: [Route]) async throws -> Bool {
-        var (shared, hidden): (Set<SyncID>, Set<SyncID>) = ([], [])
+        var (shared, hidden, unknown): (Set<SyncID>, Set<SyncID>, Set<SyncID>) = ([], [], [])
         for id in Set(routes.flatMap { $0.left + $0.entered }).sorted() where !id.isProvisional {
             guard !isShare(id), let sharing = try await server.sharing(of: id) else {
                 shared.insert(id)
-                if saved.mayHaveHiddenItems { hidden.insert(id) }
+                unknown.insert(id)
                 continue
             }
             // A conflicted copy has the shares of its original, while that is beside it.
@@ -109,8 +156,9 @@ extension SyncEngine {
         }
         let exposed = routes.filter {
             !shared.isDisjoint(with: $0.entered) || !hidden.isDisjoint(with: $0.left)
+                || !unknown.isDisjoint(with: $0.left) && trees[$0.id].remote?.driveHides != false
         }
-        let reason = "you have changed it here, but more people could read it on the server"
+        let reason = "you have changed it here, but on the server it is shared differently"
         hold(Set(exposed.map(\.id)).sorted().map { ($0, reason) }, .doubtful)
         return !exposed.isEmpty
     }

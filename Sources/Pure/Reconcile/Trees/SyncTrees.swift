@@ -23,8 +23,8 @@ package struct SyncTrees: Sendable {
     package private(set) var unsentMoves: Set<SyncID> = []
     /// The local items that the server has moved or renamed.
     package private(set) var unappliedMoves: Set<SyncID> = []
-    /// The local items that the server had, and no longer shows.
-    package private(set) var vanished: Set<SyncID> = []
+    /// The local items that the server lacks, except for those in new folders.
+    package private(set) var localOnly: Set<SyncID> = []
     private var lastProvisional = SyncID.firstProvisional
     /// The folders that have left a side since `pruneRemoved`.
     private var removed: [(id: SyncID, side: Side)] = []
@@ -208,8 +208,8 @@ package struct SyncTrees: Sendable {
         if new.differs { agenda.insert(id) } else if !old.isEmpty { agenda.remove(id) }
         if new.hasUnsentMove { unsentMoves.insert(id) } else { unsentMoves.remove(id) }
         if new.hasUnappliedMove { unappliedMoves.insert(id) } else { unappliedMoves.remove(id) }
-        let hasVanished = new.local != nil && new.remote == nil && !id.isProvisional
-        if hasVanished { vanished.insert(id) } else { vanished.remove(id) }
+        let isLocalOnly = new.remote == nil && new.local?.item.place.parent.isProvisional == false
+        if isLocalOnly { localOnly.insert(id) } else { localOnly.remove(id) }
         let name = new.local?.item.place.name
         guard name != old.local?.item.place.name else { return }
         if name.flatMap(Names.original) != nil {
