@@ -427,15 +427,36 @@ def test_work_in_a_folder_that_was_made_private_on_the_server_stays_private(owne
     assert "secret" not in seen_by(ben.user, item(owner, "p"))
 
 
-@pytest.mark.parametrize("name", ["sub", "new"])
-def test_a_shared_folder_that_is_not_on_the_disk_gets_no_private_work(owner, ben, name):
+@pytest.mark.parametrize("name, before", [("sub", "true"), ("new", "true"), ("new", "cairn sync . --once; rmdir p/trap")],
+                         ids=["replaced", "guessed", "deleted"])
+def test_a_shared_folder_that_is_not_on_the_disk_gets_no_private_work(owner, ben, name, before):
     start_with(owner, ben, SHARED_CASE, p="write")
-    owner.run("cairn mkdir /p/trap; cairn link /p/trap")
+    owner.work(f"cairn mkdir /p/trap; cairn link /p/trap; {before}")
     trap, top = item(owner, "p/trap"), f"{owner.user.name}:p"
     owner.work(f"mv p/case private/; mkdir -p private/case/{name}; echo secret > private/case/{name}/new")
     ben.run(f"cairn rm -r {top}/case/sub; cairn mv {top}/trap {top}/case/{name}")
     owner.sync(code=1)
     assert seen_by(owner.user, trap) == set()
+
+
+def test_a_folder_that_the_owner_leaves_in_the_share_carries_no_private_work(owner, ben):
+    start_with(owner, ben, SHARED_CASE + "; mkdir p/case/pub", p="write")
+    owner.work("mkdir p/out; mv p/case/pub p/out/; mv p/case private/; echo secret > private/case/sub/new")
+    # Each of these folders takes a pass, in which an upload could overtake the move.
+    ben.run(f"d={owner.user.name}:p/case/pub; for i in 1 2 3 4 5 6; do d=$d/d; cairn mkdir $d; done;"
+            f"cairn mv {owner.user.name}:p/case/sub $d/")
+    owner.sync(code=1)
+    assert seen_by(ben.user, item(owner, "p")) == {"old"}
+
+
+def test_namesakes_are_not_held_if_they_would_get_nothing_new(owner, ben):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    owner.run("cairn sync exclude Cairn/p")
+    owner.sync()
+    owner.work("mkdir -p p trip; echo log > p/log; echo 1 > trip/a; cairn put trip /; cairn link /trip/a; echo 2 > trip/b")
+    owner.execute(["cairn", "sync", "Cairn", "--once"])
+    assert sorted(os.listdir(owner.folder)) == [".cairn", "p", "private", "trip"]
+    assert owner.user.names(item(owner, "trip")) == ["a", "b"]
 
 
 def test_a_folder_that_an_editor_took_before_a_revocation_gets_no_private_work(owner, ben):

@@ -174,6 +174,11 @@ package final class SyncHunt: @unchecked Sendable {
         if plan.has(.ignoreRules), plan.has(.lostRights) { await removeReturnedRules() }
         if !restrictions.isEmpty { await liftRestrictions() }
         if plan.mayHold || world.hasLookalikes { await releaseHeldItems() }
+        // An edit may have revived a file under a temporary name, which only its author takes away.
+        if world.devices.contains(where: { $0.snapshot.keys.contains { $0.contains("(moving ") } })
+        {
+            await round()
+        }
         await round()
         guard world.flaw == nil else { return }
         world.checkConverged()
@@ -250,7 +255,7 @@ package final class SyncHunt: @unchecked Sendable {
         await round()
         // One device's upload may take a file out of the folder in which another has changed it.
         let lost = problems.filter {
-            $0.reason.hasSuffix("in another folder") && !confirmedPaths.contains($0.path + "/")
+            $0.reason.hasSuffix("shared differently") && !confirmedPaths.contains($0.path + "/")
         }
         if !lost.isEmpty {
             confirmedPaths.formUnion(lost.map { $0.path + "/" })

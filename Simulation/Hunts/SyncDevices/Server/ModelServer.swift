@@ -119,7 +119,7 @@ package final class ModelServer {
     }
 
     func sharing(of id: SyncID) -> ServerSharing? {
-        guard isInside(id) else { return nil }
+        guard id == Self.root || isInside(id) else { return nil }
         let sources = [id] + folders(above: id)
         return ServerSharing(
             shared: sources.filter(sharedFolders.contains),

@@ -41,11 +41,7 @@ extension SyncEngine {
         func drive(of move: SyncOperation) -> UInt64 {
             (move.id.isProvisional ? move.target.place.parent : move.id).drive
         }
-        var shared: Set<UInt64> = []
-        for drive in Set(moves.map(drive)).sorted() {
-            let isShared = saved.mayHaveHiddenItems ? true : try await server.isShared(drive: drive)
-            if isShared { shared.insert(drive) }
-        }
+        let shared = try await sharedDrives(among: moves.map(drive))
         let departures = moves.filter { shared.contains(drive(of: $0)) }
         guard !departures.isEmpty else { return operations }
         guard isTheirTurn || departures.count == operations.count else {
@@ -81,6 +77,11 @@ extension SyncEngine {
         let common = new.first(where: Set(old).contains)
         var route = Route(id: id, left: old.prefix { $0 != common })
         route.entered = new.prefix { $0 != common }
+        // The item will also follow the user's move of one of the new folders.
+        for moved in route.entered where trees.unsentMoves.contains(moved) {
+            route.entered += (trees.lineage(of: moved, on: .local)?.map(\.id) ?? [])
+                .prefix { !old.contains($0) }
+        }
         // The user may have moved one of the old folders on the server, or hidden a namesake there.
         let target = Set(trees.lineage(of: folder, on: .remote)?.map(\.id) ?? [])
         for moved in route.left where trees.unappliedMoves.contains(moved) {
@@ -97,14 +98,18 @@ extension SyncEngine {
     /// An item that the server lacks is merged into the one that has its name there, or becomes a
     /// conflicted copy beside it. A first run and a rejoin pair everything by name.
     private func routeIntoNamesake(of id: SyncID) -> Route? {
-        guard saved.lastSynced != nil || !id.isProvisional, let place = trees[id][.local]?.place,
-            let namesake = trees.child(named: place.name, in: place.parent, on: .remote)
+        guard saved.hasSettled || !id.isProvisional, let place = trees[id][.local]?.place,
+            let namesake = trees.child(named: place.name, in: place.parent, on: .remote),
+            !isIgnoredWithParents(id), !isExcluded(pathText(of: place))
         else { return nil }
-        let found = namesakes(below: id, in: namesake) + [namesake]
-        // The user knows the namesakes that have been on the disk, and hasn't hidden a new item.
-        return Route(
-            id: id, left: id.isProvisional || !saved.mayHaveHiddenItems ? [] : found,
-            entered: found.filter { trees[$0].local == nil && trees[$0].synced == nil })
+        let found = differingNamesakes(of: id, at: namesake)
+        var route = Route(id: id)
+        if saved.mayHaveHiddenItems, !id.isProvisional { route.left = found }
+        // Nothing is merged into an item that is on the disk, and the user may replace one.
+        route.entered = found.filter {
+            trees[$0].local == nil && trees[$0].synced?.place != trees[$0][.remote]?.place
+        }
+        return route
     }
 
     /// The other items that the server has on the path to an item, and at its changes.
@@ -117,56 +122,86 @@ extension SyncEngine {
             if next != id { found.append(next) }
             last = next
         }
-        return last == top ? found : found + namesakes(below: top, in: last)
+        return last == top ? found : found + differingNamesakes(of: top, at: last)
     }
 
-    private func namesakes(below local: SyncID, in remote: SyncID) -> [SyncID] {
-        var (pairs, next) = ([(local: local, remote: remote)], 0)
-        while next < pairs.count {
-            let pair = pairs[next]
-            for id in trees.children(of: pair.local, on: .local) {
-                guard let name = trees[id][.local]?.place.name,
-                    let other = trees.child(named: name, in: pair.remote, on: .remote), other != id,
-                    hasChanges(atOrBelow: id)
-                else { continue }
-                pairs.append((id, other))
+    /// The items at and below `namesake` that lack a change which the disk has at their paths.
+    private func differingNamesakes(of id: SyncID, at namesake: SyncID) -> [SyncID] {
+        guard let local = trees[id].local, let theirs = trees[namesake][.remote], id != namesake
+        else { return [] }
+        // A new file that may turn out to be equal is compared again once it has been hashed.
+        let mayBeEqual =
+            id.isProvisional && scanner.unhashed[local.identity] != nil
+            && local.item.content.byteCount == theirs.content.byteCount
+        var differs =
+            local.item.kind != theirs.kind || local.item.content != theirs.content && !mayBeEqual
+        var found: [SyncID] = []
+        for child in trees.children(of: id, on: .local) {
+            let name = trees[child][.local]?.place.name ?? ""
+            if let other = trees.child(named: name, in: namesake, on: .remote), other != child {
+                if hasChanges(atOrBelow: child) {
+                    found += differingNamesakes(of: child, at: other)
+                }
+            } else {
+                differs = true
             }
-            next += 1
         }
-        return pairs.dropFirst().map(\.remote)
+        return differs || !found.isEmpty ? found + [namesake] : []
     }
 
     /// Holds the items that would enter a shared folder or leave a hidden one. Returns whether there
     /// were any.
     private func holdIfExposed(_ routes: [Route]) async throws -> Bool {
+        let ids = Set(routes.flatMap { $0.left + $0.entered }).filter { !$0.isProvisional }
+        let drives = try await sharedDrives(among: ids.map(\.drive))
+        var answers: [SyncID: ServerSharing?] = [:]
+        func sharing(of id: SyncID) async throws -> ServerSharing? {
+            if answers[id] == nil { answers[id] = .some(try await server.sharing(of: id)) }
+            return answers[id] ?? nil
+        }
         var (shared, hidden, unknown): (Set<SyncID>, Set<SyncID>, Set<SyncID>) = ([], [], [])
-        for id in Set(routes.flatMap { $0.left + $0.entered }).sorted() where !id.isProvisional {
-            guard !isShare(id), let sharing = try await server.sharing(of: id) else {
-                shared.insert(id)
+        for id in ids.sorted() where drives.contains(id.drive) || isShare(id) {
+            guard !isShare(id), let all = try await sharing(of: id) else {
                 unknown.insert(id)
                 continue
             }
-            // A conflicted copy has the shares of its original, while that is beside it.
-            let parent = trees[id][.remote]?.place.parent
-            func isOwn(_ source: SyncID) -> Bool {
-                source == id || parent != nil && trees[source][.remote]?.place.parent == parent
+            // A conflicted copy also has the shares of its original, which its folder lacks.
+            var inherited = Set(all.shared + all.hidden).subtracting([id])
+            if !inherited.isEmpty, let parent = trees[id][.remote]?.place.parent {
+                inherited.formIntersection(
+                    try await sharing(of: parent).map { $0.shared + $0.hidden } ?? [])
             }
-            if sharing.shared.contains(where: isOwn) { shared.insert(id) }
-            if sharing.hidden.contains(where: isOwn) { hidden.insert(id) }
+            if !inherited.isSuperset(of: all.shared) { shared.insert(id) }
+            if !inherited.isSuperset(of: all.hidden) { hidden.insert(id) }
         }
-        let exposed = routes.filter {
-            !shared.isDisjoint(with: $0.entered) || !hidden.isDisjoint(with: $0.left)
-                || !unknown.isDisjoint(with: $0.left) && trees[$0.id].remote?.driveHides != false
+        let exposed = routes.filter { route in
+            route.entered.contains { shared.contains($0) || unknown.contains($0) }
+                || !hidden.isDisjoint(with: route.left)
+                || !unknown.isDisjoint(with: route.left)
+                    && trees[route.id].remote?.driveHides != false
         }
         let reason = "you have changed it here, but on the server it is shared differently"
         hold(Set(exposed.map(\.id)).sorted().map { ($0, reason) }, .doubtful)
         return !exposed.isEmpty
     }
 
+    private func sharedDrives(among drives: [UInt64]) async throws -> Set<UInt64> {
+        var shared = Set(drives)
+        guard !saved.mayHaveHiddenItems else { return shared }
+        for drive in shared.sorted() where try await !server.isShared(drive: drive) {
+            shared.remove(drive)
+        }
+        return shared
+    }
+
+    private func isExcluded(_ path: String) -> Bool {
+        saved.exclusions.contains { Self.isPath(path, within: $0.path) }
+    }
+
     var stuckMoveProblems: [SyncProblem] {
         trees.unsentMoves.filter(trees.isOutOfScope).sorted().compactMap { id in
             guard let path = pathText(of: id, on: .local), !isIgnoredWithParents(id),
-                !saved.exclusions.contains(where: { Self.isPath(path, within: $0.path) }),
+                !isExcluded(path),
                 let old = pathText(of: id, on: .remote)
             else { return nil }
             return SyncProblem(

@@ -159,6 +159,7 @@ extension SyncEngine {
     private func settle() async throws {
         schedule.state = .idle
         guard !isReadOnly else { return }
+        saved.hasSettled = true
         onDemandFolder?.markFilled(nil)
         removePartialFiles()
         rescueOutdatedPlaceholders()

@@ -83,6 +83,8 @@ struct SavedState: Equatable {
     var mayHaveHiddenItems = false
     /// The latest local items that have lost their ids, and with them any denials.
     var formerItems: [FileIdentity] = []
+    /// Whether the first run or the rejoin has paired all that it could.
+    var hasSettled = false
 
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone, .serverRestored]
 }
@@ -98,6 +100,7 @@ extension SavedState: StateValue {
             isPaused: reader.takeNumber() != 0, exclusions: reader.take(), rewind: reader.take(),
             recentDeletions: reader.take(), confirmedDeletions: reader.take(),
             unlockedFolders: reader.take(), problems: reader.take())
+        hasSettled = lastSynced != nil
         refusal = Self.refusals.dropFirst(try reader.takeNumber()).first
         folderBirthTime = try reader.take()
         attributes.hasModes = try reader.takeNumber() != 0
@@ -116,6 +119,7 @@ extension SavedState: StateValue {
         // This list is no longer used.
         let _: [SyncID] = try reader.take()
         formerItems = try reader.take()
+        if reader.remainingCount > 0 { hasSettled = try reader.takeNumber() != 0 }
     }
 
     func write(to writer: inout StateWriter) {
@@ -148,6 +152,7 @@ extension SavedState: StateValue {
         writer.put(number: mayHaveHiddenItems ? 1 : 0)
         writer.put([SyncID]())
         writer.put(formerItems)
+        writer.put(number: hasSettled ? 1 : 0)
     }
 }
 
