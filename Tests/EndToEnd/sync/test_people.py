@@ -469,14 +469,14 @@ def test_a_folder_that_an_editor_took_before_a_revocation_gets_no_private_work(o
 
 
 @pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
-@pytest.mark.parametrize("steps, sharing", [
-    ("mv @/trap @/case/; cairn mv @/case/sub @/case/trap/", "share /p/trap --with $BEN --permission write"),
-    ("mv @/trap @/case/; cairn mv @/case/sub @/case/trap/", "link /p/trap"),
-    ("rm -r @/case/sub; cairn mv @/trap @/case/sub", "link /p/trap")], ids=["share", "link", "merge"])
-def test_a_folder_with_a_share_of_its_own_gets_no_private_work(owner, ben, steps, sharing, work):
-    start_with(owner, ben, SHARED_CASE + "; mkdir p/trap", p="write")
-    owner.run("cairn " + sharing.replace("$BEN", ben.user.name))
-    trap = item(owner, "p/trap")
+@pytest.mark.parametrize("path, sharing, steps", [
+    ("p/case/trap", "share --with $BEN --permission write", "mv @/case/sub @/case/trap/"),
+    ("p/case/trap", "link", "mv @/case/sub @/case/trap/"),
+    ("p/trap", "link", "rm -r @/case/sub; cairn mv @/trap @/case/sub")], ids=["share", "link", "merge"])
+def test_a_folder_with_a_share_of_its_own_gets_no_private_work(owner, ben, path, sharing, steps, work):
+    start_with(owner, ben, f"{SHARED_CASE}; mkdir {path}", p="write")
+    owner.run(f"cairn {sharing} /{path}".replace("$BEN", ben.user.name))
+    trap = item(owner, path)
     owner.work(f"mv p/case private/; {work}")
     ben.run("cairn " + steps.replace("@", f"{owner.user.name}:p"))
     owner.sync(code=1)

@@ -217,9 +217,9 @@ package struct ServerVersion: Hashable, Sendable {
 /// The items whose settings apply to an item: the item itself, the folders above it, and the
 /// originals of conflicted copies.
 package struct ServerSharing: Sendable {
-    /// Those with a share or a link through which somebody can read.
+    /// The items with a share or a link that allows reading.
     package var shared: [SyncID]
-    /// Those that are hidden from somebody.
+    /// The items with a denial.
     package var hidden: [SyncID]
 
     package init(shared: [SyncID] = [], hidden: [SyncID] = []) {

@@ -95,8 +95,8 @@ extension SyncEngine {
         return route
     }
 
-    /// An item that the server lacks is merged into the one that has its name there, or becomes a
-    /// conflicted copy beside it. A first run and a rejoin pair everything by name.
+    /// A local item is merged into its remote namesake, or becomes a conflicted copy beside it. A
+    /// first run and a rejoin are exempt, because they pair everything by name.
     private func routeIntoNamesake(of id: SyncID) -> Route? {
         guard saved.hasSettled || !id.isProvisional, let place = trees[id][.local]?.place,
             let namesake = trees.child(named: place.name, in: place.parent, on: .remote),
