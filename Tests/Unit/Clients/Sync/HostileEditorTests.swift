@@ -269,21 +269,20 @@ import Testing
         story.expect(stolen(story), [])
     }
 
-    @Test func aFileThatIsMovedAllTheTimeHoldsUpNoUpload() {
-        let story = Story(["shared/a/f": "f", "shared/b/": ""])
+    @Test func aChainOfMovesHoldsUpNoUpload() {
+        let story = Story((0..<20).reduce(into: ["20/": ""]) { $0["\($1)/f"] = "\($1)" })
         let server = story.server
-        server.sharedFolders = [server.id(at: "shared")!]
-        let (file, folders) = (server.id(at: "shared/a/f")!, ["b", "a"].map { "shared/" + $0 })
-        server.move(file, into: server.id(at: folders[0])!)
+        server.sharedFolders = [ModelServer.root]
+        // Each file waits for the name of the next, so each move takes a pass.
+        for index in (0..<20).reversed() {
+            server.move(server.id(at: "\(index)/f")!, into: server.id(at: "\(index + 1)")!)
+        }
         story.a.user.write("mine", "mine")
         var count = 0
         story.a.beforeCall = { [unowned server] call in
-            guard call.hasPrefix("rename"), server.id(at: "mine") == nil, count < 20 else { return }
-            count += 1
-            server.move(file, into: server.id(at: folders[count % 2])!)
+            if call.hasPrefix("rename"), server.id(at: "mine") == nil { count += 1 }
         }
-        story.watch(story.a)
-        story.settle(story.a)
+        story.expect(story.run(story.a)?.isUpToDate, true)
         story.check(count < 5, "the upload has waited for \(count) moves")
     }
 
