@@ -537,6 +537,16 @@ def test_a_share_that_comes_back_to_its_place_takes_no_private_work_along(owner,
     assert seen_by(owner.user, item(owner, "p")) == {"old"}
 
 
+def test_a_share_that_ends_while_a_folder_is_moved_into_it_stops_nothing(owner, ben):
+    start_with(owner, ben, "mkdir -p p/in; echo old > p/in/old", p="write")
+    ben.work("mkdir mine other; echo 1 > mine/doc")
+    ben.sync("--shared")
+    ben.work(f"mv mine '{SHARED}/p/in/'; echo 2 > '{SHARED}/p/in/mine/doc'; cairn mv /mine /other/; echo new > new")
+    owner.run(f"cairn share /p --revoke {ben.user.name}")
+    ben.execute(["cairn", "sync", "Cairn", "--once"])
+    assert ben.run("cairn cat /new /other/mine/doc") == "new\n2"
+
+
 def test_a_move_from_an_ignored_place_is_reported(owner, ben):
     start_with(owner, ben, SHARED_CASE, p="write")
     owner.work("echo /p/case > .cairnignore")

@@ -50,7 +50,12 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     func isShared(drive: UInt64) async throws -> Bool { !server.sharedFolders.isEmpty }
 
     func sharing(of id: SyncID) async throws -> ServerSharing? {
-        try await send { $0.sharing(of: id) }
+        // This request names only an item, so the end of its share makes it unknown.
+        do { return try await send { $0.sharing(of: id) } } catch let error as ServerError
+            where error.kind == .folderGone
+        {
+            return nil
+        }
     }
 
     func deletedFiles() async throws -> [DeletedFile] {
