@@ -9,6 +9,13 @@ extension Model {
     ) throws(Refusal) -> DriveAnswer {
         if actor.user == 0 || actor.link != nil { throw Refusal(code: .forbidden) }
         if part.head.sequence > changes.count { throw Refusal(code: .rewound) }
+        // After a rollback, another change may have the cursor's number.
+        if let seen = part.head.time, part.head.sequence > 0,
+            UInt64(changes.count) - part.head.sequence < limits.changeCountMax,
+            seen != time(ofChange: part.head.sequence)
+        {
+            throw Refusal(code: .rewound)
+        }
         guard isInside(part.folder, 1) else { throw Refusal(code: .folderGone) }
         let known = requests.last { $0.request == request && time <= $0.time + limits.requestTime }
         var whole = known?.answer ?? DriveAnswer(commitChangeCount: part.changeCount)
