@@ -483,6 +483,38 @@ def test_a_folder_with_a_share_of_its_own_gets_no_private_work(owner, ben, path,
     assert "secret" not in seen_by(owner.user, trap)
 
 
+@pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
+@pytest.mark.parametrize("sharing", ["share /p/trap --with $BEN --permission write", "link /p/trap"], ids=["share", "link"])
+def test_a_rejoin_gives_no_private_work_to_a_shared_folder_that_has_taken_the_name(owner, ben, sharing, work):
+    start_with(owner, ben, SHARED_CASE + "; mkdir -p p/trap/sub; echo bait > p/trap/sub/old", p="write")
+    owner.run("cairn " + sharing.replace("$BEN", ben.user.name))
+    trap, top = item(owner, "p/trap"), f"{owner.user.name}:p"
+    ben.run(f"cairn mv {top}/case {top}/taken; cairn mv {top}/trap {top}/case")
+    owner.work(f"cairn share /p --revoke {ben.user.name}; " + work.replace("private/case", "p/case"))
+    owner.work(f"echo new > p/new; echo edited > private/diary; rm -r {owner.state}")
+    owner.run("cairn sync Cairn --remote / --once || true")
+    assert seen_by(owner.user, trap) == {"bait"}
+    assert "secret" in owner.files(owner.folder / "p/case").values()
+    assert owner.run("cairn cat /p/new /private/diary") == "new\nedited"
+
+
+def test_a_rejoin_uploads_the_work_in_a_synced_folder_that_is_shared_as_a_whole(owner, ben, new_computer):
+    start_with(owner, ben, SHARED_CASE, p="write")
+    laptop = new_computer("laptop", owner.user, "/p")
+    laptop.sync()
+    laptop.work(f"echo new > case/new; echo edited > case/sub/old; rm -r {laptop.state}")
+    laptop.sync()
+    assert {"new", "edited"} <= seen_by(ben.user, item(owner, "p"))
+
+
+def test_a_drive_that_has_only_a_link_counts_as_shared(owner):
+    owner.work(SHARED_CASE)
+    owner.sync()
+    owner.work("cairn link /p; cairn mv /private/diary /p/; echo edited > private/diary")
+    owner.sync(code=1)
+    assert "edited" not in seen_by(owner.user, item(owner, "p"))
+
+
 def test_an_open_file_that_an_editor_restores_gets_no_private_work(owner, ben):
     start_with(owner, ben, SHARED_CASE, p="write")
     top = f"{owner.user.name}:p"

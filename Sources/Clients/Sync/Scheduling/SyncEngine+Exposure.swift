@@ -96,7 +96,7 @@ extension SyncEngine {
     }
 
     /// A local item is merged into its remote namesake, or becomes a conflicted copy beside it. A
-    /// first run and a rejoin are exempt, because they pair everything by name.
+    /// first run and a rejoin pair everything by name, so `holdRemovedFiles` decides for them.
     private func routeIntoNamesake(of id: SyncID) -> Route? {
         guard saved.hasSettled || !id.isProvisional, let place = trees[id][.local]?.place,
             let namesake = trees.child(named: place.name, in: place.parent, on: .remote),

@@ -44,7 +44,7 @@ extension SyncEngine {
         guard isAllowed else { return isRemoved ? reasonToStay(id) : "it is read-only for you" }
         let isUpload = operation.action == .createRemote || operation.action == .resolve
         return isUpload && isDoubtful(id)
-            ? "it may be a hidden file that was replaced on the server" : nil
+            ? "the server's file of that name may be another one, with more readers" : nil
     }
 
     /// A refusal by the server counts, because the rights that the device knows don't explain it.

@@ -4,16 +4,18 @@ import World
 
 // Without a merge base, a file that only this device has may be new, or others may have deleted or
 // moved it. The trash and the files that only the server has tell which. A file that the server
-// has removed is held, because uploading it would bring it back for everybody. In a share, or in a
-// drive that hides items, a rejoin holds all items that the server lacks. It pairs by name, and an
-// editor may have taken a hidden file's name. So there it uploads no file that differs, either.
+// has removed is held, because uploading it would bring it back for everybody.
+//
+// A rejoin pairs by name, and an editor may have given a private item's name to one that he can read.
+// So in a shared folder, or in a drive that hides items, it holds all items that the server lacks,
+// and uploads no file that differs.
 extension SyncEngine {
     private struct Unpaired {
         /// The topmost items that only this device has, each with its folder on the server.
         var local: [(id: SyncID, parent: SyncID)] = []
         var remote: [SyncItem] = []
-        /// The local files that differ from their namesakes, in drives that hide items.
-        var differing: [FileIdentity] = []
+        /// The local files that differ from their namesakes, or haven't been hashed yet.
+        var differing: [(identity: FileIdentity, twin: ServerItem)] = []
     }
 
     /// Returns false while the decision waits for files to be hashed. Nothing is planned until then.
@@ -22,22 +24,50 @@ extension SyncEngine {
         let hides = try await rootDriveHides()
         var unpaired = Unpaired()
         findUnpaired(trees.root, trees.root, &unpaired)
-        guard !unpaired.differing.contains(where: scanner.hashing.contains) else { return false }
-        saved.doubtfulFiles = unpaired.differing
+        unpaired.differing.removeAll { !saved.wasSynced && !$0.twin.driveHides }
+        let mayBeHidden = unpaired.differing.filter(\.twin.driveHides).map(\.identity)
+        guard !mayBeHidden.contains(where: scanner.hashing.contains) else { return false }
         if hides { saved.mayHaveHiddenItems = true }
         // Nothing tells what the owner of a share has moved out of it, or has hidden.
         let isRootDoubtful = saved.wasSynced && (settings.isShare || hides)
-        let isDoubtful = { (parent: SyncID) in isRootDoubtful || parent.drive != 0 }
-        let doubtful = unpaired.local.filter { isDoubtful($0.parent) }
-        hold(
-            doubtful.map {
-                ($0.id, "the server doesn't have it, and the drive's owner may have removed it")
-            }, .doubtful)
+        let isDoubtful = { (id: SyncID) in isRootDoubtful || id.drive != 0 }
+        let reason = "the server doesn't have it, and the drive's owner may have removed it"
+        hold(unpaired.local.filter { isDoubtful($0.parent) }.map { ($0.id, reason) }, .doubtful)
         unpaired.local.removeAll { isDoubtful($0.parent) }
-        guard !unpaired.local.isEmpty else {
-            saved.isJoining = false
-            return true
+        guard let removed = try await removedItems(in: unpaired) else { return false }
+
+        let shared = try await sharedBelowRoot(
+            among: unpaired.local.map(\.parent)
+                + unpaired.differing.map(\.twin.id).filter { !isDoubtful($0) })
+        hold(removed.map { ($0, "it was deleted or moved on the server") }, .removed)
+        hold(
+            unpaired.local.filter { shared.contains($0.parent) }.map {
+                ($0.id, "the server doesn't have it, and its folder there is shared")
+            }, .doubtful)
+        saved.doubtfulFiles = unpaired.differing.filter {
+            $0.twin.driveHides || isDoubtful($0.twin.id) || shared.contains($0.twin.id)
+        }.map(\.identity)
+        (saved.isJoining, work.deletedFiles) = (false, nil)
+        return true
+    }
+
+    /// The items that may have more readers than the synced folder. A first run finds none, because
+    /// the user has asked for the two folders to be merged.
+    private func sharedBelowRoot(among ids: [SyncID]) async throws -> Set<SyncID> {
+        let ids = Set(ids).subtracting([trees.root])
+        guard saved.wasSynced, !ids.isEmpty, try await server.isShared(drive: 0) else { return [] }
+        let common = Set(try await server.sharing(of: trees.root)?.shared ?? [])
+        var found = ids
+        for id in ids.sorted() {
+            guard let sharing = try await server.sharing(of: id) else { continue }
+            if common.isSuperset(of: sharing.shared) { found.remove(id) }
         }
+        return found
+    }
+
+    /// Nil while the answer depends on files that are being hashed.
+    private func removedItems(in unpaired: Unpaired) async throws -> [SyncID]? {
+        guard !unpaired.local.isEmpty else { return [] }
         if work.deletedFiles == nil { work.deletedFiles = try await server.deletedFiles() }
         let removed = (work.deletedFiles ?? []) + unpaired.remote.map(DeletedFile.init)
         let sizes = Set(removed.map(\.byteCount))
@@ -62,10 +92,7 @@ extension SyncEngine {
                 return renamed.contains(local.item.anonymous)
             } ?? []
         }
-        guard isDecided else { return false }
-        hold(found.map { ($0, "it was deleted or moved on the server") }, .removed)
-        (saved.isJoining, work.deletedFiles) = (false, nil)
-        return true
+        return isDecided ? found : nil
     }
 
     /// Each item tells whether its drive hides any. If there is none, a rejoin asks the server.
@@ -90,10 +117,10 @@ extension SyncEngine {
             paired.insert(twin)
             if item.kind == .folder {
                 findUnpaired(id, twin, &unpaired)
-            } else if let theirs = trees[twin].remote, theirs.driveHides,
-                theirs.item.content != item.content, let identity = identity(of: id)
+            } else if let theirs = trees[twin].remote, theirs.item.content != item.content,
+                let identity = identity(of: id)
             {
-                unpaired.differing.append(identity)
+                unpaired.differing.append((identity, theirs))
             }
         }
         for top in trees.children(of: remote, on: .remote) where !paired.contains(top) {
