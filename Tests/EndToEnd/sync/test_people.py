@@ -483,28 +483,94 @@ def test_a_folder_with_a_share_of_its_own_gets_no_private_work(owner, ben, path,
     assert "secret" not in seen_by(owner.user, trap)
 
 
-@pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
-@pytest.mark.parametrize("sharing", ["share /p/trap --with $BEN --permission write", "link /p/trap"], ids=["share", "link"])
-def test_a_rejoin_gives_no_private_work_to_a_shared_folder_that_has_taken_the_name(owner, ben, sharing, work):
-    start_with(owner, ben, SHARED_CASE + "; mkdir -p p/trap/sub; echo bait > p/trap/sub/old", p="write")
+def set_trap(owner, ben, sharing="link /p/trap"):
+    """Ben gives the name `p/case` to a folder that he can still read after his access to `p` has ended."""
     owner.run("cairn " + sharing.replace("$BEN", ben.user.name))
     trap, top = item(owner, "p/trap"), f"{owner.user.name}:p"
     ben.run(f"cairn mv {top}/case {top}/taken; cairn mv {top}/trap {top}/case")
-    owner.work(f"cairn share /p --revoke {ben.user.name}; " + work.replace("private/case", "p/case"))
+    owner.run(f"cairn share /p --revoke {ben.user.name}")
+    return trap
+
+
+BAITED_CASE = SHARED_CASE + "; mkdir -p p/trap/sub; echo bait > p/trap/sub/old"
+
+
+@pytest.mark.parametrize("work", PRIVATE_WORK, ids=["new", "edited", "moved"])
+@pytest.mark.parametrize("sharing", ["share /p/trap --with $BEN --permission write", "link /p/trap"], ids=["share", "link"])
+def test_a_rejoin_gives_no_private_work_to_a_shared_folder_that_has_taken_the_name(owner, ben, sharing, work):
+    start_with(owner, ben, BAITED_CASE, p="write")
+    trap = set_trap(owner, ben, sharing)
+    owner.work(work.replace("private/case", "p/case"))
     owner.work(f"echo new > p/new; echo edited > private/diary; rm -r {owner.state}")
-    owner.run("cairn sync Cairn --remote / --once || true")
+    owner.sync(code=1)
     assert seen_by(owner.user, trap) == {"bait"}
     assert "secret" in owner.files(owner.folder / "p/case").values()
     assert owner.run("cairn cat /p/new /private/diary") == "new\nedited"
 
 
-def test_a_rejoin_uploads_the_work_in_a_synced_folder_that_is_shared_as_a_whole(owner, ben, new_computer):
+def test_a_file_that_is_open_during_a_rejoin_stays_private_when_it_is_saved_by_renaming(owner, ben):
+    start_with(owner, ben, BAITED_CASE, p="write")
+    trap = set_trap(owner, ben)
+    owner.work(f"echo secret > p/case/sub/old; rm -r {owner.state}")
+    with open(owner.folder / "p/case/sub/old", "a"):
+        owner.sync(code=1)
+    owner.work("sed -i s/s/S/ p/case/sub/old")
+    owner.sync(code=1)
+    assert seen_by(owner.user, trap) == {"bait"}
+
+
+def test_a_folder_that_is_unreadable_during_a_rejoin_stays_private(owner, ben):
+    start_with(owner, ben, BAITED_CASE, p="write")
+    trap = set_trap(owner, ben)
+    owner.drop_privileges()
+    owner.work(f"echo secret > p/case/sub/new; chmod 0 p/case/sub; rm -r {owner.state}")
+    owner.sync(code=1)
+    owner.work("chmod 755 p/case/sub*")
+    owner.run("cairn sync Cairn --once || true")
+    assert seen_by(owner.user, trap) == {"bait"}
+
+
+@pytest.mark.parametrize("loss, answer", [("true", "leave out --remote"), ("cp -r Cairn Copy; rm -r Cairn; mv Copy Cairn", "is shared")],
+                         ids=["remembered", "copied"])
+def test_a_synced_folder_without_its_state_gives_nothing_to_the_folder_that_has_taken_its_path(owner, ben, new_computer, loss, answer):
+    start_with(owner, ben, BAITED_CASE, p="write")
+    laptop = new_computer("laptop", owner.user, "/p/case")
+    laptop.sync()
+    trap = set_trap(owner, ben)
+    laptop.run(f"echo secret > Cairn/new; {loss}; rm -r {laptop.state}")
+    assert answer in laptop.sync(code=1)
+    assert seen_by(owner.user, trap) == {"bait"}
+
+
+def test_work_after_an_interrupted_rejoin_is_checked_like_any_other(owner, ben):
     start_with(owner, ben, SHARED_CASE, p="write")
-    laptop = new_computer("laptop", owner.user, "/p")
+    owner.user.put(item(owner, "p"), "large", os.urandom(16 * MIB))
+    owner.run(f"rm -r {owner.state}")
+    owner.start("--down-limit", "100kB/s")
+    eventually(lambda: list((owner.folder / ".cairn").glob("*part*")))
+    owner.stop()
+    owner.work("cairn mkdir /p/new; cairn link /p/new; mkdir p/new; echo secret > p/new/x")
+    owner.sync("--down-limit", "1GB/s", code=1)
+    assert seen_by(owner.user, item(owner, "p/new")) == set()
+
+
+@pytest.mark.parametrize("is_open", [False, True], ids=["large", "open"])
+@pytest.mark.parametrize("is_equal", [False, True], ids=["same size", "equal"])
+def test_a_new_folder_is_merged_into_a_shared_one_only_once_its_files_are_known_to_be_equal(owner, new_computer, is_open, is_equal):
+    owner.sync()
+    theirs = os.urandom(100 if is_open else 64 * MIB)
+    laptop = new_computer("laptop", owner.user, "/new")
     laptop.sync()
-    laptop.work(f"echo new > case/new; echo edited > case/sub/old; rm -r {laptop.state}")
+    (laptop.folder / "image").write_bytes(theirs)
     laptop.sync()
-    assert {"new", "edited"} <= seen_by(ben.user, item(owner, "p"))
+    owner.work("cairn link /new; mkdir new")
+    with open(owner.folder / "new/image", "wb") as file:
+        file.write(theirs if is_equal else theirs[::-1])
+        file.flush()
+        if is_open:
+            owner.sync(code=1)
+    owner.sync(code=int(is_open or not is_equal))
+    assert owner.user.names(item(owner, "new")) == ["image"]
 
 
 def test_a_drive_that_has_only_a_link_counts_as_shared(owner):

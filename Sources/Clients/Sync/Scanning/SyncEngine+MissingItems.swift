@@ -150,9 +150,13 @@ extension SyncEngine {
         setScanned(old, local)
     }
 
-    /// Notes a file that a user has moved here over an equal one. Its content doesn't show that.
+    /// Notes a file that a user has moved here over an equal one, since its content doesn't show
+    /// that. A file that replaces a doubtful one may be its next version.
     func noteReplacement(of previous: LocalItem, by new: LocalItem, at id: SyncID) {
         scanner.replaced[previous.identity] = previous
+        if saved.doubtfulFiles.contains(previous.identity) {
+            saved.doubtfulFiles.append(new.identity)
+        }
         let base = trees[id].synced?.content ?? .unknown
         let sources =
             trees.ids(with: new.identity).map { trees[$0].local } + [

@@ -17,6 +17,10 @@ extension SyncEngine {
     /// could get whatever the user writes in a private folder, by moving an item out of it while he
     /// still has access.
     func holdExposedChanges() async throws {
+        if saved.joinedIDsEnd == nil, feed.listing == nil {
+            saved.joinedIDsEnd = trees.newProvisionalID()
+        }
+        work.unhashedNamesakes = []
         // A local move is undone if the server has put the new folder into the item.
         let undone = trees.unsentMoves.filter { id in
             trees[id][.local].map { trees.closesCycle(id, in: $0.place.parent) } == true
@@ -95,13 +99,18 @@ extension SyncEngine {
         return route
     }
 
-    /// A local item is merged into its remote namesake, or becomes a conflicted copy beside it. A
-    /// first run and a rejoin pair everything by name, so `holdRemovedFiles` decides for them.
+    /// A local item is merged into its remote namesake, or becomes a conflicted copy beside it. For
+    /// the items that a first run or a rejoin has found, `holdRemovedFiles` has decided.
     private func routeIntoNamesake(of id: SyncID) -> Route? {
-        guard saved.hasSettled || !id.isProvisional, let place = trees[id][.local]?.place,
+        guard !id.isProvisional || saved.joinedIDsEnd.map({ id >= $0 }) == true,
+            let place = trees[id][.local]?.place,
             let namesake = trees.child(named: place.name, in: place.parent, on: .remote),
             !isIgnoredWithParents(id), !isExcluded(pathText(of: place))
         else { return nil }
+        guard !awaitsHashes(atOrBelow: id) else {
+            work.unhashedNamesakes.insert(id)
+            return nil
+        }
         let found = differingNamesakes(of: id, at: namesake)
         var route = Route(id: id)
         if saved.mayHaveHiddenItems, !id.isProvisional { route.left = found }
@@ -129,12 +138,7 @@ extension SyncEngine {
     private func differingNamesakes(of id: SyncID, at namesake: SyncID) -> [SyncID] {
         guard let local = trees[id].local, let theirs = trees[namesake][.remote], id != namesake
         else { return [] }
-        // A new file that may turn out to be equal is compared again once it has been hashed.
-        let mayBeEqual =
-            id.isProvisional && scanner.unhashed[local.identity] != nil
-            && local.item.content.byteCount == theirs.content.byteCount
-        var differs =
-            local.item.kind != theirs.kind || local.item.content != theirs.content && !mayBeEqual
+        var differs = local.item.kind != theirs.kind || local.item.content != theirs.content
         var found: [SyncID] = []
         for child in trees.children(of: id, on: .local) {
             let name = trees[child][.local]?.place.name ?? ""
@@ -207,6 +211,13 @@ extension SyncEngine {
             return SyncProblem(
                 path: path, reason: "the server still has it at \(old), which doesn't sync",
                 remedy: "Move it there too, with `cairn mv` or in the browser.")
+        }
+    }
+
+    /// A file that can't be hashed for now isn't waited for.
+    private func awaitsHashes(atOrBelow top: SyncID) -> Bool {
+        ([top] + trees.descendants(of: top, on: .local)).compactMap(identity).contains {
+            scanner.unhashed[$0].map { $0.backoff == nil } == true
         }
     }
 

@@ -159,7 +159,7 @@ extension SyncEngine {
     private func settle() async throws {
         schedule.state = .idle
         guard !isReadOnly else { return }
-        saved.hasSettled = true
+        saved.joinedIDsEnd = SavedState.noJoinedIDs
         onDemandFolder?.markFilled(nil)
         removePartialFiles()
         rescueOutdatedPlaceholders()

@@ -21,6 +21,8 @@ struct WorkState {
     var foldersOutsideVaults: Set<SyncID> = []
     /// Whether the last batch had only local moves. They take turns with the other operations.
     var hasRunDepartures = false
+    /// The new items that can't be compared with their remote namesakes until files are hashed.
+    var unhashedNamesakes: Set<SyncID> = []
     /// What a rejoin has learned about the trash.
     var deletedFiles: [DeletedFile]?
     /// The items that have a transfer running or queued.
@@ -190,7 +192,7 @@ extension SyncEngine {
     }
 
     private func heldItems() -> Set<SyncID> {
-        var held = work.transferring
+        var held = work.transferring.union(work.unhashedNamesakes)
         held.formUnion(heldDeletions())
         work.lostFolders = work.lostFolders.filter(hasItemsToDelete)
         held.formUnion(work.lostFolders)

@@ -83,9 +83,12 @@ struct SavedState: Equatable {
     var mayHaveHiddenItems = false
     /// The latest local items that have lost their ids, and with them any denials.
     var formerItems: [FileIdentity] = []
-    /// Whether the first run or the rejoin has paired all that it could.
-    var hasSettled = false
+    /// The new items before this id were there at the first run or the rejoin, and are paired by
+    /// name unchecked. Nil until that run has made its first plan.
+    var joinedIDsEnd: SyncID?
 
+    /// The value of `joinedIDsEnd` once the run has paired all that it could.
+    static let noJoinedIDs = SyncID(1)
     static let refusals: [SyncStop] = [.unauthenticated, .remoteFolderGone, .serverRestored]
 }
 
@@ -100,7 +103,7 @@ extension SavedState: StateValue {
             isPaused: reader.takeNumber() != 0, exclusions: reader.take(), rewind: reader.take(),
             recentDeletions: reader.take(), confirmedDeletions: reader.take(),
             unlockedFolders: reader.take(), problems: reader.take())
-        hasSettled = lastSynced != nil
+        joinedIDsEnd = lastSynced == nil ? nil : Self.noJoinedIDs
         refusal = Self.refusals.dropFirst(try reader.takeNumber()).first
         folderBirthTime = try reader.take()
         attributes.hasModes = try reader.takeNumber() != 0
@@ -119,7 +122,9 @@ extension SavedState: StateValue {
         // This list is no longer used.
         let _: [SyncID] = try reader.take()
         formerItems = try reader.take()
-        if reader.remainingCount > 0 { hasSettled = try reader.takeNumber() != 0 }
+        guard reader.remainingCount > 0 else { return }
+        let end: UInt64 = try reader.takeNumber()
+        joinedIDsEnd = end == 0 ? nil : SyncID(end)
     }
 
     func write(to writer: inout StateWriter) {
@@ -152,7 +157,7 @@ extension SavedState: StateValue {
         writer.put(number: mayHaveHiddenItems ? 1 : 0)
         writer.put([SyncID]())
         writer.put(formerItems)
-        writer.put(number: hasSettled ? 1 : 0)
+        writer.put(number: joinedIDsEnd?.rawValue ?? 0)
     }
 }
 

@@ -12,6 +12,7 @@ import World
 extension SyncEngine {
     private struct Unpaired {
         /// The topmost items that only this device has, each with its folder on the server.
+        /// An unreadable folder may have such items, so it is listed with its namesake.
         var local: [(id: SyncID, parent: SyncID)] = []
         var remote: [SyncItem] = []
         /// The local files that differ from their namesakes, or haven't been hashed yet.
@@ -25,8 +26,9 @@ extension SyncEngine {
         var unpaired = Unpaired()
         findUnpaired(trees.root, trees.root, &unpaired)
         unpaired.differing.removeAll { !saved.wasSynced && !$0.twin.driveHides }
-        let mayBeHidden = unpaired.differing.filter(\.twin.driveHides).map(\.identity)
-        guard !mayBeHidden.contains(where: scanner.hashing.contains) else { return false }
+        guard !unpaired.differing.contains(where: { scanner.hashing.contains($0.identity) }) else {
+            return false
+        }
         if hides { saved.mayHaveHiddenItems = true }
         // Nothing tells what the owner of a share has moved out of it, or has hidden.
         let isRootDoubtful = saved.wasSynced && (settings.isShare || hides)
@@ -36,7 +38,7 @@ extension SyncEngine {
         unpaired.local.removeAll { isDoubtful($0.parent) }
         guard let removed = try await removedItems(in: unpaired) else { return false }
 
-        let shared = try await sharedBelowRoot(
+        let shared = try await sharedItems(
             among: unpaired.local.map(\.parent)
                 + unpaired.differing.map(\.twin.id).filter { !isDoubtful($0) })
         hold(removed.map { ($0, "it was deleted or moved on the server") }, .removed)
@@ -51,16 +53,13 @@ extension SyncEngine {
         return true
     }
 
-    /// The items that may have more readers than the synced folder. A first run finds none, because
-    /// the user has asked for the two folders to be merged.
-    private func sharedBelowRoot(among ids: [SyncID]) async throws -> Set<SyncID> {
-        let ids = Set(ids).subtracting([trees.root])
+    /// A first run finds none, because the user has asked for the two folders to be merged.
+    private func sharedItems(among ids: [SyncID]) async throws -> Set<SyncID> {
         guard saved.wasSynced, !ids.isEmpty, try await server.isShared(drive: 0) else { return [] }
-        let common = Set(try await server.sharing(of: trees.root)?.shared ?? [])
-        var found = ids
-        for id in ids.sorted() {
-            guard let sharing = try await server.sharing(of: id) else { continue }
-            if common.isSuperset(of: sharing.shared) { found.remove(id) }
+        var found: Set<SyncID> = []
+        for id in Set(ids).sorted() {
+            try checkNotStopping()
+            if try await server.sharing(of: id)?.shared.isEmpty != true { found.insert(id) }
         }
         return found
     }
@@ -115,7 +114,9 @@ extension SyncEngine {
                 continue
             }
             paired.insert(twin)
-            if item.kind == .folder {
+            if identity(of: id).map(scanner.unreadable.contains) == true {
+                unpaired.local.append((id, twin))
+            } else if item.kind == .folder {
                 findUnpaired(id, twin, &unpaired)
             } else if let theirs = trees[twin].remote, theirs.item.content != item.content,
                 let identity = identity(of: id)

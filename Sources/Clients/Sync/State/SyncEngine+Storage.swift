@@ -61,6 +61,10 @@ extension SyncEngine {
             trees.load(record, as: SyncID(key: key))
             noteLargeFile(record.remote)
         }
+        // Ids that no loaded item has are given out again.
+        if let end = saved.joinedIDsEnd, end.isProvisional {
+            saved.joinedIDsEnd = min(end, trees.newProvisionalID())
+        }
         trees.pruneRemoved()
         try forEachRow(in: .intents) { key, value in
             if key == LocalIntent.key {

@@ -31,6 +31,7 @@ extension Pairing {
         let client = try FileCommands.client(settings)
         account = try client.call(API.GetMe()).name
         deviceName = settings[SyncOptions.device] ?? hostName
+        if kind == .sync, !isRemembered { try refuseOtherRemote(of: folder, login) }
         do {
             remoteID = try RESTSyncServer.resolveFolder(
                 remote, creating: !isDryRun, login)
@@ -52,6 +53,26 @@ extension Pairing {
         deviceID = try RESTSyncServer.registerDevice(
             named: deviceName, of: folder.names.last, login)
         if kind == .sync { ControlFolder(in: folder).remember(self) }
+    }
+
+    /// The path in a command that ran before the state was lost may name another folder by now.
+    private func refuseOtherRemote(of folder: RealPath, _ login: Login) throws {
+        let control = ControlFolder(in: folder)
+        guard control.hasMarker, let remembered = control.remote,
+            let id = try Self.existingFolder(remembered, login),
+            try Self.existingFolder(remote, login) != id
+        else { return }
+        throw SyncClientError(
+            "\(folder) was synced with another folder than \(remote) is now; leave out --remote "
+                + "to continue with that one, or delete .cairn/marker in it to pair it anew")
+    }
+
+    private static func existingFolder(_ path: String, _ login: Login) throws -> String? {
+        do {
+            return try RESTSyncServer.resolveFolder(path, creating: false, login)
+        } catch let error as ServerError where error.kind == .notFound {
+            return nil
+        }
     }
 
     /// A vault is synced as it is stored, so other local files would reach it unencrypted.
@@ -117,12 +138,7 @@ extension Pairing {
                     + "or to change that, \(wayOut)")
         }
         if let named = settings[SyncOptions.remote], RemotePath(named) != RemotePath(remote) {
-            var id: String?
-            do {
-                id = try RESTSyncServer.resolveFolder(
-                    named, creating: false, FileCommands.login(settings))
-            } catch let error as ServerError where error.kind == .notFound {}
-            guard id == remoteID else {
+            guard try Self.existingFolder(named, FileCommands.login(settings)) == remoteID else {
                 throw SyncClientError(
                     "\(path) syncs with \(currentRemote), not with \(named); to change that, "
                         + wayOut)
