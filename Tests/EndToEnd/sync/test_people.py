@@ -519,19 +519,22 @@ def test_a_file_that_is_open_during_a_rejoin_stays_private_when_it_is_saved_by_r
     assert seen_by(owner.user, trap) == {"bait"}
 
 
-def test_a_folder_that_is_unreadable_during_a_rejoin_stays_private(owner, ben):
+def test_a_folder_that_is_unreadable_during_a_rejoin_is_left_alone_and_compared_later(owner, ben):
     start_with(owner, ben, BAITED_CASE, p="write")
     trap = set_trap(owner, ben)
     owner.drop_privileges()
     owner.work(f"echo secret > p/case/sub/new; chmod 0 p/case/sub; rm -r {owner.state}")
     owner.sync(code=1)
-    owner.work("chmod 755 p/case/sub*")
-    owner.run("cairn sync Cairn --once || true")
+    owner.sync(code=1)
+    assert os.listdir(owner.folder / "p/case") == ["sub"]
+    owner.work("chmod 755 p/case/sub")
+    owner.sync(code=1)
     assert seen_by(owner.user, trap) == {"bait"}
 
 
-@pytest.mark.parametrize("loss, answer", [("true", "leave out --remote"), ("cp -r Cairn Copy; rm -r Cairn; mv Copy Cairn", "is shared")],
-                         ids=["remembered", "copied"])
+@pytest.mark.parametrize("loss, answer", [
+    ("true", "leave out --remote"), ("cairn rm --permanent --yes /p/taken", "pair it anew"),
+    ("cp -r Cairn Copy; rm -r Cairn; mv Copy Cairn", "is shared")], ids=["remembered", "purged", "copied"])
 def test_a_synced_folder_without_its_state_gives_nothing_to_the_folder_that_has_taken_its_path(owner, ben, new_computer, loss, answer):
     start_with(owner, ben, BAITED_CASE, p="write")
     laptop = new_computer("laptop", owner.user, "/p/case")
@@ -569,8 +572,24 @@ def test_a_new_folder_is_merged_into_a_shared_one_only_once_its_files_are_known_
         file.flush()
         if is_open:
             owner.sync(code=1)
-    owner.sync(code=int(is_open or not is_equal))
+    owner.sync(code=0 if is_equal else 1)
     assert owner.user.names(item(owner, "new")) == ["image"]
+
+
+def test_files_that_keep_changing_do_not_delay_the_merge_of_their_folder(owner):
+    owner.watch()
+    owner.work("cairn sync pause .; cairn mkdir /job; mkdir job; echo notes > job/notes")
+    writers = []
+    try:
+        # Their turns to be hashed must differ.
+        for name in "abc":
+            writers.append(owner.spawn(["sh", "-c", f"while sleep 0.02; do echo line >> Cairn/job/{name}; done"]))
+            owner.run("sleep 0.7")
+        owner.work("cairn sync resume .")
+        eventually(lambda: "notes" in owner.user.names(item(owner, "job")), seconds=20)
+    finally:
+        for writer in writers:
+            writer.kill()
 
 
 def test_a_drive_that_has_only_a_link_counts_as_shared(owner):

@@ -102,12 +102,15 @@ extension SyncEngine {
     /// A local item is merged into its remote namesake, or becomes a conflicted copy beside it. For
     /// the items that a first run or a rejoin has found, `holdRemovedFiles` has decided.
     private func routeIntoNamesake(of id: SyncID) -> Route? {
-        guard !id.isProvisional || saved.joinedIDsEnd.map({ id >= $0 }) == true,
-            let place = trees[id][.local]?.place,
+        guard let local = trees[id].local, case let place = local.item.place,
             let namesake = trees.child(named: place.name, in: place.parent, on: .remote),
-            !isIgnoredWithParents(id), !isExcluded(pathText(of: place))
+            case let wasUnreadable = local.item.kind == .folder
+                && saved.doubtfulFiles.contains(local.identity),
+            !id.isProvisional || saved.joinedIDsEnd.map({ id >= $0 }) == true || wasUnreadable,
+            !isIgnoredWithParents(id), !isExcluded(pathText(of: place)),
+            !scanner.unreadable.contains(local.identity)
         else { return nil }
-        guard !awaitsHashes(atOrBelow: id) else {
+        guard !awaitsHashes(id, at: namesake) else {
             work.unhashedNamesakes.insert(id)
             return nil
         }
@@ -117,6 +120,11 @@ extension SyncEngine {
         // Nothing is merged into an item that is on the disk, and the user may replace one.
         route.entered = found.filter {
             trees[$0].local == nil && trees[$0].synced?.place != trees[$0][.remote]?.place
+        }
+        // The rejoin has paired the folders above by name.
+        if wasUnreadable, !found.isEmpty {
+            route.entered +=
+                (trees.lineage(of: namesake, on: .remote) ?? []).map(\.id) + [trees.root]
         }
         return route
     }
@@ -132,6 +140,20 @@ extension SyncEngine {
             last = next
         }
         return last == top ? found : found + differingNamesakes(of: top, at: last)
+    }
+
+    /// Whether only its next hash can tell if a file at or below `id` equals its namesake.
+    private func awaitsHashes(_ id: SyncID, at namesake: SyncID) -> Bool {
+        guard let local = trees[id].local, let theirs = trees[namesake][.remote]?.content else {
+            return false
+        }
+        guard scanner.unhashed[local.identity] == nil else {
+            return [theirs, .unhashed(byteCount: theirs.byteCount)].contains(local.item.content)
+        }
+        return trees.children(of: id, on: .local).contains { child in
+            trees.child(named: trees[child][.local]?.place.name ?? "", in: namesake, on: .remote)
+                .map { awaitsHashes(child, at: $0) } == true
+        }
     }
 
     /// The items at and below `namesake` that lack a change which the disk has at their paths.
@@ -211,13 +233,6 @@ extension SyncEngine {
             return SyncProblem(
                 path: path, reason: "the server still has it at \(old), which doesn't sync",
                 remedy: "Move it there too, with `cairn mv` or in the browser.")
-        }
-    }
-
-    /// A file that can't be hashed for now isn't waited for.
-    private func awaitsHashes(atOrBelow top: SyncID) -> Bool {
-        ([top] + trees.descendants(of: top, on: .local)).compactMap(identity).contains {
-            scanner.unhashed[$0].map { $0.backoff == nil } == true
         }
     }
 

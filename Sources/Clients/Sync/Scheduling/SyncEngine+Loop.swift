@@ -174,7 +174,7 @@ extension SyncEngine {
         if trees.differingCount == 0 {
             saved.rewind = nil
             saved.confirmedDeletions = []
-            saved.doubtfulFiles = []
+            saved.doubtfulFiles.removeAll { !scanner.unreadable.contains($0) }
             try await reportSynced()
         }
         try save()

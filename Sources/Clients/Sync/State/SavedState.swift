@@ -78,6 +78,7 @@ struct SavedState: Equatable {
     /// The latest remote files that were replaced. During a rewind, it also has the current ones.
     var seenFiles: [FileMark] = []
     /// The files that a rejoin has paired by name alone, and that mustn't be uploaded unconfirmed.
+    /// It also has the folders that the rejoin couldn't read.
     var doubtfulFiles: [FileIdentity] = []
     /// Whether a synced drive has ever hidden an item. Anything that is held may then contain one.
     var mayHaveHiddenItems = false

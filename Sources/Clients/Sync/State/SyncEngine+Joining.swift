@@ -12,11 +12,12 @@ import World
 extension SyncEngine {
     private struct Unpaired {
         /// The topmost items that only this device has, each with its folder on the server.
-        /// An unreadable folder may have such items, so it is listed with its namesake.
         var local: [(id: SyncID, parent: SyncID)] = []
         var remote: [SyncItem] = []
         /// The local files that differ from their namesakes, or haven't been hashed yet.
         var differing: [(identity: FileIdentity, twin: ServerItem)] = []
+        /// The folders that have namesakes, and can only be compared later.
+        var unreadable: [FileIdentity] = []
     }
 
     /// Returns false while the decision waits for files to be hashed. Nothing is planned until then.
@@ -41,14 +42,15 @@ extension SyncEngine {
         let shared = try await sharedItems(
             among: unpaired.local.map(\.parent)
                 + unpaired.differing.map(\.twin.id).filter { !isDoubtful($0) })
-        hold(removed.map { ($0, "it was deleted or moved on the server") }, .removed)
         hold(
             unpaired.local.filter { shared.contains($0.parent) }.map {
                 ($0.id, "the server doesn't have it, and its folder there is shared")
             }, .doubtful)
+        hold(removed.map { ($0, "it was deleted or moved on the server") }, .removed)
         saved.doubtfulFiles = unpaired.differing.filter {
             $0.twin.driveHides || isDoubtful($0.twin.id) || shared.contains($0.twin.id)
         }.map(\.identity)
+        if saved.wasSynced { saved.doubtfulFiles += unpaired.unreadable }
         (saved.isJoining, work.deletedFiles) = (false, nil)
         return true
     }
@@ -114,8 +116,8 @@ extension SyncEngine {
                 continue
             }
             paired.insert(twin)
-            if identity(of: id).map(scanner.unreadable.contains) == true {
-                unpaired.local.append((id, twin))
+            if let identity = identity(of: id), scanner.unreadable.contains(identity) {
+                unpaired.unreadable.append(identity)
             } else if item.kind == .folder {
                 findUnpaired(id, twin, &unpaired)
             } else if let theirs = trees[twin].remote, theirs.item.content != item.content,

@@ -39,7 +39,7 @@ extension Pairing {
             if isRemembered {
                 throw SyncClientError(
                     "\(folder) was synced with a remote folder that is gone; restore that folder, "
-                        + "or name another with --remote PATH")
+                        + "or delete .cairn/marker in it to pair it anew")
             }
             guard isDryRun else { throw error }
             return
@@ -59,8 +59,7 @@ extension Pairing {
     private func refuseOtherRemote(of folder: RealPath, _ login: Login) throws {
         let control = ControlFolder(in: folder)
         guard control.hasMarker, let remembered = control.remote,
-            let id = try Self.existingFolder(remembered, login),
-            try Self.existingFolder(remote, login) != id
+            try Self.existingFolder(remote, login).map({ "id:" + $0 }) != remembered
         else { return }
         throw SyncClientError(
             "\(folder) was synced with another folder than \(remote) is now; leave out --remote "
