@@ -532,6 +532,59 @@ def test_a_folder_that_is_unreadable_during_a_rejoin_is_left_alone_and_compared_
     assert seen_by(owner.user, trap) == {"bait"}
 
 
+NESTED_CASE = SHARED_CASE + "; mkdir -p p/{case,trap}/a/b; cp -a p/case/. p/trap"
+
+
+def test_a_rejoin_also_doubts_an_unreadable_folder_within_another(owner, ben):
+    start_with(owner, ben, NESTED_CASE, p="write")
+    trap = set_trap(owner, ben)
+    owner.drop_privileges()
+    owner.work(f"echo secret > p/case/a/b/new; chmod 0 p/case/a/b p/case/a; rm -r {owner.state}")
+    owner.sync(code=1)
+    for folder in "a", "a*/b":
+        owner.work(f"chmod 755 p/case/{folder}")
+        owner.sync(code=1)
+    assert "secret" not in seen_by(owner.user, trap)
+
+
+def test_a_link_above_the_synced_folder_counts_for_what_a_rejoin_could_not_read(owner, ben, new_computer):
+    start_with(owner, ben, NESTED_CASE, p="write")
+    laptop = new_computer("laptop", owner.user, "/p/case/a")
+    laptop.sync()
+    trap = set_trap(owner, ben)
+    laptop.run("echo secret > Cairn/b/new; cp -r Cairn Copy; rm -r Cairn; mv Copy Cairn")
+    laptop.drop_privileges()
+    laptop.run(f"chmod 0 Cairn/b; rm -r {laptop.state}")
+    laptop.sync(code=1)
+    laptop.work("chmod 755 b")
+    laptop.sync(code=1)
+    assert "secret" not in seen_by(owner.user, trap)
+
+
+@pytest.mark.parametrize("change, folder", [
+    ("cairn mv /private/case /p/", "private/case/sub"), ("cairn mv /private/case/sub /p/", "private/case/sub"),
+    ("cairn mkdir /new /new/sub; cairn link /new; mkdir -p new/sub", "new/sub")], ids=["parent moved", "moved", "namesake"])
+@pytest.mark.parametrize("mode", ["000", "644"])
+def test_an_unreadable_folder_counts_as_changed_when_it_would_become_shared(owner, change, folder, mode):
+    owner.work("mkdir -p p private/case/sub; echo old > private/case/sub/old")
+    owner.sync()
+    owner.drop_privileges()
+    owner.work(f"cairn link /p; {change}; echo secret > {folder}/new; chmod {mode} {folder}")
+    owner.sync(code=1)
+    owner.work("chmod -R u+rwx *")
+    owner.sync(code=1)
+    assert "secret" not in seen_by(owner.user, item(owner, "")) and "secret" in owner.files(owner.folder).values()
+
+
+def test_a_file_that_cannot_be_read_does_not_delay_the_merge_of_a_private_folder(owner):
+    owner.sync()
+    owner.drop_privileges()
+    owner.work("cairn mkdir /other; cairn link /other; mkdir job; echo a > job/locked; cairn put job /")
+    owner.work("echo more > job/more; chmod 0 job/locked")
+    owner.sync(code=1)
+    assert owner.run("cairn cat /job/more") == "more"
+
+
 @pytest.mark.parametrize("loss, answer", [
     ("true", "leave out --remote"), ("cairn rm --permanent --yes /p/taken", "pair it anew"),
     ("cp -r Cairn Copy; rm -r Cairn; mv Copy Cairn", "is shared")], ids=["remembered", "purged", "copied"])

@@ -139,6 +139,7 @@ extension SyncEngine {
             startWatching(path, visit.identity)
             let listing = try folder.list(path)
             guard listing.identity == visit.identity else { throw ItemFailure.changedLocally }
+            if let denial = listing.denial { throw denial }
             scanner.problems[visit.identity] = nil
             scanner.skipped[visit.identity] = nil
             var part = visit.part
@@ -231,5 +232,17 @@ extension SyncEngine {
     func markDirty(_ id: SyncID) {
         guard let identity = identity(of: id) else { return }
         scanner.dirty[identity, default: DirtyFolder()].needsListing = true
+    }
+}
+
+extension FolderListing {
+    /// The error of a folder that may be listed but not entered, as after `chmod -R 644`.
+    fileprivate var denial: FolderError? {
+        var denial: FolderError?
+        for (_, result) in entries {
+            guard case .failure(let error) = result, error.kind == .denied else { return nil }
+            denial = error
+        }
+        return denial
     }
 }

@@ -11,6 +11,8 @@ extension SyncEngine {
         let id: SyncID
         var left: [SyncID] = []
         var entered: [SyncID] = []
+        /// Whether a file that can't be hashed for now may turn out to be no change.
+        var isTentative = false
     }
 
     /// Holds the changed items that would end up in a place with more readers. Otherwise an editor
@@ -108,14 +110,15 @@ extension SyncEngine {
                 && saved.doubtfulFiles.contains(local.identity),
             !id.isProvisional || saved.joinedIDsEnd.map({ id >= $0 }) == true || wasUnreadable,
             !isIgnoredWithParents(id), !isExcluded(pathText(of: place)),
-            !scanner.unreadable.contains(local.identity)
+            !isUnreadable(id)
         else { return nil }
-        guard !awaitsHashes(id, at: namesake) else {
+        let awaited = awaitedFiles(id, at: namesake)
+        guard awaited.allSatisfy({ scanner.unhashed[$0]?.backoff?.isProblem == true }) else {
             work.unhashedNamesakes.insert(id)
             return nil
         }
         let found = differingNamesakes(of: id, at: namesake)
-        var route = Route(id: id)
+        var route = Route(id: id, isTentative: !awaited.isEmpty)
         if saved.mayHaveHiddenItems, !id.isProvisional { route.left = found }
         // Nothing is merged into an item that is on the disk, and the user may replace one.
         route.entered = found.filter {
@@ -142,17 +145,18 @@ extension SyncEngine {
         return last == top ? found : found + differingNamesakes(of: top, at: last)
     }
 
-    /// Whether only its next hash can tell if a file at or below `id` equals its namesake.
-    private func awaitsHashes(_ id: SyncID, at namesake: SyncID) -> Bool {
+    /// The files at or below `id` of which only the next hash can tell if they equal their namesakes.
+    private func awaitedFiles(_ id: SyncID, at namesake: SyncID) -> [FileIdentity] {
         guard let local = trees[id].local, let theirs = trees[namesake][.remote]?.content else {
-            return false
+            return []
         }
         guard scanner.unhashed[local.identity] == nil else {
             return [theirs, .unhashed(byteCount: theirs.byteCount)].contains(local.item.content)
+                ? [local.identity] : []
         }
-        return trees.children(of: id, on: .local).contains { child in
+        return trees.children(of: id, on: .local).flatMap { child in
             trees.child(named: trees[child][.local]?.place.name ?? "", in: namesake, on: .remote)
-                .map { awaitsHashes(child, at: $0) } == true
+                .map { awaitedFiles(child, at: $0) } ?? []
         }
     }
 
@@ -160,7 +164,9 @@ extension SyncEngine {
     private func differingNamesakes(of id: SyncID, at namesake: SyncID) -> [SyncID] {
         guard let local = trees[id].local, let theirs = trees[namesake][.remote], id != namesake
         else { return [] }
-        var differs = local.item.kind != theirs.kind || local.item.content != theirs.content
+        var differs =
+            local.item.kind != theirs.kind || local.item.content != theirs.content
+            || scanner.unhashed[local.identity] != nil || isUnreadable(id)
         var found: [SyncID] = []
         for child in trees.children(of: id, on: .local) {
             let name = trees[child][.local]?.place.name ?? ""
@@ -192,7 +198,8 @@ extension SyncEngine {
                 continue
             }
             // A conflicted copy also has the shares of its original, which its folder lacks.
-            var inherited = Set(all.shared + all.hidden).subtracting([id])
+            // The root stands for the folders above it.
+            var inherited = id == trees.root ? [] : Set(all.shared + all.hidden).subtracting([id])
             if !inherited.isEmpty, let parent = trees[id][.remote]?.place.parent {
                 inherited.formIntersection(
                     try await sharing(of: parent).map { $0.shared + $0.hidden } ?? [])
@@ -207,7 +214,9 @@ extension SyncEngine {
                     && trees[route.id].remote?.driveHides != false
         }
         let reason = "you have changed it here, but on the server it is shared differently"
-        hold(Set(exposed.map(\.id)).sorted().map { ($0, reason) }, .doubtful)
+        work.unhashedNamesakes.formUnion(exposed.filter(\.isTentative).map(\.id))
+        let held = Set(exposed.filter { !$0.isTentative }.map(\.id))
+        hold(held.sorted().map { ($0, reason) }, .doubtful)
         return !exposed.isEmpty
     }
 
@@ -236,12 +245,17 @@ extension SyncEngine {
         }
     }
 
-    /// The time counts too, because an edited file may not have been hashed yet.
+    private func isUnreadable(_ id: SyncID) -> Bool {
+        identity(of: id).map(scanner.unreadable.contains) == true
+    }
+
+    /// The time counts too, because an edited file may not have been hashed yet. An unreadable
+    /// folder may have any change.
     private func hasChanges(atOrBelow top: SyncID) -> Bool {
         ([top] + trees.descendants(of: top, on: .local)).contains { id in
             let (local, synced) = (trees[id][.local], trees[id].synced)
             return local?.content != synced?.content || local?.modified != synced?.modified
-                || id != top && local?.place != synced?.place
+                || id != top && local?.place != synced?.place || isUnreadable(id)
         }
     }
 

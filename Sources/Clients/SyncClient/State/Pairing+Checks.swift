@@ -39,7 +39,7 @@ extension Pairing {
             if isRemembered {
                 throw SyncClientError(
                     "\(folder) was synced with a remote folder that is gone; restore that folder, "
-                        + "or delete .cairn/marker in it to pair it anew")
+                        + "or delete .cairn/marker in it and pair it anew with --remote PATH")
             }
             guard isDryRun else { throw error }
             return
