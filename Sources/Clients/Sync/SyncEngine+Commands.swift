@@ -160,6 +160,8 @@ extension SyncEngine {
             throw SyncCommandError("\"\(path)\" is not a folder: use .cairnignore for files")
         }
         saved.exclusions.append(SavedState.Exclusion(path: path, id: id))
+        // The server may have been restored since its last answer, and lack the folder's files.
+        feed.needsRead = true
         trees.reconsiderScope()
         if let id { trees.reconsiderScope(of: id) }
     }

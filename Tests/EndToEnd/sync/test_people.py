@@ -576,6 +576,31 @@ def test_an_unreadable_folder_counts_as_changed_when_it_would_become_shared(owne
     assert "secret" not in seen_by(owner.user, item(owner, "")) and "secret" in owner.files(owner.folder).values()
 
 
+@pytest.mark.parametrize("obstacle", ["large", "open", "locked"])
+@pytest.mark.parametrize("text", ["secret", "public"])
+def test_a_folder_follows_a_move_into_a_shared_one_only_once_its_files_are_hashed(owner, obstacle, text):
+    """An encrypted container keeps its size and its time when it is edited."""
+    size = 64 * MIB if obstacle == "large" else 6
+    owner.work(f"mkdir -p p private/case; printf public > private/case/volume; truncate -s {size} private/case/volume")
+    owner.sync()
+    owner.drop_privileges()
+    owner.work("cairn link /p; cairn mv /private/case /p/")
+    volume = owner.folder / "private/case/volume"
+    before = volume.stat()
+    with open(volume, "r+b", buffering=0) as file:
+        file.write(text.encode())
+        os.utime(volume, ns=(before.st_atime_ns, before.st_mtime_ns))
+        if obstacle == "open":
+            owner.sync(code=1)
+    if obstacle == "locked":
+        volume.chmod(0)
+        owner.sync(code=1)
+    owner.work("chmod -R u+rw *; chmod 644 */case/volume")
+    owner.sync(code=0 if text == "public" else 1)
+    assert owner.run("cairn cat /p/case/volume > copy; head -c 6 copy") == "public"
+    assert volume.exists() == (text == "secret")
+
+
 def test_a_file_that_cannot_be_read_does_not_delay_the_merge_of_a_private_folder(owner):
     owner.sync()
     owner.drop_privileges()

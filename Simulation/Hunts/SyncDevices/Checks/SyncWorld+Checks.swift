@@ -31,6 +31,8 @@ extension SyncWorld {
     package func writeOffDestroyedLines(
         without lost: Device? = nil, rewoundFrom former: FolderSnapshot = [:]
     ) {
+        // Half of a swap may have reached the server, and then replaces the other devices' copies.
+        let swapped = ledger.swappedAway.values.joined().filter { $0.device == lost?.name }
         let places =
             devices.filter { $0 !== lost }.map { device in
                 device.disk.snapshot(includingEngineFolder: true).filter { path, entry in
@@ -40,6 +42,7 @@ extension SyncWorld {
                         && device.lastExcluded.map { path.hasPrefix($0 + "/") } == true
                     // A download that isn't in its place yet is no copy that a user has.
                     return !isLeaving && !path.hasPrefix(".cairn/part-")
+                        && !swapped.contains { $0.bytes == entry.bytes }
                 }
             } + [serverSnapshot ?? [:]]
         ledger.writeOff(allBut: Set(places.flatMap(Ledger.lines)))

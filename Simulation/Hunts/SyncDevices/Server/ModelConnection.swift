@@ -14,6 +14,8 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     private(set) var interruptionCount = 0
     /// The device's files when the last listing began, which is just after a scan.
     private var scanned = FolderSnapshot()
+    /// The files of a device that is joining. It reads the feed while it waits for their hashes.
+    private var joining: [FolderSnapshot] = []
 
     init(to server: ModelServer, from device: Device) {
         self.server = server
@@ -27,14 +29,21 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
 
     func changes(since cursor: String, wait: Duration) async throws -> ChangePage {
         let interruptions = interruptionCount
-        let page = try await send { try $0.changes(since: cursor) }
+        let page = try await page(after: cursor)
         guard wait > .zero, page.cursor == cursor, interruptions == interruptionCount else {
             return page
         }
         if try server.position(of: cursor) == server.state.log.count {
             await Self.wait(for: [server], atMost: wait)
         }
-        return try await send { try $0.changes(since: cursor) }
+        return try await self.page(after: cursor)
+    }
+
+    private func page(after cursor: String) async throws -> ChangePage {
+        try await send { [self] server in
+            if joining.contains(where: server.hasLookalike) { device.world.hasLookalikes = true }
+            return try server.changes(since: cursor)
+        }
     }
 
     static func wait(for servers: [ModelServer], atMost time: Duration) async {
@@ -60,7 +69,8 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
 
     func deletedFiles() async throws -> [DeletedFile] {
         // A user may edit a lookalike between the scan and the answer.
-        try await send { [device, before = [scanned, device.snapshot]] server in
+        joining = [scanned, device.snapshot]
+        return try await send { [device, before = joining] server in
             if (before + [device.snapshot]).contains(where: server.hasLookalike) {
                 device.world.hasLookalikes = true
             }
@@ -71,7 +81,8 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     func commit(_ changes: [ServerChange], key: String, cursor: String) async throws
         -> [ChangeOutcome]
     {
-        try await send { [device] server in
+        joining = []
+        return try await send { [device] server in
             let texts = changes.map { $0.text(naming: server.path) }
             let outcomes = try server.commit(
                 changes, key: key, cursor: cursor, by: device.settings.device)
@@ -113,6 +124,7 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     }
 
     func reportSynced(cursor: String) async throws {
+        joining = []
         try await send { _ in }
     }
 

@@ -11,7 +11,7 @@ extension SyncEngine {
         let id: SyncID
         var left: [SyncID] = []
         var entered: [SyncID] = []
-        /// Whether a file that can't be hashed for now may turn out to be no change.
+        /// Whether the item may turn out to be unchanged once its files are hashed.
         var isTentative = false
     }
 
@@ -22,7 +22,7 @@ extension SyncEngine {
         if saved.joinedIDsEnd == nil, feed.listing == nil {
             saved.joinedIDsEnd = trees.newProvisionalID()
         }
-        work.unhashedNamesakes = []
+        work.awaitingHashes = []
         // A local move is undone if the server has put the new folder into the item.
         let undone = trees.unsentMoves.filter { id in
             trees[id][.local].map { trees.closesCycle(id, in: $0.place.parent) } == true
@@ -30,8 +30,14 @@ extension SyncEngine {
         let moves = trees.unappliedMoves.union(undone).compactMap { id in
             trees[id][.remote].flatMap { route(of: id, into: $0.place.parent, on: .remote) }
         }
-        let routes = (moves + trees.localOnly.compactMap(routeIntoNamesake)).filter {
-            !($0.left.isEmpty && $0.entered.isEmpty) && hasChanges(atOrBelow: $0.id)
+        var routes: [Route] = []
+        for var route in moves + trees.localOnly.compactMap(routeIntoNamesake)
+        where !(route.left.isEmpty && route.entered.isEmpty) {
+            if !hasChanges(atOrBelow: route.id) {
+                guard hasUnhashedFiles(atOrBelow: route.id, orRacy: true) else { continue }
+                route.isTentative = true
+            }
+            routes.append(route)
         }
         _ = try await holdIfExposed(routes)
     }
@@ -65,7 +71,10 @@ extension SyncEngine {
         try await hashChangedFiles()
         let current = departures.filter { trees[$0.id].local == $0.local }
         // A merge of two folders moves what the user has put into one of them.
-        let changed = current.filter { $0.advances.isEmpty || hasChanges(atOrBelow: $0.id) }
+        let changed = current.filter {
+            $0.advances.isEmpty || hasChanges(atOrBelow: $0.id)
+                || hasUnhashedFiles(atOrBelow: $0.id)
+        }
         // The others wait, since the user could change them while the server is asked.
         guard !changed.isEmpty else { return current }
         let routes = changed.compactMap {
@@ -114,7 +123,7 @@ extension SyncEngine {
         else { return nil }
         let awaited = awaitedFiles(id, at: namesake)
         guard awaited.allSatisfy({ scanner.unhashed[$0]?.backoff?.isProblem == true }) else {
-            work.unhashedNamesakes.insert(id)
+            work.awaitingHashes.insert(id)
             return nil
         }
         let found = differingNamesakes(of: id, at: namesake)
@@ -171,7 +180,7 @@ extension SyncEngine {
         for child in trees.children(of: id, on: .local) {
             let name = trees[child][.local]?.place.name ?? ""
             if let other = trees.child(named: name, in: namesake, on: .remote), other != child {
-                if hasChanges(atOrBelow: child) {
+                if hasChanges(atOrBelow: child) || hasUnhashedFiles(atOrBelow: child) {
                     found += differingNamesakes(of: child, at: other)
                 }
             } else {
@@ -214,7 +223,10 @@ extension SyncEngine {
                     && trees[route.id].remote?.driveHides != false
         }
         let reason = "you have changed it here, but on the server it is shared differently"
-        work.unhashedNamesakes.formUnion(exposed.filter(\.isTentative).map(\.id))
+        // A hash may have ended meanwhile, and its file mustn't be uploaded before the next check.
+        for route in exposed where route.isTentative {
+            work.awaitingHashes.formUnion([route.id] + trees.descendants(of: route.id, on: .local))
+        }
         let held = Set(exposed.filter { !$0.isTentative }.map(\.id))
         hold(held.sorted().map { ($0, reason) }, .doubtful)
         return !exposed.isEmpty
@@ -247,6 +259,13 @@ extension SyncEngine {
 
     private func isUnreadable(_ id: SyncID) -> Bool {
         identity(of: id).map(scanner.unreadable.contains) == true
+    }
+
+    /// An edit may keep a file's size and time, so that only its hash shows it.
+    private func hasUnhashedFiles(atOrBelow top: SyncID, orRacy: Bool = false) -> Bool {
+        ([top] + trees.descendants(of: top, on: .local)).compactMap(identity).contains {
+            scanner.unhashed[$0] != nil || orRacy && scanner.racy.contains($0)
+        }
     }
 
     /// The time counts too, because an edited file may not have been hashed yet. An unreadable

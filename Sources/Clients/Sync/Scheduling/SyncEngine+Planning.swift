@@ -21,8 +21,8 @@ struct WorkState {
     var foldersOutsideVaults: Set<SyncID> = []
     /// Whether the last batch had only local moves. They take turns with the other operations.
     var hasRunDepartures = false
-    /// The new items that can't be compared with their remote namesakes until files are hashed.
-    var unhashedNamesakes: Set<SyncID> = []
+    /// The items that mustn't be moved or merged until their files are hashed.
+    var awaitingHashes: Set<SyncID> = []
     /// What a rejoin has learned about the trash.
     var deletedFiles: [DeletedFile]?
     /// The items that have a transfer running or queued.
@@ -192,7 +192,7 @@ extension SyncEngine {
     }
 
     private func heldItems() -> Set<SyncID> {
-        var held = work.transferring.union(work.unhashedNamesakes)
+        var held = work.transferring.union(work.awaitingHashes)
         held.formUnion(heldDeletions())
         work.lostFolders = work.lostFolders.filter(hasItemsToDelete)
         held.formUnion(work.lostFolders)

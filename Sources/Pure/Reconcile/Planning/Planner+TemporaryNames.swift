@@ -48,6 +48,14 @@ extension Planner {
         }
     }
 
+    /// Whether an operation only adds a mark to an item's name on the server, which reveals nothing.
+    func onlyMakesWay(_ operation: SyncOperation) -> Bool {
+        guard operation.action == .moveRemote, let place = operation.remote?.item.place,
+            place.parent == operation.target.place.parent
+        else { return false }
+        return operation.target.place == temporaryPlace(of: operation.id, for: place, on: .remote)
+    }
+
     /// Renames an item that would otherwise keep a temporary name of this device.
     mutating func restoreName(of id: SyncID, _ merged: SyncItem) -> Bool {
         guard let name = intendedName(of: id, merged.place.name) else { return false }

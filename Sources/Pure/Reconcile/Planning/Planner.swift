@@ -221,7 +221,7 @@ struct Planner {
         if let parent = operation.parents.first(where: creating.contains) {
             return block(id, .waiting(for: parent))
         }
-        if let moved = unsentMove(before: operation) {
+        if let moved = unsentMove(before: operation), !onlyMakesWay(operation) {
             // The move's own obstacle stays, because it may be part of a cycle.
             if obstacles[id] == nil { block(id, .waiting(for: moved)) }
             return

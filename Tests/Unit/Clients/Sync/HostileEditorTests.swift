@@ -233,6 +233,22 @@ import Testing
         story.expect(stolen(story), [])
     }
 
+    /// The hash ends after, while or before the server is asked about the shares.
+    @Test(arguments: [1, 100, 300])
+    func anEditThatOnlyItsHashShowsIsHeld(latency: Int) {
+        let padding = String(repeating: ".", count: 100)
+        let story = Story(["shared/": "", "case/volume": "public" + padding]) {
+            $0.useSmallChunks()
+            $0.disk.traits.timestampStep = .seconds(1)
+        }
+        story.server.sharedFolders = [story.server.id(at: "shared")!]
+        story.server.move(story.server.id(at: "case")!, into: story.server.id(at: "shared")!)
+        story.a.network.latency = .milliseconds(latency) ... .milliseconds(latency)
+        story.a.user.write("case/volume", "secret" + padding, .keepsModificationTime)
+        story.expect(heldNames(story.run(story.a)), ["case"])
+        story.expect(stolen(story), [])
+    }
+
     @Test func workDuringThePassThatUndoesAMoveIsHeld() {
         let story = Story(["shared/case/old": "old", "private/": ""])
         let server = story.server

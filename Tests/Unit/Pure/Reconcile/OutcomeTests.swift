@@ -60,6 +60,13 @@ import Testing
         #expect(home.server.listing == outcome)
     }
 
+    @Test func `a cycle of names is broken in a folder whose move waits for one of them`() throws {
+        var home = try Household("mkdir m; write m/a 1; write m/b 2; mkdir q; write q/h 3")
+        try home.edit(0, "mkdir m/t; mv m/a m/t/a; mv m/b m/t/b; mv m/t m/b; mv q/h m/a; mv m q/h")
+        try home.converge()
+        #expect(home.server.listing == "q/ q/h/ q/h/a=3 q/h/b/ q/h/b/a=1 q/h/b/b=2")
+    }
+
     @Test(arguments: [
         ("rm d", "write d/f 5"), ("write d/f 5", "rm d"), ("write d/f 5", "write d/f 6"),
     ])
