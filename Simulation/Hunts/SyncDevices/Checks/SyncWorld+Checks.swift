@@ -31,8 +31,6 @@ extension SyncWorld {
     package func writeOffDestroyedLines(
         without lost: Device? = nil, rewoundFrom former: FolderSnapshot = [:]
     ) {
-        // Half of a swap may have reached the server, and then replaces the other devices' copies.
-        let swapped = ledger.swappedAway.values.joined().filter { $0.device == lost?.name }
         let places =
             devices.filter { $0 !== lost }.map { device in
                 device.disk.snapshot(includingEngineFolder: true).filter { path, entry in
@@ -40,9 +38,12 @@ extension SyncWorld {
                     let isLeaving =
                         device.isRunning && former[path]?.bytes == entry.bytes
                         && device.lastExcluded.map { path.hasPrefix($0 + "/") } == true
+                    // Half of a swap may have reached the server, and will then replace this copy.
+                    let isSwapped = ledger.swappedAway[path, default: []].contains {
+                        $0.device == lost?.name && $0.bytes == entry.bytes
+                    }
                     // A download that isn't in its place yet is no copy that a user has.
-                    return !isLeaving && !path.hasPrefix(".cairn/part-")
-                        && !swapped.contains { $0.bytes == entry.bytes }
+                    return !isLeaving && !isSwapped && !path.hasPrefix(".cairn/part-")
                 }
             } + [serverSnapshot ?? [:]]
         ledger.writeOff(allBut: Set(places.flatMap(Ledger.lines)))

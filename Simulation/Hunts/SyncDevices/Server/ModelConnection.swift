@@ -98,7 +98,8 @@ final class ModelConnection: SyncServer, @unchecked Sendable {
     }
 
     func fetch(_ ranges: [VersionRange]) async throws -> [Result<[UInt8], ServerError>] {
-        try await send { try $0.fetch(ranges) }
+        joining = []
+        return try await send { try $0.fetch(ranges) }
     }
 
     func chunks(of id: SyncID, version: UInt64) async throws -> [ChunkInfo] {
