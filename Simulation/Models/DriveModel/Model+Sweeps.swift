@@ -85,7 +85,11 @@ extension Model {
                 continue
             }
             for told in item.grants.compactMap(\.told) { sentCounts[told, default: 0] += 1 }
-            leftGrants[number] = item.grants
+            leftGrants[number] = item.grants.map { grant in
+                var grant = grant
+                grant.told = nil
+                return grant
+            }
             if !item.grants.isEmpty { isDelegationCheckDue = true }
             removed += item.versions
             deleted[number] = nil

@@ -208,7 +208,10 @@ package final class LocalClient: ResponseReceiver, @unchecked Sendable {
 extension ReplicaHost {
     /// Whether a request to the group has to go through a peer.
     package func mustForward(to group: UInt64) -> Bool {
-        StateMachineFactory.hasDrives(group)
-            ? !serves(group) : isOutside && group == StateMachineFactory.control
+        guard group == StateMachineFactory.control else {
+            return StateMachineFactory.hasDrives(group) && !serves(group)
+        }
+        // After a start, only a peer can tell a node that it is outside.
+        return isOutside || !localGroups.contains(group) && !connectedPeers.isEmpty
     }
 }
