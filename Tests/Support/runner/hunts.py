@@ -21,7 +21,7 @@ REGRESSIONS = {
     "shards": [131, 261, 863, 900011, 56639823270, 58661745654, 1798958222725755, 1799059165804008,
                1799072519337564, 1799079513732699, 1799121668983551],
     "stores": [57153333281, 87962923389, 1799058567479011, 1799062326668656],
-    "tiers": [1799058661205687],
+    "tiers": [1799058661205687, 1799122798992558],
 }
 # The multiples of the time for new seeds. The bugs of sync have shown once in a thousand seeds.
 NEW_SEED_WEIGHTS = {"devices": 10, "run --scenario servers": 10}

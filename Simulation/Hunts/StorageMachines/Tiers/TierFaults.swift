@@ -301,6 +301,7 @@ final class TierFaults: @unchecked Sendable {
             piece.durableAt < simulator.now
         else { return }
         run.note("piece damaged", "\(holder) of \(id.short)")
+        run.ledger[id, holder].isDamaged = true
         for (number, row) in piece.rows {
             run.disks(of: holder.node)[number].damage(row.place, holder.kind)
         }

@@ -95,7 +95,12 @@ extension TierSimulation {
             $0 + $1.byteCountFree()
         }
         if abs(Int(report.byteCountFree) - free) > 1 << 20 { return "free space" }
-        if report.deletedCount > 0 || report.condemnedCount > 0 { return "garbage" }
+        // A node doesn't purge a piece that a file needs again, even if it can't read it.
+        let keptCount = ledger.pieces(at: node).reduce(0) { count, key in
+            let piece = ledger[key.id, key.holder]
+            return count + (files[key.id] != nil && piece.isDamaged ? piece.retained.count : 0)
+        }
+        if report.deletedCount > keptCount || report.condemnedCount > 0 { return "garbage" }
         return report.awaitedCount > 0 || report.missingCount ?? 0 > 0 ? "pending repairs" : nil
     }
 

@@ -25,6 +25,8 @@ final class PieceLedger {
         /// The piece is held without a deletion mark.
         var live = ReplicaLedger.Period()
         var intact = ReplicaLedger.Period()
+        /// Whether a fault has damaged the latest record.
+        var isDamaged = false
         /// The disks that have the bytes of a deleted record.
         var retained: Set<Int> = []
         /// When the oldest of these records was deleted, if that is known.
@@ -169,6 +171,7 @@ final class PieceLedger {
         if old?.place != row.place {
             run.simulator.annotate("\(holder) of \(id.short) is written to disk \(disk.number)")
             self[id, holder].durableAt = run.simulator.time
+            self[id, holder].isDamaged = false
             if holder.kind != .replica, !run.cold.wasCold(id) {
                 checkAge(of: id, run.settings.warmAfter)
             }
