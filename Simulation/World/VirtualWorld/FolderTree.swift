@@ -94,6 +94,10 @@ struct FolderTree {
             kept[entry.folder] = left - 1
             Self.apply(entry.change, to: &durable)
         }
+        // Nothing leads to the items of a folder that was lost. A folder is sorted before them.
+        for path in durable.keys.sorted() where durable[Self.folder(of: path)] == nil {
+            durable[path] = nil
+        }
         nodes = durable
         pending = []
     }
