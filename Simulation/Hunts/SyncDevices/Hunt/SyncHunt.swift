@@ -171,7 +171,7 @@ package final class SyncHunt: @unchecked Sendable {
         // An excluded folder may move before it is included, so that takes several attempts.
         for _ in 0..<3 where needsUndoing { await undoCommands() }
         await round()
-        if plan.has(.ignoreRules), plan.has(.lostRights) { await removeReturnedRules() }
+        if plan.has(.ignoreRules) { await removeReturnedRules() }
         if !restrictions.isEmpty { await liftRestrictions() }
         if plan.mayHold || world.hasLookalikes { await releaseHeldItems() }
         // An edit may have revived a file under a temporary name, which only its author takes away.
@@ -202,9 +202,12 @@ package final class SyncHunt: @unchecked Sendable {
 
     private var needsUndoing: Bool { plan.has(.pauses) || plan.has(.exclusions) }
 
-    /// The rules return if they were deleted while the folder was read-only.
+    /// The rules return if they were deleted while the folder was read-only. They also do if their
+    /// inode went to a share's item with their number, since that looks like a move onto itself.
     private func removeReturnedRules() async {
-        guard world.devices[0].disk.inode(at: ".cairnignore") != nil else { return }
+        guard plan.has(.lostRights) || plan.has(.shares) && plan.has(.noBirthTimes),
+            world.devices[0].disk.inode(at: ".cairnignore") != nil
+        else { return }
         world.devices[0].user.delete(".cairnignore")
         await round()
     }
