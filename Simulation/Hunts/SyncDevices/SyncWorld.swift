@@ -31,6 +31,8 @@ package final class SyncWorld: @unchecked Sendable {
     var ledger = Ledger()
     /// The paths to which users have moved items.
     var moveTargets: Set<String> = []
+    /// The devices whose users have moved each content over another item.
+    var movers: [[UInt8]: Set<String>] = [:]
     /// Whether a device has joined with a file that can't be told from a deleted or moved one.
     var hasLookalikes = false
 

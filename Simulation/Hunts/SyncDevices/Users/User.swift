@@ -136,6 +136,7 @@ package struct User {
             // A move over an equal file leaves one of two copies, just as a deletion would.
             if let old { unlink(old, for: old.bytes == inode.bytes ? nil : inode.bytes) }
             device.world.moveTargets.insert(target)
+            if old != nil { device.world.movers[inode.bytes, default: []].insert(device.name) }
             disk.apply(
                 [.unlink(inode), .link(inode, in: folder, as: name.utf8)], isDurable: isDurable)
         }
