@@ -406,7 +406,7 @@ package final class SyncHunt: @unchecked Sendable {
                 !world.moveTargets.contains(path),
                 // A swap may bring a content, which a conflict has doubled, to either name.
                 !world.ledger.swapped.contains(copy.bytes),
-                // So may the moves of two users, each over another item that ends at that name.
+                // Two users may each have moved the file over another item, and both got that name.
                 world.movers[copy.bytes, default: []].count < 2,
                 !mayHoldMovedContent(original, isCopy: path[open...close].count < 5),
                 !confirmedPaths.contains(where: (path + "/").hasPrefix)
