@@ -38,7 +38,12 @@ extension TierSimulation {
             simulator.annotate(
                 "\(id.short) gets \(staged.map { "\($0.holder) \($0.state) +\($0.duplicates.count)" })"
             )
-            ledger[id].pieces = [:]
+            // A deleted record stays on its disk, and so does its damage.
+            ledger[id].pieces = ledger[id].pieces.filter { holder, piece in
+                piece.isDamaged && !piece.retained.isEmpty
+                    && !staged.contains { $0.holder == holder }
+            }
+            .mapValues { _ in PieceLedger.Piece(isDamaged: true) }
             ledger[id].firstUse = min(ledger[id].firstUse, date - 20)
             ledger[id].excused.set(true, at: simulator.now)
         }
