@@ -134,17 +134,23 @@ def test_idle_watchers_cost_others_nothing(anna, folder, raised_watcher_limit):
         pytest.skip("too few files may be open here")
     tokens = [User(f"watcher-{number}").token for number in range(ACCOUNT_COUNT)]
     puts_per_second(anna, folder)
-    alone = [puts_per_second(anna, folder), statistics.median(delays(anna, folder))]
-    watchers = subprocess.Popen(
-        [sys.executable, "-m", "web.test_live", str(PORT), *tokens], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-    assert watchers.stdout.readline() == "open\n"
-    beside = [puts_per_second(anna, folder), statistics.median(delays(anna, folder))]
-    assert watchers.communicate("")[0] == f"{WATCHER_COUNT}\n"  # none was disconnected
-    alone[0] = (alone[0] + puts_per_second(anna, folder)) / 2
-    print(f"puts a second: {alone[0]:.0f} alone, {beside[0]:.0f} beside {WATCHER_COUNT} watchers;",
-          f"milliseconds until a change is seen: {alone[1]:.1f} alone, {beside[1]:.1f} beside them")
-    assert beside[0] > 0.75 * alone[0]
-    assert beside[1] < 50
+    # The rate drifts by a third within a minute, so each turn is compared with its neighbours.
+    alone, ratios = [puts_per_second(anna, folder)], []
+    for turn in range(5):
+        watchers = subprocess.Popen(
+            [sys.executable, "-m", "web.test_live", str(PORT), *tokens], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        assert watchers.stdout.readline() == "open\n"
+        beside = puts_per_second(anna, folder)
+        if turn == 0:
+            delay = statistics.median(delays(anna, folder))
+        assert watchers.communicate("")[0] == f"{WATCHER_COUNT}\n"  # none was disconnected
+        puts_per_second(anna, folder)  # the nodes are still closing connections
+        alone.append(puts_per_second(anna, folder))
+        ratios.append(beside / statistics.mean(alone[-2:]))
+    print(f"puts a second: {statistics.median(alone):.0f} alone, times", *(f"{ratio:.2f}" for ratio in ratios),
+          f"beside {WATCHER_COUNT} watchers; milliseconds until a change is seen beside them: {delay:.1f}")
+    assert statistics.median(ratios) > 0.75
+    assert delay < 50
 
 
 if __name__ == "__main__":
