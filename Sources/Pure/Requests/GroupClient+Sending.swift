@@ -154,10 +154,13 @@ extension GroupClient {
         return nil
     }
 
-    /// Whether a queued request is still valid. A request stays in the queue when it ends or moves
-    /// to another group.
+    /// Whether a queued request is still valid. A request stays in the queue when it ends, moves to
+    /// another group, or is overdue (rule 8).
     func isWaiting(_ caller: UInt64, for group: UInt64) -> Bool {
         guard let pending = requests[caller] else { return false }
+        if case .command = pending.request.question, pending.request.deadline <= now {
+            return false
+        }
         return pending.group == group && pending.sentAt == nil
     }
 

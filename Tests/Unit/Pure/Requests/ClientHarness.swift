@@ -51,7 +51,7 @@ struct ClientHarness {
         _ caller: Int, _ target: GroupClient.Target, _ question: GroupClient.Question,
         id: UInt128? = nil
     ) -> [String] {
-        let request = GroupClient.Request(question, to: target, until: .seconds(90), id: id)
+        let request = GroupClient.Request(question, to: target, until: now + .seconds(90), id: id)
         return step(.ask(UInt64(caller), request))
     }
 

@@ -204,6 +204,22 @@ import Testing
         #expect(harness.client.requestCount == 0)
     }
 
+    @Test func `a client that was frozen sends no command after its deadline`() {
+        var harness = ClientHarness()
+        _ = harness.command(1, group: 5)
+        _ = harness.opened("open 5", 9)
+        _ = harness.refused("command 1 of 9 in 5", .noLeader)
+        _ = harness.command(2, group: 6)
+        harness.now = .seconds(100)
+        #expect(harness.opened("open 6", 8) == [])
+        let late = GroupClient.Request(.command([1]), to: .group(6), until: .seconds(90))
+        #expect(harness.step(.ask(3, late)) == [])
+        #expect(
+            harness.step(.timePassed)
+                == ["1: no_leader, not done", "2: timed_out, not done", "3: timed_out, not done"])
+        #expect(harness.client.requestCount == 0)
+    }
+
     @Test func `a permanent refusal can't undo an earlier attempt`() {
         var harness = ClientHarness()
         _ = harness.command(1, group: 5)
