@@ -1,4 +1,4 @@
-package import Schema
+internal import Schema
 
 // The settings that make up the cluster's policy. A team can tighten each of them for its drive.
 private let policies: [(PolicyKind, SettingDefinition)] = [
@@ -8,27 +8,14 @@ private let policies: [(PolicyKind, SettingDefinition)] = [
     (.versionTime, Setting.versionTime.definition),
 ]
 
-extension DrivePolicy {
-    /// Makes a rule of each setting that differs from its default.
-    fileprivate init<Thrown>(settings value: (SettingDefinition) throws(Thrown) -> SettingValue)
-        throws(Thrown)
-    {
-        self.init()
-        for (kind, setting) in policies {
-            let value = try value(setting)
-            if value != setting.defaultValue { self[kind] = value.number ?? 0 }
-        }
-    }
-}
-
-extension SettingsAnswer {
-    package var policy: DrivePolicy { DrivePolicy(settings: value(of:)) }
-}
-
 extension Transaction {
-    /// Returns nil while all policies have their defaults.
+    /// Makes a rule of each setting that differs from its default. Returns nil if none does.
     func drivePolicy() throws(Failure) -> DrivePolicy? {
-        let policy = try DrivePolicy(settings: storedValue(of:))
+        var policy = DrivePolicy()
+        for (kind, setting) in policies {
+            let value = try storedValue(of: setting)
+            if value != setting.defaultValue { policy[kind] = value.number ?? 0 }
+        }
         return policy.rules.isEmpty ? nil : policy
     }
 }

@@ -18,7 +18,8 @@ internal import World
 /// 4. An account that fails is tried again, and holds up no other. A shard that doesn't answer is
 ///    waited for once in a pass.
 /// 5. A former leader must not undo its successor's work. It stops once it has read a drive, and
-///    the successor checks all accounts again after the commands in flight have timed out.
+///    its commands time out ten seconds after it has read their values. The successor checks all
+///    accounts again after that.
 actor AccountDriveReconciler {
     private static let interval = Duration.seconds(2)
     private static let intervalOfAll = Duration.seconds(3_600)
@@ -30,8 +31,6 @@ actor AccountDriveReconciler {
     private var seen: UInt64?
     /// The control group's index before the last complete pass.
     private var checkedIndex: UInt64?
-    /// The cluster's times for the trash and old versions, as of the last check of all accounts.
-    private var retentionTimes = DrivePolicy()
     private var unsettled: Set<UInt64> = []
     /// The unfinished erasures that this pass has found. They come last, because they need all shards.
     private var erasing: Set<UInt64> = []
@@ -76,7 +75,7 @@ actor AccountDriveReconciler {
         }
         (silentShards, failure, checkedIndex) = ([], nil, nil)
         try await look()
-        await settleUnsettled()
+        for account in unsettled.sorted() { await attempt(account) }
         try await finishErasures()
         if let failure { throw failure }
         checkedIndex = index
@@ -85,7 +84,7 @@ actor AccountDriveReconciler {
     private func look() async throws {
         guard let seen, now < nextFullCheck else {
             let latest = try await audit(before: nil).first?.sequence ?? 0
-            try await settleAll()
+            try await unsettleAll()
             nextFullCheck = now + (seen == nil ? Self.intervalAfterElection : Self.intervalOfAll)
             seen = latest
             return
@@ -102,7 +101,7 @@ actor AccountDriveReconciler {
         if changes.contains(where: {
             [.settingSet, .settingReset, .versionRaised].contains($0.row.kind)
         }) {
-            try await settleAll()
+            try await unsettleAll()
         }
         let kinds: [AuditKind] = [
             .accountUpdated, .accountStatus, .teamCreated, .teamDeleted, .teamRestored,
@@ -111,15 +110,6 @@ actor AccountDriveReconciler {
         let accounts = changes.filter { kinds.contains($0.row.kind) }
         unsettled.formUnion(accounts.compactMap(\.row.subject))
         self.seen = latest.sequence
-    }
-
-    private func settleUnsettled() async {
-        for account in unsettled.sorted() {
-            await attempt(account) {
-                let found = try await control.ask(AccountQuery(account: account))
-                try await settle(found.account, found.byteCountMax, found.rewindTime)
-            }
-        }
     }
 
     private func finishErasures() async throws {
@@ -135,12 +125,11 @@ actor AccountDriveReconciler {
         slots.shard(of: SharedWithMeDrives.drive(ofAccount: account))
     }
 
-    /// Invariant 4: the account stays unsettled unless `body` succeeds.
-    private func attempt(_ account: UInt64, _ body: () async throws -> Void) async {
-        unsettled.insert(account)
+    /// Invariant 4: the account stays unsettled if this fails.
+    private func attempt(_ account: UInt64) async {
         guard !silentShards.contains(shard(of: account)) else { return }
         do {
-            try await body()
+            try await settle(account)
             unsettled.remove(account)
         } catch {
             failure = failure ?? AccountFailure(account: account, cause: error)
@@ -163,27 +152,13 @@ actor AccountDriveReconciler {
         return answer.changes
     }
 
-    private func settleAll() async throws {
-        let settings = try await control.settings()
-        retentionTimes = settings.policy.retention
-        let quota = settings[.quota]
-        let rewindTime = UInt64(settings[.rewindTime].nanoseconds)
-        var last: UInt64 = 0
-        while true {
-            let query = AccountsQuery(after: last, countMax: 100)
-            let page = try await control.ask(query)
-            for item in page.accounts {
-                await attempt(item.account) {
-                    try await settle(item, item.row.byteCountMax ?? quota, rewindTime)
-                }
-            }
-            last = page.accounts.last?.account ?? last
-            guard page.hasMore else { return }
-        }
+    private func unsettleAll() async throws {
+        unsettled.formUnion(try await control.allAccounts().map(\.account))
     }
 
     private func settleTeam(
-        _ team: AccountInfo, _ quota: UInt64, _ stat: DriveQueryAnswerAnswer
+        _ team: AccountInfo, _ quota: UInt64, _ stat: DriveQueryAnswerAnswer,
+        until deadline: Instant
     ) async throws {
         guard let changed = team.row.team?.changed else { return }
         if case .driveStat(let found) = stat, found.drive.isBlockedByRestore,
@@ -193,7 +168,7 @@ actor AccountDriveReconciler {
         }
         guard case .driveStat(let found) = stat, found.drive.team?.changed ?? 0 >= changed else {
             for command in team.teamDriveCommands(quota: quota) {
-                try await send(command, to: team, tolerating: .driveExists)
+                try await send(command, to: team.account, until: deadline, tolerating: .driveExists)
             }
             return
         }
@@ -206,44 +181,46 @@ actor AccountDriveReconciler {
         {}
     }
 
-    private func settle(_ account: AccountInfo, _ quota: UInt64, _ rewindTime: UInt64) async throws
-    {
-        let drive = SharedWithMeDrives.drive(ofAccount: account.account)
-        if account.row.erasure?.examined != nil { erasing.insert(account.account) }
+    private func settle(_ number: UInt64) async throws {
+        let drive = SharedWithMeDrives.drive(ofAccount: number)
         // The shard counts as silent unless it answers.
-        silentShards.insert(shard(of: account.account))
+        silentShards.insert(shard(of: number))
         let answer = try await replicas.client.query(
-            drive: drive, by: Actor(user: account.account), .driveStat(DriveStatQuery()),
+            drive: drive, by: Actor(user: number), .driveStat(DriveStatQuery()),
             until: now + .seconds(10))
+        let deadline = now + .seconds(10)
+        let wanted = try await control.ask(AccountQuery(account: number))
+        let times = wanted.policy?.retention ?? DrivePolicy()
         guard await isLeading else { throw LeadershipLost() }
-        silentShards.remove(shard(of: account.account))
-        if account.row.team != nil { try await settleTeam(account, quota, answer) }
+        silentShards.remove(shard(of: number))
+        let (account, quota) = (wanted.account, wanted.byteCountMax)
+        if account.row.erasure?.examined != nil { erasing.insert(number) }
+        if account.row.team != nil { try await settleTeam(account, quota, answer, until: deadline) }
         // A drive refuses its deletion until it has learned that a hold was released.
-        try await retention.settle(account, quota, rewindTime)
+        try await retention.settle(wanted, until: deadline)
         // The query is refused if the drive doesn't exist yet, or was deleted.
         guard case .driveStat(let found) = answer else { return }
-        if found.drive.clusterRetention ?? DrivePolicy() != retentionTimes {
-            let set = DriveOperation(
-                action: .setRetention(SetRetentionTimes(policy: retentionTimes)))
+        if found.drive.clusterRetention ?? DrivePolicy() != times {
+            let set = DriveOperation(action: .setRetention(SetRetentionTimes(policy: times)))
             let transaction = DriveTransaction(
-                drive: drive, actor: Actor(user: account.account), operations: [set])
-            try await send(.transaction(transaction), to: account)
+                drive: drive, actor: Actor(user: number), operations: [set])
+            try await send(.transaction(transaction), to: number, until: deadline)
         }
         if account.row.status == .deleted {
             guard !account.row.isOnHold else { return }
-            try await send(.deleteDrive(DeleteDrive(drive: drive)), to: account)
+            try await send(.deleteDrive(DeleteDrive(drive: drive)), to: number, until: deadline)
         } else if found.drive.byteCountMax != quota {
-            try await send(.setQuota(SetQuota(drive: drive, byteCountMax: quota)), to: account)
+            let set = SetQuota(drive: drive, byteCountMax: quota)
+            try await send(.setQuota(set), to: number, until: deadline)
         }
     }
 
     private func send(
-        _ command: DriveCommandBody, to account: AccountInfo,
+        _ command: DriveCommandBody, to account: UInt64, until deadline: Instant,
         tolerating code: DriveErrorCode = .noDrive
     ) async throws {
         let answer = try await replicas.client.command(
-            drive: SharedWithMeDrives.drive(ofAccount: account.account), command,
-            until: now + .seconds(10))
+            drive: SharedWithMeDrives.drive(ofAccount: account), command, until: deadline)
         if let refused = answer.refused, refused.code != code { throw refused }
     }
 }

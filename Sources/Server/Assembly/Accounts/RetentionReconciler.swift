@@ -15,7 +15,8 @@ struct RetentionReconciler {
     private var control: LocalControlClient { LocalControlClient(replicas) }
     private var deadline: Instant { replicas.now + .seconds(10) }
 
-    func settle(_ account: AccountInfo, _ quota: UInt64, _ rewindTime: UInt64) async throws {
+    func settle(_ wanted: AccountAnswer, until deadline: Instant) async throws {
+        let (account, quota, rewindTime) = (wanted.account, wanted.byteCountMax, wanted.rewindTime)
         let id = SharedWithMeDrives.drive(ofAccount: account.account)
         if let drive = try await drive(of: account.account) {
             // Any command makes a drive notice that the date was set back.
@@ -33,10 +34,9 @@ struct RetentionReconciler {
             let create = CreateDrive(drive: id, owner: account.account, byteCountMax: quota)
             _ = try await replicas.client.command(drive: id, .createDrive(create), until: deadline)
         }
-        try await send(
-            SetRetention(
-                drive: id, time: rewindTime, hold: account.row.driveHold, purged: account.row.purged
-            ))
+        let set = SetRetention(
+            drive: id, time: rewindTime, hold: account.row.driveHold, purged: account.row.purged)
+        try await send(set, until: deadline)
     }
 
     /// Tells all drives about erased accounts, and then finishes the erasures.
@@ -113,9 +113,9 @@ struct RetentionReconciler {
         return if case .driveStat(let found) = answer { found.drive } else { nil }
     }
 
-    private func send(_ set: SetRetention) async throws {
+    private func send(_ set: SetRetention, until end: Instant? = nil) async throws {
         let answer = try await replicas.client.command(
-            drive: set.drive, .setRetention(set), until: deadline)
+            drive: set.drive, .setRetention(set), until: end ?? deadline)
         if let refused = answer.refused, refused.code != .noDrive { throw refused }
     }
 }
