@@ -26,6 +26,8 @@ REGRESSIONS = {
 }
 # The multiples of the time for new seeds. The bugs of sync have shown once in a thousand seeds.
 NEW_SEED_WEIGHTS = {"devices": 10, "run --scenario servers": 10}
+# The tasks of a simulated process that was killed are never freed, so a long batch would fill the memory.
+BATCH_SECONDS_MAX = 30
 
 
 def all_hunts(part):
@@ -80,7 +82,8 @@ def run_new_seeds(part, seconds):
         first, done, start, failures = time.time_ns() // 1000, 0, part.cpu_seconds, []
         budget = seconds * NEW_SEED_WEIGHTS.get(hunt, 1)
         while (used := part.cpu_seconds - start) < budget and len(failures) < 20:
-            count = max(2, min(4 * done, int(done * (budget - used) / max(used, 0.01))))
+            batch_seconds = min(budget - used, BATCH_SECONDS_MAX)
+            count = max(2, min(4 * done, int(done * batch_seconds / max(used, 0.01))))
             failures += run_seeds(part, hunt, first + done, count)[1]
             done += count
         record(part, hunt, failures)
