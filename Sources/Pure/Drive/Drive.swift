@@ -61,6 +61,9 @@ package struct Drive: Sendable {
         _ ancestors: AncestorCache?
     ) throws(StoreError) -> (DriveAnswer, Transaction.Changes?) {
         do throws(Failure) {
+            if let read = command.read, !limits.isFresh(read, at: time) {
+                throw refusal(.checkTooOld)
+            }
             return switch command.body {
             case .createDrive(let create):
                 try self.create(create, time: time, on: state, ancestors)

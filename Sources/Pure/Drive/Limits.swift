@@ -136,8 +136,8 @@ package struct Limits: Sendable {
     /// The maximum size in bytes of a file whose content is inline in the command. Exceeding the
     /// limit fails with `fileTooLarge`.
     package static let dataByteCountMax = 64 << 10
-    /// Nanoseconds for which a gateway may rely on its check that chunks are stored. Exceeding the
-    /// limit fails with `checkTooOld`.
+    /// Nanoseconds for which a node may rely on its check that chunks are stored, or on values from
+    /// the control group. Exceeding the limit fails with `checkTooOld`.
     package var checkTimeMax: UInt64 = Limits.hour / 2
     /// Nanoseconds by which a gateway's clock may be ahead of the shard's. Exceeding the limit
     /// fails with `checkTooOld`.
@@ -326,4 +326,8 @@ package struct Limits: Sendable {
     package var dateContext = DateContext()
 
     package init() {}
+
+    func isFresh(_ checked: UInt64, at time: UInt64) -> Bool {
+        checked <= time + clockSkewMax && time <= checked + checkTimeMax
+    }
 }

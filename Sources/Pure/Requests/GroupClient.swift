@@ -38,8 +38,8 @@ package import Schema
 ///    it.
 /// 7. A command with an id can be submitted again under that id if its outcome is unknown. The
 ///    command keeps its sequence number, so it is still applied only once.
-/// 8. No command is sent after its deadline, even if `timePassed` comes late. So a process that was
-///    frozen doesn't act on what it decided long ago.
+/// 8. No command is sent after its deadline, even if `timePassed` comes late. So a process that wakes
+///    from a freeze sends no overdue commands.
 package struct GroupClient: Sendable {
     package struct Settings: Sendable {
         package var nodeCount = 1

@@ -121,8 +121,6 @@ extension Transaction {
     }
 
     func requireFreshCheck() throws(Failure) {
-        guard let checked, checked <= time + limits.clockSkewMax,
-            time <= checked + limits.checkTimeMax
-        else { throw refusal(.checkTooOld) }
+        guard let checked, limits.isFresh(checked, at: time) else { throw refusal(.checkTooOld) }
     }
 }

@@ -319,7 +319,7 @@ extension DriveError: CustomStringConvertible {
         case .accessKept:
             "the move would change who owns the item or is denied access to it; ask an owner"
         case .fileTooLarge: "the file has \(value) bytes, and the limit is \(limit); split it"
-        case .checkTooOld: "the check of the stored chunks has expired; check them again and retry"
+        case .checkTooOld: "the request took too long, and its checks have expired; try again"
         }
     }
 }

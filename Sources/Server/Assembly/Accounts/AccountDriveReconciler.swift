@@ -19,7 +19,8 @@ internal import World
 ///    waited for once in a pass.
 /// 5. A former leader must not undo its successor's work. It stops once it has read a drive, and
 ///    its commands time out ten seconds after it has read their values. The successor checks all
-///    accounts again after that.
+///    accounts again after that. If the former leader's clocks stood still, the shard refuses the
+///    commands once they are half an hour old. The hourly check corrects values that came sooner.
 actor AccountDriveReconciler {
     private static let interval = Duration.seconds(2)
     private static let intervalOfAll = Duration.seconds(3_600)
@@ -158,7 +159,7 @@ actor AccountDriveReconciler {
 
     private func settleTeam(
         _ team: AccountInfo, _ quota: UInt64, _ stat: DriveQueryAnswerAnswer,
-        until deadline: Instant
+        _ sender: DriveSender
     ) async throws {
         guard let changed = team.row.team?.changed else { return }
         if case .driveStat(let found) = stat, found.drive.isBlockedByRestore,
@@ -168,7 +169,7 @@ actor AccountDriveReconciler {
         }
         guard case .driveStat(let found) = stat, found.drive.team?.changed ?? 0 >= changed else {
             for command in team.teamDriveCommands(quota: quota) {
-                try await send(command, to: team.account, until: deadline, tolerating: .driveExists)
+                try await sender.send(command, tolerating: .driveExists)
             }
             return
         }
@@ -188,39 +189,29 @@ actor AccountDriveReconciler {
         let answer = try await replicas.client.query(
             drive: drive, by: Actor(user: number), .driveStat(DriveStatQuery()),
             until: now + .seconds(10))
-        let deadline = now + .seconds(10)
+        let sender = await DriveSender(to: drive, replicas)
         let wanted = try await control.ask(AccountQuery(account: number))
         let times = wanted.policy?.retention ?? DrivePolicy()
         guard await isLeading else { throw LeadershipLost() }
         silentShards.remove(shard(of: number))
         let (account, quota) = (wanted.account, wanted.byteCountMax)
         if account.row.erasure?.examined != nil { erasing.insert(number) }
-        if account.row.team != nil { try await settleTeam(account, quota, answer, until: deadline) }
+        if account.row.team != nil { try await settleTeam(account, quota, answer, sender) }
         // A drive refuses its deletion until it has learned that a hold was released.
-        try await retention.settle(wanted, until: deadline)
+        try await retention.settle(wanted, sender)
         // The query is refused if the drive doesn't exist yet, or was deleted.
         guard case .driveStat(let found) = answer else { return }
         if found.drive.clusterRetention ?? DrivePolicy() != times {
             let set = DriveOperation(action: .setRetention(SetRetentionTimes(policy: times)))
             let transaction = DriveTransaction(
                 drive: drive, actor: Actor(user: number), operations: [set])
-            try await send(.transaction(transaction), to: number, until: deadline)
+            try await sender.send(.transaction(transaction))
         }
         if account.row.status == .deleted {
             guard !account.row.isOnHold else { return }
-            try await send(.deleteDrive(DeleteDrive(drive: drive)), to: number, until: deadline)
+            try await sender.send(.deleteDrive(DeleteDrive(drive: drive)))
         } else if found.drive.byteCountMax != quota {
-            let set = SetQuota(drive: drive, byteCountMax: quota)
-            try await send(.setQuota(set), to: number, until: deadline)
+            try await sender.send(.setQuota(SetQuota(drive: drive, byteCountMax: quota)))
         }
-    }
-
-    private func send(
-        _ command: DriveCommandBody, to account: UInt64, until deadline: Instant,
-        tolerating code: DriveErrorCode = .noDrive
-    ) async throws {
-        let answer = try await replicas.client.command(
-            drive: SharedWithMeDrives.drive(ofAccount: account), command, until: deadline)
-        if let refused = answer.refused, refused.code != code { throw refused }
     }
 }

@@ -15,7 +15,7 @@ struct RetentionReconciler {
     private var control: LocalControlClient { LocalControlClient(replicas) }
     private var deadline: Instant { replicas.now + .seconds(10) }
 
-    func settle(_ wanted: AccountAnswer, until deadline: Instant) async throws {
+    func settle(_ wanted: AccountAnswer, _ sender: DriveSender) async throws {
         let (account, quota, rewindTime) = (wanted.account, wanted.byteCountMax, wanted.rewindTime)
         let id = SharedWithMeDrives.drive(ofAccount: account.account)
         if let drive = try await drive(of: account.account) {
@@ -32,11 +32,11 @@ struct RetentionReconciler {
         } else {
             guard account.row.isOnHold else { return }
             let create = CreateDrive(drive: id, owner: account.account, byteCountMax: quota)
-            _ = try await replicas.client.command(drive: id, .createDrive(create), until: deadline)
+            try await sender.send(.createDrive(create), tolerating: .driveExists)
         }
         let set = SetRetention(
             drive: id, time: rewindTime, hold: account.row.driveHold, purged: account.row.purged)
-        try await send(set, until: deadline)
+        try await sender.send(.setRetention(set))
     }
 
     /// Tells all drives about erased accounts, and then finishes the erasures.
@@ -75,8 +75,8 @@ struct RetentionReconciler {
     }
 
     private func evict(keeping share: Double, in region: UInt32?) async throws {
-        let rewindTime = UInt64(try await control.settings()[.rewindTime].nanoseconds)
         let (now, proven) = await replicas.look { ($0.timeAgreed, $0.clockState.proven) }
+        let rewindTime = UInt64(try await control.settings()[.rewindTime].nanoseconds)
         // Data is kept for the unproven time too.
         let keptTime = rewindTime + now - min(now, proven)
         let cut = now - min(now, UInt64(Double(keptTime) * share))
@@ -95,7 +95,7 @@ struct RetentionReconciler {
                     throw DriveError(code: .malformed)
                 }
                 for found in page.drives where found.retainedSince ?? .max <= cut {
-                    try await send(SetRetention(drive: found.drive, evicted: cut))
+                    try await send(SetRetention(drive: found.drive, evicted: cut), read: now)
                 }
                 next = page.next
             }
@@ -113,9 +113,9 @@ struct RetentionReconciler {
         return if case .driveStat(let found) = answer { found.drive } else { nil }
     }
 
-    private func send(_ set: SetRetention, until end: Instant? = nil) async throws {
+    private func send(_ set: SetRetention, read: UInt64? = nil) async throws {
         let answer = try await replicas.client.command(
-            drive: set.drive, .setRetention(set), until: end ?? deadline)
+            drive: set.drive, .setRetention(set), read: read, until: deadline)
         if let refused = answer.refused, refused.code != .noDrive { throw refused }
     }
 }

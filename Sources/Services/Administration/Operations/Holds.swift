@@ -56,11 +56,12 @@ extension AdminRequest {
     /// Returns when the drive's shard has acknowledged the change.
     fileprivate func apply(_ hold: ChangeHold) async throws {
         try await change { .changeHold(hold) }
+        let read = await authenticator.groups.timeAgreed()
         guard let found = try await authenticator.account(AccountQuery(account: hold.account)),
             found.account.row.status != .deleted
         else { return }
         let set = SetRetention(
             drive: found.drive, time: found.rewindTime, hold: found.account.row.driveHold)
-        try await authenticator.notifier.send(.setRetention(set), toDriveOf: found)
+        try await authenticator.notifier.send(.setRetention(set), read: read, toDriveOf: found)
     }
 }

@@ -114,6 +114,7 @@ extension AdminRequest {
         -> (Team, AccountRow)
     {
         let answer = try await answer(to: prepare)
+        let read = await authenticator.groups.timeAgreed()
         guard
             let found = try await authenticator.account(AccountQuery(account: answer.number ?? 0)),
             let team = Team(found.account, defaultQuota: found.byteCountMax)
@@ -121,7 +122,7 @@ extension AdminRequest {
         for body in found.account.teamDriveCommands(quota: team.quota, rewindTime: found.rewindTime)
         {
             let answer = try await authenticator.groups.command(
-                drive: found.drive, body, until: authenticator.deadline)
+                drive: found.drive, body, read: read, until: authenticator.deadline)
             if let refused = answer.refused, refused.code != .driveExists { throw refused }
         }
         return (team, found.account.row)

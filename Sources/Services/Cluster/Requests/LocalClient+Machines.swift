@@ -5,13 +5,17 @@ package import World
 
 /// Requests of gateways. A refusal by the drive or the control group is returned in the answer.
 extension LocalClient {
+    /// If the command carries values from the control group, `read` is the `timeAgreed` from before
+    /// they were read.
     package func command(
-        drive: UInt64, _ body: DriveCommandBody, until deadline: Instant, id: UInt128? = nil
+        drive: UInt64, _ body: DriveCommandBody, read: UInt64? = nil, until deadline: Instant,
+        id: UInt128? = nil
     ) async throws(Failure) -> DriveAnswer {
         countRequest(for: drive)
         if !initialSlots.staysInRegion(drive) { try await findRegion(of: drive, until: deadline) }
         let command = GroupClient.Question.command(
-            try bytes(of: DriveCommand(body: body)), trace: ActiveTrace.current?.request)
+            try bytes(of: DriveCommand(read: read, body: body)), trace: ActiveTrace.current?.request
+        )
         return try message(
             bytes(await ask(.drive(drive), until: deadline, id: id) { _ in command }))
     }

@@ -144,9 +144,11 @@ extension Notifier {
     }
 
     /// An account that has never used its drive has none yet.
-    package func send(_ body: DriveCommandBody, toDriveOf owner: AccountAnswer) async throws {
+    package func send(_ body: DriveCommandBody, read: UInt64? = nil, toDriveOf owner: AccountAnswer)
+        async throws
+    {
         var answer = try await authenticator.groups.command(
-            drive: owner.drive, body, until: authenticator.deadline)
+            drive: owner.drive, body, read: read, until: authenticator.deadline)
         if answer.refused?.code == .noDrive {
             let create = CreateDrive(
                 drive: owner.drive, owner: owner.account.account, rewindTime: owner.rewindTime,
@@ -154,7 +156,7 @@ extension Notifier {
             _ = try await authenticator.groups.command(
                 drive: owner.drive, .createDrive(create), until: authenticator.deadline)
             answer = try await authenticator.groups.command(
-                drive: owner.drive, body, until: authenticator.deadline)
+                drive: owner.drive, body, read: read, until: authenticator.deadline)
         }
         if let refused = answer.refused { throw refused }
     }

@@ -119,6 +119,32 @@ import Testing
         #expect(try shard.refused(Self.set(.noLinks)) == .forbidden)
     }
 
+    @Test mutating func `a node that was paused can't set old retention times or an old quota`()
+        throws
+    {
+        shard.actor = Actor(user: Shard.owner)
+        let read = shard.time
+        let times = SetRetentionTimes(policy: Self.policy(.trashTime, Self.minute))
+        let bodies: [DriveCommandBody] = [
+            .transaction(
+                DriveTransaction(
+                    drive: Shard.drive, actor: shard.actor,
+                    operations: [DriveOperation(action: .setRetention(times))])),
+            .setRetention(SetRetention(drive: Shard.drive, time: Self.minute)),
+            .setQuota(SetQuota(drive: Shard.drive, byteCountMax: 1)),
+        ]
+        for body in bodies {
+            for (age, code) in [(31, .checkTooOld), (29, nil)] as [(UInt64, DriveErrorCode?)] {
+                let before = try shard.rows.pairs()
+                let answer = try shard.machine.apply(
+                    DriveCommand(read: read, body: body), time: read + age * Self.minute,
+                    to: &shard.rows)
+                #expect(answer.refused?.code == code)
+                #expect(try (shard.rows.pairs() == before) == (code != nil))
+            }
+        }
+    }
+
     @Test mutating func `with members-only, older shares give outsiders nothing`() throws {
         let outsider = Actor(user: Self.outsider)
         _ = try shard.done(Self.grant(file, to: Self.outsider))
