@@ -11,6 +11,8 @@ struct AccessMonitor: Sendable {
     /// A request that was admitted before a change can still share something. A second pass after
     /// this time finds that.
     private static let secondPassDelay = Duration.seconds(20)
+    /// A pass also corrects what a former leader has sent just before it stopped.
+    private static let passInterval = Duration.seconds(3_600)
     private static let retryDelay = Duration.seconds(5)
 
     let node: RunningNode
@@ -43,7 +45,7 @@ struct AccessMonitor: Sendable {
 
     private func carryChanges(in tasks: inout DiscardingTaskGroup) async {
         var (seenIndex, changed, applied) = (nil, nil, nil) as (UInt64?, UInt64?, UInt64?)
-        var (lastPass, secondPass) = (node.now, nil as Instant?)
+        var (lastPass, nextPass) = (node.now, nil as Instant?)
         let passes = Passes()
         await node.supervisor.run("carrying changes of access") {
             let found = await node.replicas.readIfControlChanged(since: &seenIndex) {
@@ -51,13 +53,16 @@ struct AccessMonitor: Sendable {
             }
             if let found { changed = found.log.accessChanged }
             let now = node.now
-            let isPassDue = changed != applied || secondPass.map { now >= $0 } == true
+            let isPassDue = changed != applied || nextPass.map { now >= $0 } == true
             let failure = passes.failures.withLock { $0.min { $0.key < $1.key }?.value }
-            guard isPassDue || failure != nil, await node.leadsControlGroup else { return }
+            // A former leader retries too, because its last command may have been out of date.
+            if failure == nil { guard isPassDue, await node.leadsControlGroup else { return } }
             // A retry covers all shards, because a drive may have left the one that failed.
             if isPassDue || now - lastPass >= Self.retryDelay {
                 try await beginPass(passes, in: &tasks)
-                if isPassDue { secondPass = changed == applied ? nil : now + Self.secondPassDelay }
+                if isPassDue {
+                    nextPass = now + (changed == applied ? Self.passInterval : Self.secondPassDelay)
+                }
                 (applied, lastPass) = (changed, now)
             }
             if let failure { throw failure }

@@ -8,6 +8,8 @@ internal import Schema
 // 1. A pass compares all that the drives have stored with the accounts. So it can be repeated, and it
 //    needs no list of changes.
 // 2. A drive that fails doesn't keep the others from being updated.
+// 3. An account may change during a pass, and a slow node may overwrite what another has sent since.
+//    So the account is read just before each command, and again after it.
 extension Delegators {
     package func updateDelegators(in shard: UInt64) async throws {
         var accounts: [UInt64: DelegatorRow] = [:]
@@ -24,9 +26,10 @@ extension Delegators {
                 if accounts[stored.user] == nil {
                     accounts[stored.user] = try await delegator(stored.user)
                 }
-                guard let row = accounts[stored.user], row != stored.row else { continue }
+                guard accounts[stored.user] != stored.row else { continue }
                 do {
-                    try await send(SetDelegator(drive: stored.drive, user: stored.user, row: row))
+                    accounts[stored.user] = try await update(
+                        stored.user, in: stored.drive, replacing: stored.row)
                 } catch { failed = (stored.drive, error) }
             }
             next = page.next
@@ -37,7 +40,7 @@ extension Delegators {
     /// A drive keeps a row for its own account only once that has been contained.
     package func updateOwnDrive(of account: UInt64) async throws {
         let drive = SharedWithMeDrives.drive(ofAccount: account)
-        try await send(SetDelegator(drive: drive, user: account, row: delegator(account)))
+        try await update(account, in: drive, replacing: nil)
     }
 
     private func delegator(_ user: UInt64) async throws -> DelegatorRow {
@@ -51,9 +54,21 @@ extension Delegators {
             domain: found.domain, periods: row.containment?.periods ?? [])
     }
 
-    private func send(_ set: SetDelegator) async throws {
-        let answer = try await authenticator.groups.command(
-            drive: set.drive, .setDelegator(set), until: authenticator.deadline)
-        if let refused = answer.refused, refused.code != .noDrive { throw refused }
+    /// Returns the user's current row (invariant 3).
+    @discardableResult
+    private func update(_ user: UInt64, in drive: UInt64, replacing stored: DelegatorRow?)
+        async throws -> DelegatorRow
+    {
+        var stored = stored
+        while true {
+            let (deadline, read) = (authenticator.deadline, await authenticator.groups.timeAgreed())
+            let row = try await delegator(user)
+            guard row != stored else { return row }
+            let set = SetDelegator(drive: drive, user: user, row: row)
+            let answer = try await authenticator.groups.command(
+                drive: drive, .setDelegator(set), read: read, until: deadline)
+            if let refused = answer.refused, refused.code != .noDrive { throw refused }
+            stored = row
+        }
     }
 }
