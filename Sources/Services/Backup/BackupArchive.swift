@@ -18,7 +18,8 @@ package import World
 /// 3. Every blob that is read is checked against its hash. A damaged blob is renamed to
 ///    `ab….damaged`, and kept until it is stored again or no manifest names it.
 /// 4. A log-only backup relies on the blobs of the backup before it only if `complete` names that
-///    backup. Otherwise it lists all blobs. Finding damage removes `complete`.
+///    backup. Otherwise it lists all blobs. Finding damage removes `complete`, and so does a sweep
+///    that fails: if it has lost its lock, it may have removed a blob that another writer has reused.
 package struct BackupArchive: Sendable {
     package static let blobs = "blobs"
     package static let backups = "backups"
@@ -229,9 +230,15 @@ package struct BackupArchive: Sendable {
         }
         let replaced = aside.isEmpty ? [] : try sums { aside.contains($0) }
         let needless = aside.filter { replaced.contains($0.array) || !isNamed($0.array) }
-        try remove(
-            paths: unnamed.sorted().map { path(of: $0.array) }
-                + needless.sorted().map { path(of: $0.array) + Self.aside })
+        do throws(BackupError) {
+            try remove(
+                paths: unnamed.sorted().map { path(of: $0.array) }
+                    + needless.sorted().map { path(of: $0.array) + Self.aside })
+        } catch {
+            // Invariant 4.
+            try? store.remove(Self.complete)
+            throw error
+        }
         return (unnamed.count, [])
     }
 

@@ -1,5 +1,6 @@
 internal import CCurl
 internal import Synchronization
+package import World
 
 /// Sends requests to an S3 service, signed by libcurl (Signature Version 4). It keeps connections
 /// open. Its calls block, and several threads may make them at once.
@@ -10,6 +11,8 @@ package final class SignedHTTPClient: Sendable {
     package struct Response: Sendable {
         package let status: Int
         package let contentLength: Int?
+        /// The service's clock.
+        package let date: WallTime?
         package let body: [UInt8]
     }
 
@@ -56,11 +59,14 @@ package final class SignedHTTPClient: Sendable {
         try transfer.set(CURLOPT_HTTPHEADER, lines: headers)
         try transfer.runBlocking(until: isStopped)
         if let connections { idle.withLock { $0.append(connections) } }
-        let name = "content-length:"
-        let length = transfer.headerLines.last { $0.lowercased().hasPrefix(name) }
+        func header(_ name: String) -> String? {
+            transfer.headerLines.last { $0.lowercased().hasPrefix(name) }
+                .map { String($0.dropFirst(name.count)) }
+        }
         return Response(
             status: transfer.status,
-            contentLength: length.flatMap { Int($0.dropFirst(name.count).filter { $0 != " " }) },
+            contentLength: header("content-length:").flatMap { Int($0.filter { $0 != " " }) },
+            date: header("date:").flatMap { WallTime(httpText: $0) },
             body: transfer.received)
     }
 }

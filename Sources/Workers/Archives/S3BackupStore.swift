@@ -122,8 +122,9 @@ final class S3BackupStore: BackupStore {
         let isMark = !Self.isManifest(name) && !name.hasPrefix(BackupArchive.blobs + "/")
         try client.delete(name, fence: isMark ? nil : try heldLock())
         unconfirmed.withLock { $0[name] = nil }
-        guard Self.isManifest(name) else { return }
-        isCatalogStale.store(true, ordering: .relaxed)
+        if Self.isManifest(name) { isCatalogStale.store(true, ordering: .relaxed) }
+        // The answer's date shows whether the request came too late.
+        if !isMark { try requireLock() }
     }
 
     func sync() throws(FileError) {

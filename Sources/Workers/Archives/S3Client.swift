@@ -36,6 +36,8 @@ final class S3Client: Sendable {
     }
 
     let bucket: S3Bucket
+    /// The latest date in the store's answers, in nanoseconds since 1970.
+    let storeDate = Atomic<UInt64>(0)
     private let http: SignedHTTPClient
 
     private static let attemptCountMax = 4
@@ -228,6 +230,7 @@ final class S3Client: Sendable {
                 if [.malformed, .untrusted].contains(error.kind) { break }
                 continue
             }
+            storeDate.max(response.date?.stored ?? 0, ordering: .relaxed)
             if let value = accept(response) { return value }
             // A gateway may have passed the request on.
             if response.status == 502 || response.status == 504 { request.fence?.noteUnanswered() }

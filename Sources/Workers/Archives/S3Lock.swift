@@ -11,12 +11,16 @@ internal import World
 /// 2. A lock is live for SECONDS after its last write, by the store's clock. Its holder writes it
 ///    again eight times in that period.
 /// 3. The holder stops changing the archive when half of the period has passed since its last
-///    successful write began. The other half is for requests that are under way.
+///    successful write began. The other half is for requests that are under way. The dates in the
+///    store's answers count too, because a paused virtual machine's own clocks stand still. Such
+///    a machine notices the loss only with the first answer, so one request of each thread is late.
 /// 4. After a request without an answer, the lock is left to expire, because the store may still
 ///    perform that request.
 final class S3Lock: S3Client.Fence {
     private struct State {
         var validUntil: ContinuousClock.Instant
+        /// The store's date at the last write; 0 if it hasn't told any.
+        var written: UInt64 = 0
         var isReleased = false
         var hasUnanswered = false
     }
@@ -54,9 +58,10 @@ final class S3Lock: S3Client.Fence {
 
     private func write() throws(FileError) {
         let start = ContinuousClock.now
+        // The store's clock may have been set back since the last lock.
+        client.storeDate.store(0, ordering: .relaxed)
         try client.put(name, Array(name.utf8))
-        let end = start + lease / 2
-        state.withLock { $0.validUntil = end }
+        state.withLock { ($0.validUntil, $0.written) = (start + lease / 2, storeDate) }
     }
 
     private func isAlone() throws(FileError) -> Bool {
@@ -87,16 +92,29 @@ final class S3Lock: S3Client.Fence {
             guard isValid else { return }
             guard (try? client.put(name, Array(name.utf8))) != nil else { continue }
             // An expired lock stays lost, because another writer may have come and gone.
-            state.withLock { if $0.validUntil > .now { $0.validUntil = start + lease / 2 } }
+            let date = storeDate
+            state.withLock {
+                if isValid($0, at: date) { ($0.validUntil, $0.written) = (start + lease / 2, date) }
+            }
         }
     }
 
-    private var isValid: Bool { state.withLock { !$0.isReleased && $0.validUntil > .now } }
+    private var storeDate: UInt64 { client.storeDate.load(ordering: .relaxed) }
+    private var isValid: Bool { state.withLock { isValid($0, at: storeDate) } }
+
+    /// The extra second allows for dates being rounded.
+    private func isValid(_ state: State, at date: UInt64) -> Bool {
+        let age = state.written == 0 ? 0 : date - min(date, state.written)
+        return !state.isReleased && state.validUntil > .now
+            && .nanoseconds(age) <= lease / 2 + .seconds(1)
+    }
 
     func check() throws(FileError) {
         guard !isValid else { return }
         throw client.failure(
-            "keep", name, "the store was too slow, so another writer may have the lock; try again")
+            "keep", name,
+            "the store was too slow or this machine was paused, so another writer may have the lock; "
+                + "try again")
     }
 
     func noteUnanswered() { state.withLock { $0.hasUnanswered = true } }

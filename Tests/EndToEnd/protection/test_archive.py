@@ -1,5 +1,6 @@
 """Archives of backups in folders and in real S3 stores, plain and encrypted."""
 
+import email.utils
 import hashlib
 import json
 import os
@@ -403,7 +404,15 @@ def test_a_frozen_writer_loses_the_lock_and_publishes_nothing(remote, proxy):
     assert backup.returncode == 1 and not remote.keys("backups")
 
 
-def test_a_frozen_pruning_loses_the_lock_and_spares_the_blobs_of_a_later_backup(remote, proxy, tmp_path):
+def an_hour_later(response):
+    date = email.utils.formatdate(time.time() + 3600, usegmt=True)
+    response.headers = [(name, date if name == "Date" else value) for name, value in response.headers]
+    return response
+
+
+@pytest.mark.parametrize("clocks", ["running", "stopped"])
+def test_a_frozen_pruning_loses_the_lock_and_spares_the_blobs_of_a_later_backup(remote, minio, proxy, tmp_path, clocks):
+    """A paused virtual machine's clocks stop. It finds its lock gone, and the store's clock an hour ahead."""
     first, = remote.names()
     is_held, may_continue = threading.Event(), threading.Event()
 
@@ -412,18 +421,50 @@ def test_a_frozen_pruning_loses_the_lock_and_spares_the_blobs_of_a_later_backup(
         if is_listing(target, "blobs") and not is_held.is_set():
             is_held.set()
             may_continue.wait(300)
-        return forward()
+        return an_hour_later(forward()) if clocks == "stopped" and is_held.is_set() else forward()
 
     proxy.fault = fault
-    with start(remote, "delete", first, "--store-timeout", "5s") as pruning:
+    with start(remote, "delete", first, "--store-timeout", "5s" if clocks == "running" else "120s") as pruning:
         try:
             assert is_held.wait(300)
             pruning.send_signal(signal.SIGSTOP)
+            if clocks == "stopped":
+                minio.request("DELETE", *remote.keys("locks"))
             remote.run("create", "--new")
         finally:
             may_continue.set()
             pruning.send_signal(signal.SIGCONT)
         reason = pruning.stderr.read()
+    remote.require_all_files(tmp_path / "files")
+    assert pruning.returncode == 1 and "another writer may have the lock" in reason
+
+
+def test_the_next_backup_replaces_what_a_paused_machine_has_removed_too_late(remote, minio, proxy, tmp_path):
+    first, = remote.names()
+    is_held, may_continue = threading.Event(), threading.Event()
+    blobs = minio.objects(f"{remote.prefix}/blobs/")
+    chunk = max(blobs, key=lambda key: len(blobs[key]))
+
+    def fault(verb, target, forward):
+        if verb == "DELETE" and "/blobs/" in target:
+            if not target.endswith(chunk):
+                return Response(204)
+            is_held.set()
+            may_continue.wait(300)
+        return an_hour_later(forward()) if is_held.is_set() else forward()
+
+    proxy.fault = fault
+    with start(remote, "delete", first, "--store-timeout", "120s") as pruning:
+        try:
+            assert is_held.wait(300)
+            pruning.send_signal(signal.SIGSTOP)
+            minio.request("DELETE", *remote.keys("locks"))
+            Archive(remote.site, [*minio.options(remote.prefix), *remote.options[-2:]]).run("create", "--new")
+        finally:
+            may_continue.set()
+            pruning.send_signal(signal.SIGCONT)
+        reason = pruning.stderr.read()
+    assert remote.json("create", "--log-only")["chunks_new"] == 1
     remote.require_all_files(tmp_path / "files")
     assert pruning.returncode == 1 and "another writer may have the lock" in reason
 
