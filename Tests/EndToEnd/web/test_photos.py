@@ -118,11 +118,13 @@ def test_a_folder_remembers_that_it_is_shown_by_month(open_page, dora):
 def test_lists_open_while_the_server_renders_thumbnails(open_page, dora):
     page = open_page("/drive", user=dora)
     expect(row(page, "Trip")).to_be_visible()
-    asked = []
-    page.route("**/thumbnail?*", lambda route: asked.append(route))  # none of them is answered
+    asked, cancelled = set(), set()
+    page.route("**/thumbnail?*", lambda route: asked.add(route.request))  # none of them is answered
+    page.on("requestfailed", lambda request: cancelled.add(request))  # a change of the photos redraws the list
     page.get_by_role("link", name="Photos").click()
     expect(page.locator(".photo img[src]")).to_have_count(4)
-    eventually(lambda: page.evaluate("true") and len(asked) == 4)  # Playwright runs handlers only during its calls
+    # Playwright runs handlers only during its calls.
+    eventually(lambda: page.evaluate("true") and len(asked - cancelled) == 4)
     page.get_by_role("link", name="Files").click()
     row(page, "Home").dblclick()
     expect(row(page, "notes.txt")).to_be_visible()
