@@ -970,6 +970,16 @@ def test_shares_come_and_go_while_one_process_runs(anna, new_user, owner, ben, k
     assert ben.run("cairn cat /rescued/new") == "unsynced"
 
 
+def test_waiting_for_the_client_brings_back_a_share_that_was_restored_from_the_trash(owner, ben):
+    start_with(owner, ben, "mkdir p; echo a > p/a", p="read")
+    ben.watch("--shared")
+    for command, files in ("rm", {}), ("trash restore", {"p/a": "a"}):
+        ben.settle()
+        owner.run(f"cairn {command} /p")
+        ben.settle()
+        assert ben.files(ben.folder / SHARED) == files
+
+
 def test_a_folder_that_loses_its_state_still_holds_the_shares(owner, ben):
     start_with(owner, ben, "mkdir p; echo a > p/a; echo b > p/b", p="write")
     ben.sync("--shared")

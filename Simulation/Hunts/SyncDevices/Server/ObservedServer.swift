@@ -88,6 +88,8 @@ final class ObservedServer: SyncServer {
 
     func interruptWaiting() { server.interruptWaiting() }
 
+    func retryShares() { server.retryShares() }
+
     private func enter(_ call: @autoclosure () -> String, isChange: Bool = false) throws {
         guard process.enter(call(), isChange: isChange) else {
             throw ServerError(.unavailable, "the process has ended")

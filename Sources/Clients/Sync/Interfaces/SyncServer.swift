@@ -57,12 +57,16 @@ package protocol SyncServer: AnyObject, Sendable {
     func reportSynced(cursor: String) async throws
     /// Makes a waiting call of `changes` return or fail soon.
     func interruptWaiting()
+    /// Makes the next call of `changes` try the shares that couldn't be opened.
+    func retryShares()
     /// What the user must know about items that the tree leaves out.
     var warning: String? { get }
 }
 
 extension SyncServer {
     package var warning: String? { nil }
+
+    package func retryShares() {}
 
     package func isShared(drive: UInt64) async throws -> Bool { false }
 

@@ -228,6 +228,7 @@ extension SyncEngine {
         takeEvents()
         if scanner.isPolling || !scanner.problems.isEmpty { scanner.needsFullScan = true }
         feed.needsRead = true
+        server.retryShares()
         schedule.outage?.retryAt = now
         schedule.notBefore = now
         schedule.failedPassCount = 0

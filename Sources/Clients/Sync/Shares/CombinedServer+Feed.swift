@@ -104,7 +104,8 @@ extension CombinedServer {
             try await read(&new.feeds[index], isRenamed: isRenamed, into: &page)
         }
         for feed in old.feeds where known[feed.drive] != nil { page.gone.append(try top(of: feed)) }
-        hasRetried.withLock { $0 = true }
+        // The engine may discard the page of a long poll.
+        if wait == .zero { hasRetried.withLock { $0 = true } }
         page.cursor = new.text
         return page
     }

@@ -17,7 +17,8 @@ package final class CombinedServer: SyncServer {
     let own: any SyncServer
     let source: any ShareSource
     let numbers: ShareNumbers
-    /// Whether the shares that couldn't be opened have had another try since this process began.
+    /// Whether the shares that couldn't be opened have had another try since this process began,
+    /// or since `retryShares`.
     let hasRetried = Mutex(false)
     let lacksShares = Mutex(false)
     private let servers = Mutex<[UInt64: any SyncServer]>([:])
@@ -243,6 +244,8 @@ package final class CombinedServer: SyncServer {
     }
 
     package func interruptWaiting() { own.interruptWaiting() }
+
+    package func retryShares() { hasRetried.withLock { $0 = false } }
 
     package var warning: String? {
         guard lacksShares.withLock({ $0 }) else { return nil }

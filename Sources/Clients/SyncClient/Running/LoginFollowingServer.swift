@@ -181,5 +181,7 @@ final class LoginFollowingServer: SyncServer {
 
     var warning: String? { current.withLock { $0?.server }?.warning }
 
+    func retryShares() { current.withLock { $0?.server }?.retryShares() }
+
     func interruptWaiting() { current.withLock { $0?.server }?.interruptWaiting() }
 }
