@@ -18,8 +18,8 @@ package import World
 /// 3. Every blob that is read is checked against its hash. A damaged blob is renamed to
 ///    `ab….damaged`, and kept until it is stored again or no manifest names it.
 /// 4. A log-only backup relies on the blobs of the backup before it only if `complete` names that
-///    backup. Otherwise it lists all blobs. Finding damage removes `complete`, and so does a sweep
-///    that fails: if it has lost its lock, it may have removed a blob that another writer has reused.
+///    backup. Otherwise it lists all blobs. Finding damage removes `complete`. So does a sweep that
+///    fails, because one that has lost its lock may have removed a blob that another writer has reused.
 package struct BackupArchive: Sendable {
     package static let blobs = "blobs"
     package static let backups = "backups"

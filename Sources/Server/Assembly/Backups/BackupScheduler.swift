@@ -16,7 +16,8 @@ internal import World
 /// 2. The holder stops its work when a renewal is refused, or none was accepted for that duration.
 ///    It releases the lease only after the work has ended.
 /// 3. The lease only chooses a node. The archive's lock excludes every other writer, such as a
-///    former holder that was paused, or an operator's command.
+///    former holder that was paused, or an operator's command. `BackupArchive`'s invariant 4 has the
+///    one exception.
 /// 4. Work that blocks has threads of its own. A verification runs beside the backups, because it
 ///    may take hours.
 actor BackupScheduler {

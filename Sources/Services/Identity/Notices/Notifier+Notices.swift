@@ -154,7 +154,8 @@ extension Notifier {
                 drive: owner.drive, owner: owner.account.account, rewindTime: owner.rewindTime,
                 byteCountMax: owner.byteCountMax)
             _ = try await authenticator.groups.command(
-                drive: owner.drive, .createDrive(create), until: authenticator.deadline)
+                drive: owner.drive, .createDrive(create), read: read, until: authenticator.deadline
+            )
             answer = try await authenticator.groups.command(
                 drive: owner.drive, body, read: read, until: authenticator.deadline)
         }
