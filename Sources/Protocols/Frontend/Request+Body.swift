@@ -23,12 +23,13 @@ extension Request {
     /// Reads a whole body that will be parsed. `parsedByteCount` returns the most memory that the
     /// parsed form of so many bytes takes. Release the lease when that form is no longer needed.
     ///
-    /// The request gives up its concurrency slot while it waits for the client.
+    /// The request gives up its concurrency slot while it waits for the client. The caller's access
+    /// may end meanwhile, so it is checked again, and returned with its current rights.
     package func readBody(
-        byteCountMax: Int, _ ticket: AdmissionTicket, charging memory: FairShare,
-        parsedByteCount: (Int) -> Int
-    ) async throws -> (bytes: [UInt8], lease: FairShare.Lease?) {
-        guard hasBody else { return ([], nil) }
+        byteCountMax: Int, from caller: Caller, _ ticket: AdmissionTicket,
+        _ authenticator: Authenticator, parsedByteCount: (Int) -> Int
+    ) async throws -> (bytes: [UInt8], lease: FairShare.Lease?, caller: Caller) {
+        guard hasBody else { return ([], nil, caller) }
         ticket.endWork()
         // Reserve memory for the rest of the body in one step. Requests that each held a part could
         // deadlock.
@@ -38,11 +39,11 @@ extension Request {
             let body = try await readAll(
                 byteCountMax: byteCountMax, pausingAfter: Self.freeByteCount
             ) {
-                lease = try await memory.acquire(
+                lease = try await authenticator.admission.memory.acquire(
                     2 * expected + parsedByteCount(expected), for: ticket.client)
             }
             try await ticket.beginWork()
-            return (body, lease)
+            return (body, lease, try await authenticator.current(caller))
         } catch {
             lease?.release()
             throw error

@@ -52,10 +52,16 @@ package final class RequestAdmitter: Sendable {
         // The client may have left while the request waited.
         try Task.checkCancellation()
 
-        let caller = try await remembering(credentials, authenticate)
+        var caller = try await remembering(credentials, authenticate)
         record.client = caller.client
         record.user = caller.account == .guest ? nil : caller.name
         try await ticket.confirm(caller.client)
+        if caller.client != presumed {
+            // It has waited for a slot again, as long as the client's other requests wanted.
+            let wasAdministrator = caller.isAdministrator
+            caller = try await authenticator.current(caller)
+            if wasAdministrator { try caller.requireAdministrator() }
+        }
 
         let isUpload = record.kind == .upload
         if isUpload { uploads.add(1, ordering: .relaxed) }

@@ -23,16 +23,17 @@ package struct SCIMService: ProtocolService {
             request, with: Credentials(from: origin.address), noting: &record
         ) {
             try await authenticator.admitGuest(from: origin.address)
-        } handle: { _, ticket in
+        } handle: { guest, ticket in
             let provisioner = try await Provisioner(
                 authenticator, token: request.authorizationToken ?? "", from: origin.address)
             let names = try request.target.names().filter { !$0.isEmpty }
             guard names.starts(with: Self.prefix) else { throw HTTPError.noResource }
             let body = try await request.readBody(
-                byteCountMax: Value.limits.byteCountMax, ticket,
-                charging: authenticator.admission.memory
+                byteCountMax: Value.limits.byteCountMax, from: guest, ticket, authenticator
             ) { $0 + min($0 / 2, Value.limits.valueCountMax) * Self.valueByteCount }
             defer { body.lease?.release() }
+            // The token may have been revoked while the client held back the body.
+            if request.hasBody { try await provisioner.checkToken() }
             let call = SCIMCall(
                 provisioner: provisioner, base: ([origin.url] + Self.prefix).joined(separator: "/"),
                 query: .object(

@@ -99,6 +99,8 @@ package struct Control: Sendable {
             if let request = command.request, let known = try transaction.answer(to: request) {
                 return (known, nil, false)
             }
+            // The token may have ended since the gateway admitted the request.
+            if let token = command.token { _ = try transaction.accountToken(token) }
             var answer = try transaction.execute(command)
             if let request = command.request {
                 answer.memo = request.memo

@@ -120,6 +120,8 @@ package struct Files: Sendable {
         }
         var region: UInt32? { regions?.table?.region(ofAccount: drive.owner.rawValue) }
         if skipped?.contains(region) == true { throw DriveError(code: .noDrive) }
+        // The request may have waited for memory or a slot, as long as its client wanted.
+        let caller = try await authenticator.rechecked(caller)
         let answer: DriveQueryAnswerAnswer
         do {
             answer = try await groups.query(
@@ -142,12 +144,12 @@ package struct Files: Sendable {
         request: IdempotencyKey? = nil, checked: UInt64? = nil, isIndependent: Bool = false
     ) async throws -> DriveAnswer {
         if caller.isReadOnly { throw ServiceError.readOnly }
-        if caller.isDevice, operations.contains(where: \.givesAccess) {
-            throw ServiceError.deviceToken
-        }
-        let caller = try await authenticator.rechecked(caller)
+        let givesAccess = operations.contains(where: \.givesAccess)
+        if caller.isDevice, givesAccess { throw ServiceError.deviceToken }
         // A later query of this request must see the change, so it needs a new barrier.
         _ = caller.takeReadPoint(for: drive)
+        let caller =
+            try await givesAccess ? authenticator.current(caller) : authenticator.rechecked(caller)
         let transaction = DriveTransaction(
             drive: drive.rawValue, actor: caller.actor, operations: operations,
             request: request?.id,

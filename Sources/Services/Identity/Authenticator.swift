@@ -153,6 +153,7 @@ package final class Authenticator: Sendable {
         var actor = AccountID.guest
         var address: String?
         var isSelfService = false
+        var token: FixedBytes<32>?
 
         static let cluster = CommandIssuer()
 
@@ -161,11 +162,13 @@ package final class Authenticator: Sendable {
         }
 
         static func user(_ caller: Caller) -> CommandIssuer {
-            CommandIssuer(actor: caller.account, address: caller.address, isSelfService: true)
+            CommandIssuer(
+                actor: caller.account, address: caller.address, isSelfService: true,
+                token: caller.tokenHash)
         }
 
         package static func administrator(_ caller: Caller) -> CommandIssuer {
-            CommandIssuer(actor: caller.account, address: caller.address)
+            CommandIssuer(actor: caller.account, address: caller.address, token: caller.tokenHash)
         }
     }
 
@@ -178,9 +181,13 @@ package final class Authenticator: Sendable {
             control: body, by: sender.actor.rawValue,
             from: sender.address.map { String($0.prefix(64)) },
             request: request.map { ControlRequest($0) }, isSelfService: sender.isSelfService,
-            until: deadline)
-        if let refused = answer.refused { throw refused }
-        return answer
+            token: sender.token, until: deadline)
+        guard let refused = answer.refused else { return answer }
+        // Without a subject, the refusal concerns the sender's own token.
+        if refused.code == .noAccountToken, refused.subject == nil, sender.token != nil {
+            throw Self.unauthorized
+        }
+        throw refused
     }
 
     /// Runs a command that has to check something first. A retry gets the first answer without

@@ -1,11 +1,13 @@
 """Users who call the API and run `cairn`, and the helpers that the tests share."""
 
+import http.client
 import json
 import os
 import secrets
 import subprocess
+import time
 
-from harness.cluster import User, cluster
+from harness.cluster import PORT, TLS, User, cluster
 from harness.machine import CAIRN
 
 
@@ -16,6 +18,21 @@ def unique(prefix):
 def admin_command(*words):
     """Runs `cairn admin` with the cluster's admin token, and returns its output."""
     return cluster.admin(*words)
+
+
+def hold_back(client, method, path, body=""):
+    """Sends a request without the end of its body. The returned function sends that, and returns the status."""
+    text = (body if isinstance(body, str) else json.dumps(body)).encode()
+    connection = http.client.HTTPSConnection("127.0.0.1", PORT + 10, context=TLS)
+    connection.request(method, path, text and b"%x\r\n%s\r\n" % (len(text), text),
+                       {"Authorization": f"Bearer {client.token}", "Transfer-Encoding": "chunked"})
+    time.sleep(0.3)  # nothing shows when the node has admitted the request
+
+    def finish():
+        connection.send(b"0\r\n\r\n")
+        return connection.getresponse().status
+
+    return finish
 
 
 class Member(User):

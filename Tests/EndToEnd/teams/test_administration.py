@@ -4,15 +4,17 @@ import base64
 import http.client
 import json
 import re
+import socket
 import time
 
 import pytest
 
-from harness.cluster import PORT, TLS, cluster
+from harness.cluster import PORT, TLS, cluster, create_team
 from harness.office import Editor
 from harness.waiting import eventually
 from search.test_mail import Mailbox
-from teams.members import Member, admin_command, unique
+from teams.forging_provider import ForgingProvider
+from teams.members import Member, admin_command, hold_back, unique
 from teams.test_credentials import OPERATIONS, enable_two_factor, new_session, new_token
 from teams.test_single_sign_on import holding, log_in, provider  # noqa: F401
 
@@ -192,14 +194,84 @@ def test_a_login_creates_no_token_for_another_administrator():
 
 def test_a_change_that_is_held_back_until_its_session_is_revoked_fails():
     admin, name = Member(is_administrator=True), unique("backdoor")
-    session, body = using(admin, new_session(admin)), json.dumps({"name": name, "is_administrator": True}).encode()
-    connection = http.client.HTTPSConnection("127.0.0.1", PORT + 10, context=TLS)
-    connection.request("POST", "/api/v1/admin/users", body[:1], {"Authorization": f"Bearer {session.token}", "Content-Length": len(body)})
-    admin.api("GET", "admin/users")  # meanwhile, the node admits the request
+    session = new_session(admin)
+    finish = hold_back(session, "POST", "/api/v1/admin/users", {"name": name, "is_administrator": True})
     session.api("POST", "logout")
-    connection.send(body[1:])
-    assert connection.getresponse().status == 401
+    assert finish() == 401
     assert admin.api("GET", f"admin/users?q={name}")["items"] == []
+
+
+def test_a_former_administrator_cannot_join_a_team_with_a_request_that_was_held_back(admin, anna):
+    leaver, (team, root) = Member(is_administrator=True), create_team(admin, anna)
+    finish = hold_back(leaver, "POST", f"/api/v1/teams/{team}/managers", {"user": leaver.name})
+    finish_ordinary = hold_back(leaver, "POST", "/api/v1/folders", {"name": "notes", "parent_folder_id": "root"})
+    admin_command("user", "set", leaver.name, "--no-administrator")
+    assert (finish(), finish_ordinary()) == (403, 201)
+    assert leaver.refusal("GET", f"files/{root}")[0] == 404
+
+
+@pytest.mark.parametrize("way", ["REST", "login", "admin token"])
+def test_a_change_that_waits_for_a_server_until_its_token_is_revoked_fails(admin, setting, tmp_path, way):
+    setting("cluster.url", f"https://127.0.0.1:{PORT + 10}")
+    thief, server, revocations = Member(is_administrator=True), ForgingProvider(), []
+    documents = server.documents()
+
+    def revoke_and_answer():
+        revocations.append(admin_command("user", "token", "revoke", thief.name))
+        return documents
+
+    server.documents = revoke_and_answer
+    (tmp_path / "secret").write_text("hush\n")
+    words = "admin", "sso", "set", server.issuer, "--client", "cairn", "--credentials", tmp_path / "secret"
+    try:
+        if way == "REST":
+            assert thief.refusal("PUT", "admin/sso", {"issuer": server.issuer, "client_id": "cairn", "client_secret": "hush"})[0] == 401
+        elif way == "login":
+            thief.cairn(*words, fails=True)
+        else:
+            token = json.loads(admin_command("user", "token", "create", thief.name, "--json"))["token"]
+            assert cluster.attempt(*words[1:], "--admin-token", token).returncode != 0
+            time.sleep(2)  # the node closes the connection, but goes on with the operation
+        assert revocations and admin.api("GET", "admin/sso")["issuer"] != server.issuer
+    finally:
+        admin_command("sso", "disable")
+        server.shutdown()
+
+
+def test_a_request_that_waits_for_a_slot_until_its_session_is_revoked_fails():
+    def send(client, path):
+        plain = socket.socket()
+        plain.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1024)
+        plain.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 536)
+        plain.connect(("127.0.0.1", PORT + 10))
+        connection = http.client.HTTPSConnection("127.0.0.1", PORT + 10)
+        connection.sock = TLS.wrap_socket(plain, server_hostname="127.0.0.1")
+        connection.request("GET", f"/api/v1/{path}", headers={"Authorization": f"Bearer {client.token}"})
+        return connection
+
+    def is_answered(connection):
+        connection.sock.settimeout(1)
+        try:
+            return connection.sock.recv(1)
+        except TimeoutError:
+            return False
+
+    thief = Member(is_administrator=True)
+    folder, unseen = thief.create_folder("long"), new_session(thief)
+    entries = [{"name": f"{number}{'n' * 240}", "parent_folder_id": folder, "size": 0} for number in range(1000)]
+    thief.api("POST", "files/batch", "".join(json.dumps(entry) + "\n" for entry in entries))
+    # Unread listings fill the account's memory for responses, and the next ones keep their slots.
+    listings = []
+    while not listings or is_answered(send(thief, "me")):
+        assert len(listings) < 200
+        listings += [send(thief, f"folders/{folder}/contents?limit=1000") for _ in range(8)]
+    waiting = send(unseen, "admin/users")
+    assert not is_answered(waiting)
+    admin_command("user", "token", "revoke", thief.name)
+    for listing in listings:
+        listing.close()
+    waiting.sock.settimeout(30)
+    assert waiting.getresponse().status == 401
 
 
 def test_a_token_rebuilds_no_index_and_a_login_reads_no_chunk():

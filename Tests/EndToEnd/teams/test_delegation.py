@@ -1,7 +1,9 @@
 """Access that one user has passed on to another, and the shares that reach a user."""
 
+import contextlib
 import http.client
 import hashlib
+import io
 import json
 import os
 import time
@@ -12,9 +14,9 @@ import pytest
 from clients.test_locks import lock
 from clients.test_nextcloud import ocs
 from harness.accounts import MIB, Account
-from harness.cluster import create_team
+from harness.cluster import PORT, TLS, create_team
 from harness.waiting import eventually
-from teams.members import Member, admin_command, unique
+from teams.members import Member, admin_command, hold_back, unique
 from teams.test_credentials import new_token
 
 SHARES = "apps/files_sharing/api/v1/shares"
@@ -773,3 +775,83 @@ def test_a_search_tells_nothing_about_the_words_of_hidden_names(anna, ben):
     before = observed()
     anna.create_folder("xavier", hidden)
     assert observed() == before
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("end", ["disable --yes", "contain"])
+def test_requests_that_are_held_back_until_their_account_ends_fail(admin, anna, ben, end):
+    leaver = Member()
+    team, root = create_team(admin, anna, owner=leaver)
+    own, trashed = leaver.create_folder("own"), anna.create_folder("trashed", root)
+    anna.api("DELETE", f"files/{trashed}")
+    app = new_token(leaver)
+    held = [
+        hold_back(leaver, "POST", "/api/v1/shares", {"resource_id": root, "share_with": [ben.name], "permission": "owner"}),
+        hold_back(leaver, "POST", "/api/v1/shares", {"resource_id": own, "share_with": [ben.name], "permission": "read"}),
+        hold_back(leaver, "DELETE", f"/api/v1/teams/{team}/trash"),
+        hold_back(leaver, "PATCH", f"/api/v1/files/{own}", {"name": "renamed"}),
+        hold_back(app, "PROPFIND", "/dav/"),
+        hold_back(app, "GET", f"/ocs/v2.php/{SHARES}")]
+    admin_command("user", *end.split(), leaver.name)
+    assert [finish() for finish in held] == [401] * len(held)
+    assert not reads(ben, root) and not reads(ben, own)
+    anna.api("POST", f"files/{trashed}/restore")
+
+
+def test_an_s3_deletion_that_is_held_back_until_its_account_ends_fails(app_user):
+    s3 = app_user.s3()
+    s3.create_bucket(Bucket="bucket")
+
+    class HeldBody(io.BytesIO):
+        def read(self, *count):
+            if self.tell() == 0:
+                time.sleep(0.3)
+                admin_command("user", "contain", app_user.name)
+            return super().read(*count)
+
+    s3.meta.events.register("before-send", lambda request, **_: setattr(request, "body", HeldBody(request.body)))
+    with pytest.raises(s3.exceptions.ClientError, match="AccessDenied|InvalidAccessKeyId"):
+        s3.delete_objects(Bucket="bucket", Delete={"Objects": [{"Key": "file"}]})
+
+
+@pytest.mark.parametrize("end", ["account", "group"])
+def test_a_long_listing_stops_when_its_reader_loses_access(admin, anna, app_user, end):
+    folder, (group, (membership,)) = anna.create_folder("long"), group_of(admin, app_user)
+    for number in range(300):
+        anna.create_folder(str(number), folder)
+    share(anna, folder, group, "read")
+    eventually(lambda: app_user.dav("PROPFIND", "Shared with me/long", headers={"Depth": "0"}).status == 207)
+    # The answer repeats each unknown property for each entry, so it fits into no socket's buffer.
+    names = "".join(f"<{'x' * 200}{number}/>" for number in range(250))
+    body = f'<propfind xmlns="DAV:"><prop>{names}</prop></propfind>'
+    with app_user.open("PROPFIND", "/dav/Shared%20with%20me/long", body, {"Depth": "1"}) as response:
+        assert response.status == 207
+        admin.api("DELETE", membership) if end == "group" else admin_command("user", "contain", app_user.name)
+        time.sleep(5)
+        with pytest.raises((http.client.IncompleteRead, OSError)):
+            response.read()
+
+
+@pytest.mark.parametrize("end", ["account", "group"])
+def test_a_read_that_waits_for_memory_until_its_access_ends_fails(admin, anna, ben, end):
+    folder, (group, (membership,)) = anna.create_folder("plans"), group_of(admin, ben)
+    share(anna, folder, group, "read")
+
+    def send(method, path, body=b"", **headers):
+        connection = http.client.HTTPSConnection("127.0.0.1", PORT + 10, context=TLS, timeout=1)
+        with contextlib.suppress(TimeoutError):
+            connection.request(method, f"/api/v1/{path}", body or None, {"Authorization": f"Bearer {ben.token}", **headers})
+        return connection
+
+    # Unfinished batches take all of the account's memory.
+    batches = [send("POST", "files/batch", bytes(3 * MIB), **{"Content-Length": 8 * MIB}) for _ in range(7)]
+    waiting = send("GET", f"sync/tree?folder={folder}&limit=4000")
+    time.sleep(0.3)
+    admin.api("DELETE", membership) if end == "group" else admin_command("user", "contain", ben.name)
+    time.sleep(5)
+    anna.create_folder("secret", folder)
+    for batch in batches:
+        batch.close()
+    waiting.sock.settimeout(30)
+    response = waiting.getresponse()
+    assert b"secret" not in response.read() and response.status in (401, 404, 410)

@@ -13,7 +13,7 @@ from scim2_tester import Status, check_server
 
 from harness.cluster import PORT, TLS, cluster
 from harness.waiting import eventually
-from teams.members import admin_command, unique
+from teams.members import admin_command, hold_back, unique
 
 ENTERPRISE = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User"
 
@@ -176,6 +176,14 @@ def test_only_the_latest_token_works_and_only_for_scim(scim, admin, anna):
     scim("POST", "Users", {"userName": "intruder"}, status=401, node=2)
     admin_command("sso", "scim-token", "revoke")
     newer("DELETE", "Users/1", status=401, node=3)
+
+
+def test_a_request_that_is_held_back_until_the_token_is_revoked_fails(scim, admin):
+    name = unique("intruder")
+    held = [hold_back(scim, "POST", "/scim/v2/Users", {"userName": name}), hold_back(scim, "DELETE", f"/scim/v2/Users/{scim.new_user()}")]
+    admin_command("sso", "scim-token", "revoke")
+    assert [finish() for finish in held] == [401, 401]
+    assert admin.api("GET", f"admin/users?q={name}")["items"] == []
 
 
 def test_an_auditor_can_be_deactivated_but_not_taken_over(scim, anna):

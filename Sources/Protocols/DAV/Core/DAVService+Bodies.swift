@@ -15,10 +15,10 @@ extension DAVService {
     /// Returns nil if the request has no body.
     func readXML(_ call: DAVCall) async throws -> XMLElement? {
         let limits = Self.xmlLimits
-        let (bytes, lease) = try await call.request.readBody(
-            byteCountMax: limits.byteCountMax, call.ticket, charging: authenticator.admission.memory
+        let (bytes, lease, caller) = try await call.request.readBody(
+            byteCountMax: limits.byteCountMax, from: call.caller, call.ticket, authenticator
         ) { $0 + limits.nodeCountMax * Self.bytesPerNode }
-        call.bodyMemory = lease
+        (call.bodyMemory, call.caller) = (lease, caller)
         return bytes.isEmpty ? nil : try XMLElement(parsing: bytes, limits: limits)
     }
 
@@ -50,13 +50,19 @@ extension DAVService {
         let lease = try await authenticator.admission.responses.acquire(
             Self.streamByteCount, for: ticket.client)
         call.request.whenFinished { _ in lease.release() }
-        return .stream(status: 207, headers: Response.xmlHeaders) { writer in
+        return .stream(status: 207, headers: Response.xmlHeaders) { [authenticator] writer in
             var isComplete = false
             while !isComplete {
                 try await writer.write(body.xml.takeBytes())
                 // Each part waits for the client's turn, like a request of its own.
                 try await ticket.beginWork()
                 defer { ticket.endWork() }
+                // `next` reads with the groups that the caller had at the start.
+                let earlier = call.caller
+                call.caller = try await authenticator.rechecked(earlier)
+                guard call.caller.hasGroups(of: earlier) else {
+                    throw DAVError(403, "forbidden", "your groups have changed; try again")
+                }
                 isComplete = try await writePart()
             }
             try await writer.write(body.finish())

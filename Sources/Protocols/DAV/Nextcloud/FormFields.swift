@@ -83,11 +83,10 @@ struct FormFields {
 extension DAVService {
     func readFields(_ call: DAVCall) async throws -> FormFields {
         let request = call.request
-        let (body, lease) = try await request.readBody(
-            byteCountMax: FormFields.byteCountMax, call.ticket,
-            charging: authenticator.admission.memory
+        let (body, lease, caller) = try await request.readBody(
+            byteCountMax: FormFields.byteCountMax, from: call.caller, call.ticket, authenticator
         ) { $0 }
-        call.bodyMemory = lease
+        (call.bodyMemory, call.caller) = (lease, caller)
         return try FormFields(
             query: request.target, body: body, contentType: request.header("Content-Type"))
     }

@@ -14,11 +14,11 @@ extension APICall {
     private static let valueCountMax = 1 << 16
     private static let bytesPerValue = 96
 
-    func readBody(isAnonymous: Bool, charging memory: FairShare) async throws -> [UInt8] {
+    func readBody(isAnonymous: Bool, _ authenticator: Authenticator) async throws -> [UInt8] {
         let body = try await request.readBody(
             byteCountMax: isAnonymous ? Self.anonymousBodyByteCountMax : Self.bodyByteCountMax,
-            ticket, charging: memory, parsedByteCount: Self.parsedByteCount(ofJSON:))
-        bodyMemory = body.lease
+            from: caller, ticket, authenticator, parsedByteCount: Self.parsedByteCount(ofJSON:))
+        (bodyMemory, caller) = (body.lease, body.caller)
         return body.bytes
     }
 

@@ -10,7 +10,7 @@ final class APICall {
     let request: Request
     let origin: RequestOrigin
     /// The authenticated caller, or a guest if the operation needs no credentials.
-    private(set) var caller: Caller
+    var caller: Caller
     /// An HTTP status that replaces the operation's usual one.
     var status: Int?
     var responseHeaders: [HeaderField] = []
@@ -50,9 +50,8 @@ final class APICall {
         var body: [UInt8] = []
         if definition.rawBodies.isEmpty, definition.method != .get {
             body = try await readBody(
-                isAnonymous: definition.access == .anonymous,
-                charging: authenticator.admission.memory)
-            caller = try await authenticator.rechecked(caller)
+                isAnonymous: definition.access == .anonymous, authenticator)
+            if definition.access == .administrator { try caller.requireAdministrator() }
             if definition.needsRecentLogin {
                 try await authenticator.requireRecentLogin(of: caller)
             }

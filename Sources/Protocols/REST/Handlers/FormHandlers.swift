@@ -13,8 +13,7 @@ extension RESTService {
         let request = call.request
         if request.header("Content-Type")?.hasPrefix("application/json") == true {
             var start = API.StartUpload { $0.conditions = input.conditions }
-            let body = try await call.readBody(
-                isAnonymous: false, charging: authenticator.admission.memory)
+            let body = try await call.readBody(isAnonymous: false, authenticator)
             try start.read(body: APICall.json(body), .reject)
             return .json(try await startUpload(start, call))
         }

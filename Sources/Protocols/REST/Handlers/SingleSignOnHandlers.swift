@@ -51,8 +51,7 @@ extension RESTService {
     private func backChannelLogOut(_: API.BackChannelLogOut, _ call: APICall) async throws
         -> Response
     {
-        let body = try await call.readBody(
-            isAnonymous: true, charging: authenticator.admission.memory)
+        let body = try await call.readBody(isAnonymous: true, authenticator)
         let form = Target("/?" + String(decoding: body, as: UTF8.self))
         call.releaseRequestSlot()
         try await authenticator.logOut(

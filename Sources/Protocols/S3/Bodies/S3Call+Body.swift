@@ -33,9 +33,10 @@ extension S3Service {
         -> XMLElement?
     {
         let nodeCountMax = max(byteCountMax / 64, 100)
-        let (sent, lease) = try await call.request.readBody(
-            byteCountMax: byteCountMax, call.ticket, charging: authenticator.admission.memory
+        let (sent, lease, caller) = try await call.request.readBody(
+            byteCountMax: byteCountMax, from: call.caller, call.ticket, authenticator
         ) { $0 + min($0 / 4, nodeCountMax) * Self.bytesPerNode }
+        call.caller = caller
         call.request.whenFinished { _ in lease?.release() }
         let body = try S3Body(
             InMemoryByteSource(sent), call.head, call.payload, ignoringChecksum: ignoringChecksum)

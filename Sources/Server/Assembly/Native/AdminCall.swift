@@ -10,11 +10,14 @@ struct AdminCall: Sendable {
     private let caller: Caller
     private let site: String?
 
-    init(_ request: ClientAdminister, account: UInt64, origin: String, site: String?) {
+    init(
+        _ request: ClientAdminister, account: UInt64, token: FixedBytes<32>?, origin: String,
+        site: String?
+    ) {
         self.request = request
         self.site = site
         caller = Caller(
-            administrator: AccountID(rawValue: account), from: origin,
+            administrator: AccountID(rawValue: account), tokenHash: token, from: origin,
             secret: request.idempotencyKey)
     }
 

@@ -42,10 +42,12 @@ package struct AdminRelay: Sendable {
         }
         let relayed = RelayedRequest(
             account: caller.account.rawValue, origin: String(caller.address.prefix(64)), site: site,
-            request: request)
+            request: request, token: caller.tokenHash)
         let answer = try await send(relayed, to: address)
         // The caller may have lost access while a read was waiting.
-        if case .read = request.body { _ = try await authenticator.rechecked(caller) }
+        if case .read = request.body {
+            try await authenticator.rechecked(caller).requireAdministrator()
+        }
         return answer
     }
 
@@ -116,8 +118,10 @@ package struct AdminRelay: Sendable {
 extension NativeService {
     func answer(to relayed: RelayedRequest) async -> ClientAnswer {
         await withCheckedContinuation { continuation in
-            AdminSession(self, account: relayed.account, origin: relayed.origin, site: relayed.site)
-            {
+            AdminSession(
+                self, account: relayed.account, token: relayed.token, origin: relayed.origin,
+                site: relayed.site
+            ) {
                 continuation.resume(returning: ClientAnswer(ticket: $0, body: $1))
             }.take([relayed.request])
         }

@@ -30,6 +30,7 @@ extension AdminSession {
                     }
                     asked.actor = account
                     asked.origin = origin
+                    asked.token = token
                     // Otherwise an account's owner might not be told of the change.
                     asked.isSelfService = nil
                     command.operation = try asked.encoded()

@@ -9,6 +9,8 @@ internal import Supervisor
 final class AdminSession: ResponseReceiver {
     let service: NativeService
     let account: UInt64
+    /// The hash of the account's session or token.
+    let token: FixedBytes<32>?
     /// The administrator's IP address.
     let origin: String
     /// The URL of the web page, if the administrator has come through it.
@@ -17,11 +19,13 @@ final class AdminSession: ResponseReceiver {
     private let answer: @Sendable (_ ticket: UInt64, ClientAnswerBody) -> Void
 
     init(
-        _ service: NativeService, account: UInt64, origin: String, site: String? = nil,
+        _ service: NativeService, account: UInt64, token: FixedBytes<32>?, origin: String,
+        site: String? = nil,
         answer: @escaping @Sendable (UInt64, ClientAnswerBody) -> Void
     ) {
         self.service = service
         self.account = account
+        self.token = token
         self.origin = origin
         self.site = site
         self.answer = answer
@@ -33,7 +37,8 @@ final class AdminSession: ResponseReceiver {
         for request in requests {
             if case .administer(let asked) = request.body {
                 service.supervisor.start { [self] in
-                    let call = AdminCall(asked, account: account, origin: origin, site: site)
+                    let call = AdminCall(
+                        asked, account: account, token: token, origin: origin, site: site)
                     answer(request.ticket, await service.administration.answer(call))
                 }
             } else if let work = service.work(for: request.body) {

@@ -1,3 +1,4 @@
+internal import Accounts
 internal import Cluster
 internal import Control
 internal import Raft
@@ -70,7 +71,7 @@ final class NativeConnection: ConnectionHandler, @unchecked Sendable {
             case .greeting: greet(try coder.decode(ClientHello.self, from: message))
             case .account(let account):
                 take(
-                    try coder.decode(ClientRequests.self, from: message).requests, account.account)
+                    try coder.decode(ClientRequests.self, from: message).requests, account)
             case .joining:
                 for request in try coder.decode(ClientRequests.self, from: message).requests {
                     handleUnauthenticated(request)
@@ -147,7 +148,7 @@ final class NativeConnection: ConnectionHandler, @unchecked Sendable {
 
     // MARK: Requests
 
-    private func take(_ requests: [ClientRequest], _ account: UInt64) {
+    private func take(_ requests: [ClientRequest], _ login: AccountSecret) {
         var admitted: [ClientRequest] = []
         for request in requests {
             service.monitor.asked(request.body)
@@ -162,8 +163,12 @@ final class NativeConnection: ConnectionHandler, @unchecked Sendable {
                     .refused(.notDone(.overloaded, reason, retryAfter: .milliseconds(100))))
             }
         }
-        AdminSession(service, account: account, origin: origin) { self.answer($0, $1) }.take(
-            admitted)
+        // The secrets of account 0 are no tokens.
+        let token: FixedBytes<32>? =
+            login.account == 0 ? nil : FixedBytes(array: Secrets.hash(login.secret.array))
+        AdminSession(service, account: login.account, token: token, origin: origin) {
+            self.answer($0, $1)
+        }.take(admitted)
     }
 
     private func handleUnauthenticated(_ request: ClientRequest) {

@@ -87,12 +87,12 @@ extension LocalClient {
     /// where the request came from.
     package func command(
         control body: ControlCommandBody, by account: UInt64, from origin: String? = nil,
-        request: ControlRequest? = nil, isSelfService: Bool = false, until deadline: Instant,
-        id: UInt128? = nil
+        request: ControlRequest? = nil, isSelfService: Bool = false, token: FixedBytes<32>? = nil,
+        until deadline: Instant, id: UInt128? = nil
     ) async throws(Failure) -> ControlAnswer {
         let command = ControlCommand(
             actor: account, origin: origin, request: request,
-            isSelfService: isSelfService ? true : nil, body: body)
+            isSelfService: isSelfService ? true : nil, token: token, body: body)
         return try message(
             await self.command(
                 group: StateMachineFactory.control, bytes(of: command), until: deadline, id: id))

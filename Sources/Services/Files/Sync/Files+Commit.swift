@@ -112,7 +112,7 @@ extension Files {
         _ part: CommitPart, _ folder: ItemID, _ caller: Caller, _ request: IdempotencyKey?,
         _ checked: UInt64?
     ) async throws -> DriveAnswer {
-        let actor = try await authenticator.rechecked(caller).actor
+        let actor = try await authenticator.current(caller).actor
         let transaction = DriveTransaction(
             drive: folder.drive.rawValue, actor: actor, request: request?.id,
             checked: checked, requestDigest: request?.digest, commit: part)

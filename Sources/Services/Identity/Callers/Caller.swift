@@ -1,4 +1,5 @@
 internal import KeyValue
+internal import Replication
 package import Schema
 internal import World
 
@@ -38,6 +39,8 @@ package struct Caller: Sendable {
     /// that would outlast the token.
     package internal(set) var isDevice = false
     package internal(set) var token: Token?
+    /// The hash by which the control group finds the token, or that of an admin token.
+    package internal(set) var tokenHash: FixedBytes<32>?
     package internal(set) var link: Link?
     /// Whether the audit log records the caller's downloads.
     package internal(set) var auditsReads = false
@@ -54,6 +57,8 @@ package struct Caller: Sendable {
     var credential = ""
     /// When the credentials were last found to be valid.
     var checked: Instant?
+    /// The control group's state and the token's expiry at the request's admission.
+    var admitted: (version: StateVersion, expires: UInt64?)?
     /// Whether the login lacks a required second factor. A session can then only set one up.
     var needsTwoFactorSetup = false
     /// Why the whole cluster is read-only; nil while it is writable.
@@ -81,8 +86,12 @@ package struct Caller: Sendable {
 
     /// An administrator whom a node's admin port has authenticated. Account 0 is the cluster itself.
     /// `secret` is known only to the client, and protects what is stored for its retries.
-    package init(administrator account: AccountID, from address: String, secret: String) {
+    package init(
+        administrator account: AccountID, tokenHash: FixedBytes<32>?, from address: String,
+        secret: String
+    ) {
         self.init(account: account, name: "", drive: account.drive, quota: 0)
+        self.tokenHash = tokenHash
         (isAdministrator, credential, actor.address) = (true, secret, address)
     }
 
@@ -109,6 +118,12 @@ package struct Caller: Sendable {
         var caller = self
         (caller.drive, caller.isInTeamDrive) = (teamDrive, true)
         return caller
+    }
+
+    /// Whether the caller is still in all of its earlier groups, and in its earlier domain.
+    package func hasGroups(of earlier: Caller) -> Bool {
+        earlier.actor.groups.allSatisfy(actor.groups.contains)
+            && earlier.actor.domain == actor.domain
     }
 
     package func requireAdministrator() throws {

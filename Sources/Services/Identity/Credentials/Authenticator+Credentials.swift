@@ -172,13 +172,6 @@ extension Authenticator {
                 .forbidden, "confirmation_required",
                 "this needs a recent login; log in again, or send your password to `me/confirm`")
         }
-        // A thief could hold back the end of a request until the session is revoked.
-        let query = AccountTokensQuery(account: caller.account.rawValue)
-        guard
-            case .accountTokens(let list) = try await directory.ask(
-                .accountTokens(query), until: deadline),
-            list.tokens.contains(where: { $0.token == session.number })
-        else { throw Self.unauthorized }
     }
 
     func check(_ attempt: Attempt, for caller: Caller) async throws -> CredentialsAnswer {

@@ -81,6 +81,7 @@ extension Authenticator {
         guard found.expires.map({ $0 > now }) ?? true else { return nil }
         found.caller.credential = text
         found.caller.checked = clock.now()
+        found.caller.admitted = points.control.map { [found] in ($0.version, found.expires) }
         found.caller.actor.address = credentials.address
         return found.caller
     }
@@ -110,6 +111,7 @@ extension Authenticator {
         caller.token = Caller.Token(
             number: info.token, isSession: isSession,
             authenticated: info.row.confirmed ?? info.row.created)
+        caller.tokenHash = first
         caller.isDevice = info.row.kind == .program && Self.isDeviceTokenName(info.row.name)
         caller.needsTwoFactorSetup = info.row.lacksSecondFactor(of: found)
         if !info.row.mayAdminister { (caller.isAdministrator, caller.isAuditor) = (false, false) }

@@ -16,12 +16,29 @@ extension Authenticator {
         guard let checked = caller.checked, clock.now() - checked >= Self.recheckInterval else {
             return caller
         }
+        return try await current(caller)
+    }
+
+    /// Like `rechecked`, but also within the interval. Call it after waiting for a client, which can
+    /// hold back the end of a request until it sees that its access has ended.
+    package func current(_ caller: Caller) async throws -> Caller {
+        guard caller.checked != nil else { return caller }
+        let start = clock.now()
+        if caller.link == nil, let admitted = caller.admitted, admitted.expires ?? .max > now,
+            await groups.passBarriers().control?.hasRights(of: admitted.version) == true
+        {
+            var caller = caller
+            caller.checked = start
+            return caller
+        }
         return try await recheck(caller, until: deadline)
     }
 
     fileprivate func recheck(_ old: Caller, until deadline: Instant) async throws -> Caller {
         var caller = old
         caller.checked = clock.now()
+        // A barrier counts only with rights that are older than it.
+        caller.earlyBarrier = nil
         func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
             try await directory.ask(question, until: deadline)
         }
@@ -36,6 +53,8 @@ extension Authenticator {
                 caller.needsTwoFactorSetup || !row.lacksSecondFactor(of: found),
                 caller.actor.isAuditor != true || found.account.row.isAuditor == true
             else { throw Self.unauthorized }
+            if !found.account.row.isAdministrator { caller.isAdministrator = false }
+            if found.account.row.isAuditor != true { caller.isAuditor = false }
             caller.actor.groups = found.groups.map { ActorGroup(group: $0.group) }
             (caller.actor.domain, caller.actor.policy) = (found.domain, found.policy)
         }

@@ -47,8 +47,10 @@ package struct Provisioner: Sendable {
         self.authenticator = authenticator
         self.token = BearerToken(text: token).hash
         issuer = Authenticator.CommandIssuer(address: "SCIM \(address)", isSelfService: true)
-        _ = try await query(ProvisionedQuery(token: self.token))
+        try await checkToken()
     }
+
+    package func checkToken() async throws { _ = try await query(ProvisionedQuery(token: token)) }
 
     /// Returns a page of the selected entries, and their total number.
     package func list(
