@@ -185,3 +185,13 @@ def test_a_folder_that_cannot_be_created_fails_only_its_files(page, user, tmp_pa
     drop(page, tmp_path.iterdir())
     expect(page.locator(".drawer h2")).to_have_text("2 files not uploaded")
     assert user.names("root") == ["a.txt", "b.txt"]
+
+
+def test_a_redraw_does_not_swallow_a_double_click(page, user):
+    user.create_folder("Inner")
+    row(page, "Inner").locator(".label").click()
+    page.mouse.down(click_count=2)
+    user.put("root", "b.txt", b"new")
+    expect(row(page, "b.txt")).to_be_visible()
+    page.mouse.up(click_count=2)
+    expect(page.get_by_role("heading", name="Inner")).to_be_visible()

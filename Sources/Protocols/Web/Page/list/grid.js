@@ -8,6 +8,8 @@
 // 4. Sizes are cached, and read only when they change. Reading them between DOM changes forces a
 //    layout each time, which took most of the time of opening a folder.
 // 5. A layout object decides the position and the items of each line.
+// 6. A pressed item is redrawn only after its release, unless it has moved. Browsers report no click
+//    on an element that was replaced in between.
 import { h, icon, replaceKeepingFocus, setAttributes } from "../base/dom.js";
 import { fullTimeText } from "../base/format.js";
 import { t } from "../base/messages.js";
@@ -33,6 +35,8 @@ export class Grid {
     #top = null; // the scroll anchor: { id, offset } of the first visible row
     #isUpdateScheduled = false;
     #isFrozen = false;
+    #pressed = null; // { element, id } (invariant 6)
+    #hasOldLine = false;
     #size = { width: 0, height: 0 }; // cached (invariant 4)
     #scrollTop = 0;
 
@@ -58,6 +62,29 @@ export class Grid {
         }).observe(this.element);
         this.element.addEventListener("pointerover", ({ target }) => this.#addTimeTooltip(target));
         touchScreen.addEventListener("change", () => this.render());
+        this.element.addEventListener("pointerdown", (event) => this.#press(event));
+        for (const type of ["pointerup", "pointercancel"]) {
+            addEventListener(type, () => this.#release(), true);
+        }
+    }
+
+    #press({ target, button }) {
+        const element = button === 0 && target.closest("[data-index]");
+        this.#pressed = element ? { element, id: this.#idOf(element) } : null;
+    }
+
+    #release() {
+        const pressed = this.#pressed;
+        // The click events come first, and maybe the next press.
+        setTimeout(() => {
+            if (this.#pressed !== pressed) return;
+            this.#pressed = null;
+            if (this.#hasOldLine) this.render();
+        });
+    }
+
+    #idOf(element) {
+        return this.#shown.listing.items[element.dataset.index]?.file_id;
     }
 
     get layout() {
@@ -209,8 +236,14 @@ export class Grid {
             const top = (layout.topOf(layout.lineOf(index)) + this.#top.offset) / this.#scale;
             if (index >= 0 && Math.abs(top - this.#scrollTop) >= 1) this.#scrollTo(top);
         }
-        for (const element of this.#lines.values()) element.remove();
-        this.#lines.clear();
+        const pressed = this.#pressed;
+        const kept = pressed && pressed.id === this.#idOf(pressed.element) ? pressed.element : null;
+        for (const [line, element] of this.#lines) {
+            if (element.contains(kept)) continue;
+            element.remove();
+            this.#lines.delete(line);
+        }
+        this.#hasOldLine = this.#lines.size > 0;
     }
 
     // Puts the visible lines into the DOM and removes the others.
