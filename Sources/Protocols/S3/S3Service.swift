@@ -69,9 +69,11 @@ package final class S3Service: ProtocolService {
             call.caller = try await files.caller(inBucket: head.bucket, caller)
             if let lifetime {
                 let isShown = head.key.isEmpty || isRead && operation != .listParts
-                try await files.requireMayPresign(
-                    in: head.bucket, showing: isShown ? call.objectKey : nil,
-                    for: .seconds(lifetime), call.caller)
+                let shown = isShown ? call.objectKey : nil
+                call.caller = try await call.caller.requiring { [files, bucket = head.bucket] in
+                    try await files.requireMayPresign(
+                        in: bucket, showing: shown, for: .seconds(lifetime), $0)
+                }
             }
             var response = try await run(operation, call)
             response.headers.append(HeaderField("x-amz-request-id", id))

@@ -1,12 +1,16 @@
 """A presigned URL of S3 is a public link."""
 
+import contextlib
+import http.client
 import json
+import os
+import time
 from urllib.parse import urlsplit
 
 import pytest
 
 from harness.accounts import Account
-from harness.cluster import PORT, create_team
+from harness.cluster import PORT, TLS, create_team
 
 URL = f"https://127.0.0.1:{PORT + 10}"
 DAY = 86_400
@@ -71,13 +75,52 @@ def test_a_guest_stores_no_symbolic_link(anna, use):
     assert use(anna, "put_object", Bucket="box", Key="link").status == 403
 
 
+def sign_stream(user, file):
+    number = file.split("-")[1]
+    return user.request("POST", f"/ocs/v2.php/apps/dav/api/v1/direct?format=json&fileId={number}", b"", {"OCS-APIRequest": "true"})
+
+
+def stream_target(user, file):
+    return urlsplit(json.loads(sign_stream(user, file).body)["ocs"]["data"]["url"]).path
+
+
 def test_the_policies_apply_to_the_streams_of_nextclouds_apps(anna, setting):
-    number = anna.put("root", "film.mp4", b"film").split("-")[1]
-
-    def sign():
-        return anna.request("POST", f"/ocs/v2.php/apps/dav/api/v1/direct?format=json&fileId={number}", b"", {"OCS-APIRequest": "true"})
-
-    target = urlsplit(json.loads(sign().body)["ocs"]["data"]["url"]).path
+    film = anna.put("root", "film.mp4", b"film")
+    target = stream_target(anna, film)
     assert anna.request("GET", target, signs_in=False).body == b"film"
     setting("links.allowed", "false")
-    assert sign().status == anna.request("GET", target, signs_in=False).status == 403
+    assert sign_stream(anna, film).status == anna.request("GET", target, signs_in=False).status == 403
+
+
+@pytest.mark.parametrize("forbidder", ["cluster", "team", "nobody"])
+def test_a_policy_ends_the_transfers_that_are_running(anna, setting, forbidder):
+    team, root = create_team(anna, anna)
+    bucket, folder = ("box", anna.create_folder("box")) if forbidder == "cluster" else (f"team--{team}", root)
+    content = os.urandom(30 << 20)
+    film = anna.put(folder, "film.mp4", content)
+
+    def presigned(operation, key):
+        signer = anna.s3(URL, signature_version="s3v4")
+        return signer.generate_presigned_url(operation, {"Bucket": bucket, "Key": key}).removeprefix(URL)
+
+    def completes(download):
+        with contextlib.suppress(http.client.IncompleteRead):
+            return download.read() == content
+        return False
+
+    with contextlib.ExitStack() as stack:
+        upload = stack.enter_context(contextlib.closing(http.client.HTTPSConnection("127.0.0.1", PORT + 10, context=TLS)))
+        # The node asks for the body only after its first check of the policies.
+        upload.request("PUT", presigned("put_object", "late"), None, {"Content-Length": 4, "Expect": "100-continue"})
+        assert upload.sock.recv(100).startswith(b"HTTP/1.1 100")
+        targets = presigned("get_object", "film.mp4"), stream_target(anna, film)
+        downloads = [stack.enter_context(anna.open("GET", target, signs_in=False)) for target in targets]
+        assert [download.status for download in downloads] == [200, 200]
+        if forbidder == "cluster":
+            setting("links.allowed", "false")
+        elif forbidder == "team":
+            anna.api("PATCH", f"teams/{team}/policies", {"sharing.members-only": True})
+        time.sleep(5.5)
+        upload.send(b"late")
+        outcome = upload.getresponse().status, "late" in anna.names(folder), *map(completes, downloads)
+    assert outcome == ((200, True, True, True) if forbidder == "nobody" else (403, False, False, False))

@@ -29,7 +29,9 @@ extension DAVService {
 
     func getDirect(_ call: DAVCall) async throws -> Response {
         guard let id = ItemID(call.names[2]) else { throw DAVError.methodUnsupported }
-        try await files.checkLinkPolicies(on: id, for: URLSigner.longLifetime, call.caller)
+        call.caller = try await call.caller.requiring { [files] in
+            try await files.checkLinkPolicies(on: id, for: URLSigner.longLifetime, $0)
+        }
         return try await download(try await files.content(of: id, for: call.caller), call)
     }
 }

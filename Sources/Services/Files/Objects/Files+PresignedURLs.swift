@@ -2,7 +2,7 @@ package import Identity
 internal import Schema
 
 // A presigned URL is a public link without a password. The server first sees it when a guest uses
-// it, so each request must pass the checks for the creation of a link.
+// it, so each request must pass the checks for the creation of a link, for as long as it runs.
 extension Files {
     /// Refuses a presigned request unless its signer could create a link that lasts for `lifetime`.
     /// `shown` is the object or the bucket that the request reveals. It is nil if the request only

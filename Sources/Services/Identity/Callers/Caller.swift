@@ -59,6 +59,8 @@ package struct Caller: Sendable {
     var checked: Instant?
     /// The control group's state and the token's expiry at the request's admission.
     var admitted: (version: StateVersion, expires: UInt64?)?
+    /// What else must stay true while the request runs. Each recheck of the credentials calls it.
+    var condition: (@Sendable (Caller) async throws -> Void)?
     /// Whether the login lacks a required second factor. A session can then only set one up.
     var needsTwoFactorSetup = false
     /// Why the whole cluster is read-only; nil while it is writable.
@@ -117,6 +119,18 @@ package struct Caller: Sendable {
     package func working(in teamDrive: DriveID) -> Caller {
         var caller = self
         (caller.drive, caller.isInTeamDrive) = (teamDrive, true)
+        return caller
+    }
+
+    /// Checks `condition`, and returns a caller whose request ends once that fails.
+    package func requiring(_ condition: @escaping @Sendable (Caller) async throws -> Void)
+        async throws -> Caller
+    {
+        var caller = self
+        // The condition's own queries may recheck the caller, and must not call it again.
+        caller.condition = nil
+        try await condition(caller)
+        caller.condition = condition
         return caller
     }
 

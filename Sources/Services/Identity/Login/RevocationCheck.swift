@@ -24,7 +24,8 @@ extension Authenticator {
     package func current(_ caller: Caller) async throws -> Caller {
         guard caller.checked != nil else { return caller }
         let start = clock.now()
-        if caller.link == nil, let admitted = caller.admitted, admitted.expires ?? .max > now,
+        if caller.link == nil, caller.condition == nil, let admitted = caller.admitted,
+            admitted.expires ?? .max > now,
             await groups.passBarriers().control?.hasRights(of: admitted.version) == true
         {
             var caller = caller
@@ -72,7 +73,8 @@ extension Authenticator {
             caller.actor.link?.domain = maker.domain
             caller.actor.policy = maker.policy
         }
-        return caller
+        guard let condition = caller.condition else { return caller }
+        return try await caller.requiring(condition)
     }
 }
 
