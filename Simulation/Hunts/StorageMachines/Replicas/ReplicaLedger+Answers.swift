@@ -81,8 +81,8 @@ extension ReplicaLedger {
     }
 
     /// A node that reports no under-replicated chunks has seen its own chunks on all other owners,
-    /// or has just been told that no file needs them. An operator relies on this before removing a
-    /// disk.
+    /// or has just been told that no file needs them, or that they are garbage whose deletion it has
+    /// missed. An operator relies on this before removing a disk.
     func check(_ report: StorageReport, of node: UInt64) {
         guard machines.isPlaced, report.epoch == machines.view.epoch,
             report.isPlacementChanging == false, report.belowTargetCount == 0,
@@ -94,6 +94,7 @@ extension ReplicaLedger {
             table.owner(of: id.partitionNumber, copy: 0) == node
                 && chunk[node].held.wasAlways(since: began)
                 && chunk[node].unneededAt.map { $0 < began } ?? true
+                && !chunk.isGarbage(to: node, since: began, owners: table.owners(of: id))
                 && !table.owners(of: id).allSatisfy { chunk[$0].held.wasSometime(since: began) }
         }
         guard let id = lacking.keys.min() else { return }

@@ -68,6 +68,13 @@ final class ReplicaLedger: @unchecked Sendable {
             get { replicas[node] ?? Replica() }
             set { replicas[node] = newValue }
         }
+
+        /// Whether one of the owners has deleted the chunk, and the node was told since `time` that
+        /// nothing refers to it, not even an upload or a file that a rewind could bring back.
+        func isGarbage(to node: UInt64, since time: Instant, owners: [UInt64]) -> Bool {
+            self[node].releasedAt.map { $0 >= time } == true
+                && owners.contains { self[$0].deletedAt != nil }
+        }
     }
 
     private(set) var flaw: String?

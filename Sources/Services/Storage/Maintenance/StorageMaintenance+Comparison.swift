@@ -14,7 +14,7 @@ internal import World
 //    unless every owner has shown that it has it. If an owner doesn't answer, all chunks of the
 //    partition count as below the target.
 // 4. A chunk that this node has deleted is fetched again only if two other owners have it. A single
-//    holder has missed the deletion.
+//    holder has missed the deletion. Nobody repairs its replica, so it counts only if it is referenced.
 // 5. While the replica count grows, the owners in the next placement set the target.
 // 6. A chunk that is whole in another tier is neither counted nor fetched. Its replicas are being
 //    written or removed by a conversion.
@@ -158,6 +158,7 @@ extension StorageMaintenance {
             let beyondRepair = single.intersection(unneeded).union(failed)
             let leftovers = await leftovers(among: beyondRepair.sorted())
             belowTargetCount -= single.intersection(leftovers).count
+            belowTargetCount -= await strayCount(among: single.subtracting(leftovers), view)
             let needed = failed.filter { !leftovers.contains($0) }
             let lost =
                 view.hasTiers
@@ -176,6 +177,17 @@ extension StorageMaintenance {
             leftovers.formUnion(zip(batch, areInFiles).filter { !$1 }.map(\.0))
         }
         return leftovers
+    }
+
+    /// Counts the unreferenced chunks that an owner has deleted (rule 4).
+    private func strayCount(among ids: Set<Digest>, _ view: PlacementView) async -> Int {
+        let unreferenced = await references(to: ids.sorted()).filter { !$1 }.keys
+        var count = 0
+        for id in unreferenced.sorted() where !isStopped {
+            let states = await client.states(of: id, at: Set(view.current.owners(of: id.partition)))
+            if states.values.contains(where: { $0.deleted != nil }) { count += 1 }
+        }
+        return count
     }
 
     private func hasDeleted(_ id: Digest) async -> Bool {

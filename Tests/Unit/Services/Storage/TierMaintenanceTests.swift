@@ -151,6 +151,28 @@ import World
         #expect(try cluster.repair().belowTargetCount == 0 && cluster.has(held))
     }
 
+    @Test(arguments: [false, true, nil])
+    func `a replica that missed its deletion counts only if it may be needed`(isReferenced: Bool?)
+        throws
+    {
+        try cluster.store(replicas)
+        for owner in replicas.dropFirst().map(\.node) {
+            try cluster.run { [id = cluster.id] maintenance, view in
+                let numbers = try await maintenance.client.condemn([id], at: owner, view.epoch)
+                try await maintenance.client.delete([(id, numbers[0])], at: owner, view.epoch)
+            }
+        }
+        cluster.metadata.isReferenced = isReferenced
+        var count: UInt64 = 0
+        for owner in replicas.map(\.node) {
+            count += try cluster.run(on: owner) { maintenance, _ in
+                _ = await maintenance.compareReplicas()
+                return await maintenance.report().belowTargetCount
+            }
+        }
+        #expect(try cluster.has(replicas.prefix(1)) && count == (isReferenced == false ? 0 : 1))
+    }
+
     @Test(arguments: [5, 6])
     func `replicas are repaired unless all fragments exist`(count: Int) throws {
         try cluster.store(fragments.prefix(count) + replicas.suffix(1))
