@@ -42,7 +42,11 @@ package final class WOPIService: ProtocolService {
         return try await admitter.serve(request, with: credentials, noting: &record) {
             try await admitter.authenticator.admit(credentials, needing: requirement)
         } handle: { caller, _ in
-            switch operation {
+            // A running transfer ends with its token, which ends when the editor is replaced.
+            let caller = try await caller.requiring { [office] in
+                _ = try await office.credentials(token: token, for: id, from: $0.address)
+            }
+            return switch operation {
             case .checkFileInfo: try await describe(id, token: token, origin, caller)
             case .getFile: try await download(id, request, caller)
             case .putFile: try await save(id, request, caller)

@@ -1,6 +1,7 @@
 """Office editing, as the editor sees it: WOPI."""
 
 import json
+import os
 import re
 import time
 import urllib.parse
@@ -8,6 +9,7 @@ import urllib.parse
 import pytest
 
 from clients.test_rights import BODIES
+from harness.accounts import completes
 from harness.cluster import cluster
 from harness.office import Document, Editor, office_editor
 from harness.waiting import eventually
@@ -180,6 +182,25 @@ def test_the_operator_learns_which_direction_fails(editor, anna, file):
     cluster.admin("office", "disable")
     cluster.admin("office", "set", editor.url, *callback)
     assert new.read().status == 401
+
+
+@pytest.mark.parametrize("is_disabled", [False, True])
+def test_disabling_the_editor_ends_its_running_transfers(editor, anna, is_disabled):
+    content = os.urandom(30 << 20)
+    file = anna.put("root", "Plan.docx", content, "application/octet-stream")
+    document = Document(anna, file)
+    assert document.lock("lock").status == 200
+    target = f"/wopi/files/{file}/contents?access_token={document.token}"
+    with anna.open("GET", target, signs_in=False) as download, \
+            anna.hold_upload("POST", target, b"late", {"X-WOPI-Lock": "lock"}) as finish:
+        try:
+            if is_disabled:
+                cluster.admin("office", "disable")
+            time.sleep(5.5)
+            outcome = finish(), completes(download, content), anna.api("GET", f"files/{file}")["size"]
+        finally:
+            cluster.admin("office", "set", editor.url, "--callback-url", f"https://127.0.0.1:{anna.port + 10}")
+    assert outcome == ((401, False, len(content)) if is_disabled else (200, True, 4))
 
 
 def test_an_older_editor_s_timestamp_counts(anna, file):

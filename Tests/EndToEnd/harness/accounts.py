@@ -52,6 +52,13 @@ def metric(name):
     return sum(float(line.split()[1]) for line in lines if line.startswith(f"{name} "))
 
 
+def completes(download, content):
+    """Whether the rest of a response arrives, and is `content`."""
+    with contextlib.suppress(http.client.IncompleteRead):
+        return download.read() == content
+    return False
+
+
 class Reply(collections.namedtuple("Reply", "status headers body")):
     @property
     def xml(self):
@@ -92,6 +99,22 @@ class Account(User):
             yield connection.getresponse()
         finally:
             connection.close()
+
+    @contextlib.contextmanager
+    def hold_upload(self, method, target, body, headers={}):
+        """Sends a request but for its last byte. The yielded function sends that, and returns the status."""
+        with contextlib.closing(http.client.HTTPSConnection(
+                "127.0.0.1", self.port + 10, context=TLS, timeout=SECONDS_MAX)) as connection:
+            connection.request(method, target, None, headers | {"Content-Length": len(body), "Expect": "100-continue"})
+            # The node asks for the body only after it has admitted the request.
+            assert connection.sock.recv(100).startswith(b"HTTP/1.1 100")
+            connection.send(body[:-1])
+
+            def finish():
+                connection.send(body[-1:])
+                return connection.getresponse().status
+
+            yield finish
 
     def dav(self, method, path="", body=None, headers={}, node=1):
         return self.request(method, f"/dav/{urllib.parse.quote(path)}", body, headers, node)
