@@ -43,8 +43,9 @@ package final class S3Service: ProtocolService {
         let operation = try S3Operation(head)
         record.operation = operation.rawValue
         record.kind = operation.isUpload ? .upload : .interactive
-        let (credentials, payload, lifetime) = try await verify(
-            head, for: operation, from: origin.address)
+        let (signature, payload) = try await verify(head, for: operation, from: origin.address)
+        let credentials = Credentials(verifiedAccessKey: signature.accessKey, from: origin.address)
+        let (lifetime, signed) = (signature.lifetime, signature.seconds)
         guard !reservedBuckets.contains(head.bucket) else {
             throw S3Error(
                 .invalidBucketName,
@@ -71,8 +72,10 @@ package final class S3Service: ProtocolService {
                 let isShown = head.key.isEmpty || isRead && operation != .listParts
                 let shown = isShown ? call.objectKey : nil
                 call.caller = try await call.caller.requiring { [files, bucket = head.bucket] in
+                    // As at Amazon, a transfer may outlast its URL, but only as far as a link could.
+                    let age = files.authenticator.date.secondsSince1970 - signed
                     try await files.requireMayPresign(
-                        in: bucket, showing: shown, for: .seconds(lifetime), $0)
+                        in: bucket, showing: shown, for: .seconds(max(lifetime, age)), $0)
                 }
             }
             var response = try await run(operation, call)
@@ -91,8 +94,7 @@ package final class S3Service: ProtocolService {
     }
 
     private func verify(_ head: RequestHead, for operation: S3Operation, from address: String)
-        async throws
-        -> (Credentials, Payload, lifetime: Int64?)
+        async throws -> (Signature, Payload)
     {
         do {
             // A presigned URL expires as a link does. Other requests have the client's time.
@@ -114,7 +116,7 @@ package final class S3Service: ProtocolService {
                     "sign listings with Signature Version 4, because version 2 doesn't cover their prefix"
                 )
             }
-            return (Credentials(verifiedAccessKey: id, from: address), payload, signature.lifetime)
+            return (signature, payload)
         } catch let error as S3Error {
             // Like an invalid token, this counts against the rate limit of the address.
             _ = try await authenticator.admitGuest(from: address)

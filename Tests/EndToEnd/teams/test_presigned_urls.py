@@ -1,7 +1,6 @@
 """A presigned URL of S3 is a public link."""
 
 import contextlib
-import http.client
 import json
 import os
 import time
@@ -9,8 +8,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from harness.accounts import Account
-from harness.cluster import PORT, TLS, create_team
+from harness.accounts import Account, completes
+from harness.cluster import PORT, create_team
 
 URL = f"https://127.0.0.1:{PORT + 10}"
 DAY = 86_400
@@ -75,6 +74,11 @@ def test_a_guest_stores_no_symbolic_link(anna, use):
     assert use(anna, "put_object", Bucket="box", Key="link").status == 403
 
 
+def presigned(signer, operation, bucket, key, seconds=3600, version="s3v4"):
+    client = signer.s3(URL, signature_version=version)
+    return client.generate_presigned_url(operation, {"Bucket": bucket, "Key": key}, seconds).removeprefix(URL)
+
+
 def sign_stream(user, file):
     number = file.split("-")[1]
     return user.request("POST", f"/ocs/v2.php/apps/dav/api/v1/direct?format=json&fileId={number}", b"", {"OCS-APIRequest": "true"})
@@ -98,22 +102,9 @@ def test_a_policy_ends_the_transfers_that_are_running(anna, setting, forbidder):
     bucket, folder = ("box", anna.create_folder("box")) if forbidder == "cluster" else (f"team--{team}", root)
     content = os.urandom(30 << 20)
     film = anna.put(folder, "film.mp4", content)
-
-    def presigned(operation, key):
-        signer = anna.s3(URL, signature_version="s3v4")
-        return signer.generate_presigned_url(operation, {"Bucket": bucket, "Key": key}).removeprefix(URL)
-
-    def completes(download):
-        with contextlib.suppress(http.client.IncompleteRead):
-            return download.read() == content
-        return False
-
     with contextlib.ExitStack() as stack:
-        upload = stack.enter_context(contextlib.closing(http.client.HTTPSConnection("127.0.0.1", PORT + 10, context=TLS)))
-        # The node asks for the body only after its first check of the policies.
-        upload.request("PUT", presigned("put_object", "late"), None, {"Content-Length": 4, "Expect": "100-continue"})
-        assert upload.sock.recv(100).startswith(b"HTTP/1.1 100")
-        targets = presigned("get_object", "film.mp4"), stream_target(anna, film)
+        finish = stack.enter_context(anna.hold_upload("PUT", presigned(anna, "put_object", bucket, "late"), b"late"))
+        targets = presigned(anna, "get_object", bucket, "film.mp4"), stream_target(anna, film)
         downloads = [stack.enter_context(anna.open("GET", target, signs_in=False)) for target in targets]
         assert [download.status for download in downloads] == [200, 200]
         if forbidder == "cluster":
@@ -121,6 +112,14 @@ def test_a_policy_ends_the_transfers_that_are_running(anna, setting, forbidder):
         elif forbidder == "team":
             anna.api("PATCH", f"teams/{team}/policies", {"sharing.members-only": True})
         time.sleep(5.5)
-        upload.send(b"late")
-        outcome = upload.getresponse().status, "late" in anna.names(folder), *map(completes, downloads)
+        outcome = finish(), "late" in anna.names(folder), *(completes(download, content) for download in downloads)
     assert outcome == ((200, True, True, True) if forbidder == "nobody" else (403, False, False, False))
+
+
+@pytest.mark.parametrize("version, age_max, status", [("s3v4", "1h", 200), ("s3v4", "4s", 403), ("s3", "4s", 403)])
+def test_an_upload_outlasts_its_url_only_as_far_as_a_link_could(anna, setting, version, age_max, status):
+    anna.create_folder("box")
+    setting("links.max-age", age_max)
+    with anna.hold_upload("PUT", presigned(anna, "put_object", "box", "late", 4, version), b"late") as finish:
+        time.sleep(5.5)
+        assert finish() == status

@@ -38,6 +38,14 @@ package enum Signature {
         }
     }
 
+    /// The time of signing, in seconds since 1970.
+    var seconds: Int64 {
+        switch self {
+        case .version4(let signature): signature.seconds
+        case .version2(let signature): signature.seconds
+        }
+    }
+
     /// Verifies the signature, and returns how the body is protected. `secret` is called only if
     /// `keys` doesn't have the signing key.
     package func verify(

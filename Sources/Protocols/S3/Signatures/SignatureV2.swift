@@ -17,6 +17,8 @@ package struct SignatureV2 {
     let accessKey: String
     /// The seconds that are left, because this version doesn't say when it was signed.
     let lifetime: Int64
+    /// When the request arrived, which stands in for the time of signing.
+    let seconds: Int64
     private let expires: String
     private let code: [UInt8]
 
@@ -32,6 +34,7 @@ package struct SignatureV2 {
         self.accessKey = accessKey
         self.expires = expires
         lifetime = seconds - now.secondsSince1970
+        self.seconds = now.secondsSince1970
         self.code = Base64.decode(code) ?? []
     }
 

@@ -14,7 +14,7 @@ package struct SignatureV4 {
     let scope: String
     /// The time of signing, as in `20261221T193513Z`.
     private let timestamp: String
-    private let seconds: Int64
+    let seconds: Int64
     private let signedHeaders: String
     private let code: Digest
     /// The body's hash, or the name of the body's form.
