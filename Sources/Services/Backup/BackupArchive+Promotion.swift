@@ -11,8 +11,8 @@ package struct StandbyPromoted: Error, CustomStringConvertible {
     }
 
     package var description: String {
-        "this cluster is fenced: \(reason). It is read-only, and makes no backups to this archive. "
-            + "`cairn admin backup unfence` undoes that"
+        "this cluster is fenced: \(reason). Each backup to this archive fails, and makes the "
+            + "cluster read-only. `cairn admin backup unfence` undoes that"
     }
 }
 
