@@ -13,7 +13,7 @@ import pytest
 
 from clients.test_locks import lock
 from clients.test_nextcloud import ocs
-from harness.accounts import MIB, Account
+from harness.accounts import MIB, Account, completes
 from harness.cluster import PORT, TLS, create_team
 from harness.waiting import eventually
 from teams.members import Member, admin_command, hold_back, unique
@@ -250,6 +250,41 @@ def test_a_download_ends_with_its_access(admin, anna, app_user, ending):
         while part := response.read1(MIB):
             count += len(part)
     assert count < 30 * MIB
+
+
+def test_a_demotion_ends_only_the_downloads_of_old_versions(anna, app_user):
+    old, new = os.urandom(30 * MIB), os.urandom(30 * MIB)
+    file = anna.put("root", "large", old)
+    anna.put("root", "large", new)
+    granted = share(anna, file, app_user)
+    kept, lowered = (anna.api("POST", "shares/public", {"resource_id": file, "permission": "write"}) for _ in range(2))
+    with contextlib.ExitStack() as stack:
+        def download(query, headers):
+            response = stack.enter_context(app_user.open("GET", f"/api/v1/files/{file}/download{query}", None, headers, signs_in=False))
+            assert response.status == 200
+            return response
+
+        ways = [{"Authorization": f"Bearer {app_user.token}"}, *({"Cairn-Link": link["short_code"]} for link in (lowered, kept))]
+        downloads = [(download("?version=1", way), old) for way in ways] + [(download("", ways[0]), new)]
+        for changed in granted, lowered["share_id"]:
+            anna.api("PATCH", f"shares/{changed}", {"permission": "read"})
+        time.sleep(5.5)
+        assert [completes(*pair) for pair in downloads] == [False, False, True, True]
+
+
+def test_running_uploads_fail_and_free_their_space_when_the_cluster_turns_read_only(app_user, setting):
+    folder = app_user.create_folder("inbox")
+    link = app_user.api("POST", "shares/public", {"resource_id": folder, "permission": "write"})
+    ways = {"Authorization": f"Bearer {app_user.token}"}, {"Cairn-Link": link["short_code"]}
+    with contextlib.ExitStack() as stack:
+        finishers = [
+            stack.enter_context(app_user.hold_upload("PUT", f"/api/v1/folders/{folder}/files/late", os.urandom(size), way))
+            for way in ways for size in (4, 6 * MIB)]
+        eventually(lambda: len(app_user.api("GET", "uploads")["items"]) == 2)
+        setting("cluster.read-only-reason", "moving")
+        time.sleep(5.5)
+        assert [finish() for finish in finishers] == [503] * 4
+    assert app_user.names(folder) == [] == app_user.api("GET", "uploads")["items"]
 
 
 def test_a_request_that_is_held_open_ends_with_its_token(app_user):

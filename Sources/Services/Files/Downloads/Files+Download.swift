@@ -204,11 +204,10 @@ package final class Download {
             return try await receive(buffer, 0..<bytes.count)
         }
         try await finishingReads {
+            let isOld = content.version < content.firstPage.info?.entry.version ?? 0
+            let item = (content.id.drive, content.id.number, isOld)
             var revocation =
-                isCounted
-                ? RevocationCheck(
-                    of: caller, reading: (content.id.drive, content.id.number), files.authenticator)
-                : nil
+                isCounted ? RevocationCheck(of: caller, reading: item, files.authenticator) : nil
             while true {
                 if reads.isEmpty {
                     guard let chunk = try await nextChunk() else { return }

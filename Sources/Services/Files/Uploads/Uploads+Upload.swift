@@ -99,11 +99,16 @@ extension Uploads {
         return caller
     }
 
-    /// Frees an upload's reserved space. If this fails, the upload expires later.
+    /// Frees an upload's reserved space. If this fails, the upload expires later. The caller isn't
+    /// checked again, because the end of its access may be why the upload has failed.
     func cancel(_ upload: UInt64, in drive: DriveID, _ caller: Caller, isSaved: Bool = false) async
     {
         let cancel = CancelUpload(upload: upload, isSaved: isSaved ? true : nil)
-        _ = try? await files.change(.cancelUpload(cancel), in: drive, caller)
+        _ = caller.takeReadPoint(for: drive)
+        _ = try? await files.changeOnce(
+            DriveTransaction(
+                drive: drive.rawValue, actor: caller.actor,
+                operations: [DriveOperation(action: .cancelUpload(cancel))]))
     }
 
     // MARK: Pages of chunks

@@ -65,6 +65,8 @@ package struct Caller: Sendable {
     var needsTwoFactorSetup = false
     /// Why the whole cluster is read-only; nil while it is writable.
     var readOnlyReason: String?
+    /// Whether the request ends if the cluster is or turns read-only.
+    var needsWritableCluster = false
     /// The account's own rate limit, which replaces the cluster's.
     var requestsPerMinute: UInt32?
     var earlyBarrier: EarlyBarrier?
@@ -138,6 +140,13 @@ package struct Caller: Sendable {
     package func hasGroups(of earlier: Caller) -> Bool {
         earlier.actor.groups.allSatisfy(actor.groups.contains)
             && earlier.actor.domain == actor.domain
+    }
+
+    func checkClusterIsWritable() throws {
+        guard needsWritableCluster, let readOnlyReason else { return }
+        // The error counts as temporary, so that sync clients keep their changes.
+        throw ServiceError(
+            .unavailable, "cluster_read_only", "the cluster is read-only: \(readOnlyReason)")
     }
 
     package func requireAdministrator() throws {

@@ -10,7 +10,7 @@ extension Authenticator {
         _ credentials: Credentials, needing requirement: AuthRequirement,
         firstRead: FirstRead? = nil
     ) async throws -> Caller {
-        let caller: Caller
+        var caller: Caller
         do {
             caller = try await authenticate(
                 credentials, accepting: requirement.accepted, firstRead: firstRead)
@@ -21,7 +21,7 @@ extension Authenticator {
         }
         try await rateLimiter.admit(
             caller.account, from: credentials.address, limit: caller.requestsPerMinute)
-        try Self.check(caller, requirement)
+        try Self.check(&caller, requirement)
         if requirement.needsRecentLogin { try await requireRecentLogin(of: caller) }
         return caller
     }
@@ -34,8 +34,8 @@ extension Authenticator {
     {
         var credentials = credentials
         credentials.wasAdmitted = true
-        let caller = try await authenticate(credentials, accepting: requirement.accepted)
-        try Self.check(caller, requirement)
+        var caller = try await authenticate(credentials, accepting: requirement.accepted)
+        try Self.check(&caller, requirement)
         return caller
     }
 
@@ -169,7 +169,7 @@ extension Authenticator {
         return caller
     }
 
-    private static func check(_ caller: Caller, _ requirement: AuthRequirement) throws {
+    private static func check(_ caller: inout Caller, _ requirement: AuthRequirement) throws {
         if caller.isReadOnly, requirement.writes { throw ServiceError.readOnly }
         if caller.needsTwoFactorSetup {
             guard caller.token?.isSession == true else {
@@ -191,12 +191,9 @@ extension Authenticator {
         }
         if requirement.needsAdministrator { try caller.requireAdministrator() }
         // Administrators keep working, and users can still revoke a stolen token in their session.
-        if let reason = caller.readOnlyReason, requirement.writes, !requirement.needsAdministrator,
-            requirement.accepted.contains(.apiToken)
-        {
-            // The error counts as temporary, so that sync clients keep their changes.
-            throw ServiceError(
-                .unavailable, "cluster_read_only", "the cluster is read-only: \(reason)")
-        }
+        caller.needsWritableCluster =
+            requirement.writes && !requirement.needsAdministrator
+            && requirement.accepted.contains(.apiToken)
+        try caller.checkClusterIsWritable()
     }
 }

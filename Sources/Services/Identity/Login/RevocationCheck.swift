@@ -9,7 +9,7 @@ extension Authenticator {
     static let recheckInterval = Duration.seconds(5)
 
     /// Returns the caller with its current rights, if it was checked a while ago. Throws if its token,
-    /// its account or its link's creator has lost access.
+    /// its account or its link's creator has lost access, or if it writes and the cluster is read-only.
     ///
     /// It identifies the token by its number, which stays the same when a session is refreshed.
     package func rechecked(_ caller: Caller) async throws -> Caller {
@@ -58,6 +58,7 @@ extension Authenticator {
             if found.account.row.isAuditor != true { caller.isAuditor = false }
             caller.actor.groups = found.groups.map { ActorGroup(group: $0.group) }
             (caller.actor.domain, caller.actor.policy) = (found.domain, found.policy)
+            caller.readOnlyReason = found.readOnlyReason
         }
         if let drive = caller.link?.drive.rawValue, let link = caller.actor.link {
             // This ignores the download limit, because this download may be the last one allowed.
@@ -72,7 +73,9 @@ extension Authenticator {
             caller.actor.link?.groups = maker.groups.map { ActorGroup(group: $0.group) }
             caller.actor.link?.domain = maker.domain
             caller.actor.policy = maker.policy
+            caller.readOnlyReason = maker.readOnlyReason
         }
+        try caller.checkClusterIsWritable()
         guard let condition = caller.condition else { return caller }
         return try await caller.requiring(condition)
     }
@@ -84,18 +87,19 @@ package struct RevocationCheck {
     /// How long a response continues while the groups don't answer. It outlasts an election.
     private static let graceTime = Duration.seconds(60)
 
+    /// An item that a response shows. Only editors may read an old version of it.
+    package typealias ReadItem = (drive: DriveID, number: UInt64, isOldVersion: Bool)
+
     private let authenticator: Authenticator
-    private let item: (drive: DriveID, number: UInt64)?
+    private let item: ReadItem?
     private var caller: Caller
     private var due: Instant
     private var confirmed: Instant
 
     /// Returns nil for a caller with neither a token nor a link. An item in the caller's own drive,
     /// or one that an auditor reads, stays readable if it is deleted meanwhile.
-    package init?(
-        of caller: Caller, reading item: (drive: DriveID, number: UInt64)? = nil,
-        _ authenticator: Authenticator
-    ) {
+    package init?(of caller: Caller, reading item: ReadItem? = nil, _ authenticator: Authenticator)
+    {
         guard let checked = caller.checked else { return nil }
         self.authenticator = authenticator
         self.caller = caller
@@ -127,6 +131,10 @@ package struct RevocationCheck {
             [.noItem, .noDrive, .noLink, .forbidden].contains(refused.code)
         {
             throw caller.account == .guest ? Authenticator.noLink : refused
+        }
+        if item.isOldVersion, case .stat(let stat) = answer, ![.editor, .owner].contains(stat.role)
+        {
+            throw ServiceError(.forbidden, "forbidden", "only editors may read old versions")
         }
     }
 }
