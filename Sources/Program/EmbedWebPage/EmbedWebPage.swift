@@ -8,13 +8,18 @@ import PackagePlugin
         let page = target.directoryURL.appending(path: "Page")
         let sources = try FileManager.default.subpathsOfDirectory(atPath: page.path).sorted()
             .filter { $0.contains(".") }.map { page.appending(path: $0) }
+        // One file of each library, so that a security update of its package reaches the program.
+        let libraries = [
+            "javascript/codemirror/lib/codemirror.js", "javascript/marked/marked.umd.min.js",
+            "nodejs/dompurify/dist/purify.min.js", "nodejs/prismjs/components/prism-core.min.js",
+        ].map { URL(filePath: "/usr/share/\($0)") }
         let folder = context.pluginWorkDirectoryURL.appending(path: "Page")
         let output = context.pluginWorkDirectoryURL.appending(path: "Embedded.swift")
         return [
             .buildCommand(
                 displayName: "Bundling the web page", executable: script,
                 arguments: [folder.path, output.path], environment: ["PATH": "/usr/bin:/bin"],
-                inputFiles: [script] + sources, outputFiles: [output])
+                inputFiles: [script] + sources + libraries, outputFiles: [output])
         ]
     }
 }
