@@ -81,8 +81,8 @@ extension ReplicaLedger {
     }
 
     /// A node that reports no under-replicated chunks has seen its own chunks on all other owners,
-    /// or has just been told that no file needs them, or that they are garbage whose deletion it has
-    /// missed. An operator relies on this before removing a disk.
+    /// or has just been told that no file needs them. Garbage whose deletion it has missed is exempt.
+    /// An operator relies on this before removing a disk.
     func check(_ report: StorageReport, of node: UInt64) {
         guard machines.isPlaced, report.epoch == machines.view.epoch,
             report.isPlacementChanging == false, report.belowTargetCount == 0,
