@@ -149,8 +149,11 @@ extension SyncEngine {
         }
         try await confirm(unshown, at: cursor)
         saved.receipts = []
+        var tops: [SyncID] = []
+        for case .page(let page) in steps { tops += page.gone.filter(isTop) }
         for step in steps { apply(step) }
-        for case .listing(let folder, _) in steps { removeOrphans(afterListing: folder) }
+        for case .listing(let folder, _) in steps where isTop(folder) { tops.append(folder) }
+        for top in tops { removeOrphans(in: top.drive) }
         trees.pruneRemoved()
         saved.cursor = cursor
         feed.unreadDrives = unread
@@ -266,14 +269,15 @@ extension SyncEngine {
         }
     }
 
+    /// Whether the item is the synced folder or a share.
+    private func isTop(_ id: SyncID) -> Bool {
+        id == trees.root || trees[id].remote?.item.place.parent == CombinedServer.sharesFolder
+    }
+
     /// The items below a folder that this device has deleted wait for the feed to report that. A
-    /// listing of their whole drive takes the place of that report.
-    private func removeOrphans(afterListing folder: SyncID) {
-        guard
-            folder == trees.root
-                || trees[folder].remote?.item.place.parent == CombinedServer.sharesFolder
-        else { return }
-        for id in trees.differing + trees.outOfScope where id.drive == folder.drive {
+    /// listing of their whole drive takes the place of that report, and so does the end of their share.
+    private func removeOrphans(in drive: UInt64) {
+        for id in trees.differing + trees.outOfScope where id.drive == drive {
             guard let parent = trees[id].remote?.item.place.parent, parent != trees.root,
                 trees[parent].remote == nil
             else { continue }
