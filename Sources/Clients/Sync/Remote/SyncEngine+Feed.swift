@@ -153,7 +153,7 @@ extension SyncEngine {
         for case .page(let page) in steps { tops += page.gone.filter(isTop) }
         for step in steps { apply(step) }
         for case .listing(let folder, _) in steps where isTop(folder) { tops.append(folder) }
-        for top in tops { removeOrphans(in: top.drive) }
+        for drive in Set(tops.map(\.drive)).sorted() { removeOrphans(in: drive) }
         trees.pruneRemoved()
         saved.cursor = cursor
         feed.unreadDrives = unread

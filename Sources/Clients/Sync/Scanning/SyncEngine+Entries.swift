@@ -322,10 +322,13 @@ extension SyncEngine {
         let local = LocalItem(
             item: item, identity: status.identity,
             changeTime: isVouched ? status.changeTime : .zero, rawName: entry.rawName)
+        var found = local
+        found.item.modified = status.modified
         if let previous, previous.identity != status.identity {
-            var new = local
-            new.item.modified = status.modified
-            noteReplacement(of: previous, by: new, at: id)
+            noteReplacement(of: previous, by: found, at: id)
+        } else if trees[id].local == nil, bringsBase(found, to: id) {
+            // The file may return to its old name after it has counted as another item.
+            saved.changedFiles.append(status.identity)
         }
         setScanned(id, local)
         if !isVouched { requestHash(of: id, status.identity, lastEvent: entry.lastEvent) }

@@ -157,19 +157,25 @@ extension SyncEngine {
         if saved.doubtfulFiles.contains(previous.identity) {
             saved.doubtfulFiles.append(new.identity)
         }
-        let base = trees[id].synced?.content ?? .unknown
+        let hasBase = trees[id].synced?.content ?? .unknown != .unknown
+        if hasBase ? bringsBase(new, to: id) : saved.lastSynced == nil {
+            saved.changedFiles.append(new.identity)
+        }
+    }
+
+    /// Whether a file comes from another item, and has the content that `id` had when it was synced.
+    func bringsBase(_ file: LocalItem, to id: SyncID) -> Bool {
+        guard let base = trees[id].synced?.content else { return false }
         let sources =
-            trees.ids(with: new.identity).map { trees[$0].local } + [
-                scanner.replaced[new.identity],
-                scanner.missing.byIdentity[new.identity].flatMap {
+            trees.ids(with: file.identity).map { trees[$0].local } + [
+                scanner.replaced[file.identity],
+                scanner.missing.byIdentity[file.identity].flatMap {
                     scanner.missing.entries[$0]?.last
                 },
             ]
-        let isChanged =
-            base == .unknown
-            ? saved.lastSynced == nil
-            : sources.contains { $0.map { $0.item.content == base && isSameFile($0, new) } == true }
-        if isChanged { saved.changedFiles.append(new.identity) }
+        return sources.contains {
+            $0.map { $0.item.content == base && isSameFile($0, file) } == true
+        }
     }
 
     /// Makes a conflict of such a move and a newer version on the server. The move's source goes
