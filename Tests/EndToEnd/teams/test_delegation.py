@@ -8,6 +8,7 @@ import json
 import os
 import time
 import urllib.parse
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -285,6 +286,26 @@ def test_running_uploads_fail_and_free_their_space_when_the_cluster_turns_read_o
         time.sleep(5.5)
         assert [finish() for finish in finishers] == [503] * 4
     assert app_user.names(folder) == [] == app_user.api("GET", "uploads")["items"]
+
+
+@pytest.mark.parametrize("ending", ["read-only", "revoked"])
+def test_a_failed_copy_is_removed_only_while_its_maker_has_access(start_cluster, tmp_path, ending):
+    own = start_cluster()
+    user = Account(tmp_path / "user", **own.variables)
+    token = user.api("POST", "me/tokens", {"name": "Copying"})
+    user.put_many(user.create_folder("large"), {str(number): b"x" for number in range(30_000)})
+    with ThreadPoolExecutor() as threads:
+        headers = {"Destination": "/dav/copy", "Authorization": f"Bearer {token['token']}"}
+        copy = threads.submit(user.dav, "COPY", "large", None, headers)
+        eventually(lambda: "incomplete copy" in user.names("root")[0])
+        if ending == "revoked":
+            user.api("DELETE", f"me/tokens/{token['token_id']}")
+        else:
+            own.admin("settings", "set", "cluster.read-only-reason", "moving")
+        own.run("pause", 1)
+        time.sleep(5.5)
+        own.run("resume", 1)
+        assert (copy.result().status, len(user.names("root"))) == {"read-only": (503, 1), "revoked": (401, 2)}[ending]
 
 
 def test_a_request_that_is_held_open_ends_with_its_token(app_user):

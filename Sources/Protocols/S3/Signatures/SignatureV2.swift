@@ -24,17 +24,17 @@ package struct SignatureV2 {
 
     init(presigned head: RequestHead, at now: WallTime) throws {
         guard let accessKey = head.parameter("AWSAccessKeyId"),
-            let expires = head.parameter("Expires"), let seconds = Int64(expires),
+            let expires = head.parameter("Expires"), let expiry = Int64(expires),
             let code = head.parameter("Signature")
         else {
             throw S3Error(
                 .accessDenied, "a presigned URL needs AWSAccessKeyId, Expires and Signature")
         }
-        guard now.secondsSince1970 <= seconds else { throw S3Error.expiredURL }
+        guard now.secondsSince1970 <= expiry else { throw S3Error.expiredURL }
         self.accessKey = accessKey
         self.expires = expires
-        lifetime = seconds - now.secondsSince1970
-        self.seconds = now.secondsSince1970
+        seconds = now.secondsSince1970
+        lifetime = expiry - seconds
         self.code = Base64.decode(code) ?? []
     }
 

@@ -8,7 +8,8 @@ internal import Schema
 /// 1. The copy is built beside its destination, under a name that says that it is incomplete. One
 ///    transaction then puts it in place, so the destination is never partly replaced.
 /// 2. The source of a move goes to the trash after that, if it is unchanged.
-/// 3. After a failure, the incomplete copy goes to the trash. It stays if the gateway dies.
+/// 3. After a failure, the incomplete copy goes to the trash, even in a read-only cluster. It stays
+///    if the gateway dies, or if the caller has lost access.
 struct StagedPlacement {
     private let files: Files
     private let caller: Caller
@@ -68,6 +69,8 @@ struct StagedPlacement {
         } catch {
             // The copy is named by its path, which it has left if it was put in place after all.
             let trash = TrashItem(item: ItemReference(number: folder.item, path: staged))
+            var caller = caller
+            caller.needsWritableCluster = false
             _ = try? await files.change(.trash(trash), in: drive, caller)
             throw error
         }

@@ -66,7 +66,7 @@ package struct Caller: Sendable {
     /// Why the whole cluster is read-only; nil while it is writable.
     var readOnlyReason: String?
     /// Whether the request ends if the cluster is or turns read-only.
-    var needsWritableCluster = false
+    package var needsWritableCluster = false
     /// The account's own rate limit, which replaces the cluster's.
     var requestsPerMinute: UInt32?
     var earlyBarrier: EarlyBarrier?

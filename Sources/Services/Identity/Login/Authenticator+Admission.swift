@@ -169,6 +169,7 @@ extension Authenticator {
         return caller
     }
 
+    /// Also notes in the caller what its rechecks must repeat.
     private static func check(_ caller: inout Caller, _ requirement: AuthRequirement) throws {
         if caller.isReadOnly, requirement.writes { throw ServiceError.readOnly }
         if caller.needsTwoFactorSetup {
