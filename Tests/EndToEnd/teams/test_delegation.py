@@ -21,6 +21,7 @@ from teams.members import Member, admin_command, hold_back, unique
 from teams.test_credentials import new_token
 
 SHARES = "apps/files_sharing/api/v1/shares"
+SHARED = "/dav/Shared%20with%20me/shared"
 
 
 @pytest.fixture
@@ -288,24 +289,75 @@ def test_running_uploads_fail_and_free_their_space_when_the_cluster_turns_read_o
     assert app_user.names(folder) == [] == app_user.api("GET", "uploads")["items"]
 
 
-@pytest.mark.parametrize("ending", ["read-only", "revoked"])
-def test_a_failed_copy_is_removed_only_while_its_maker_has_access(start_cluster, tmp_path, ending):
+@pytest.mark.parametrize("ending, status, left", [
+    ("read-only", 503, {"large", "notes"}),
+    ("revoked", 401, {"large", "notes", "copy"}),
+    ("name taken", 503, {"large", "notes", "copy"}),
+    ("hung up", None, {"large", "notes"})])
+def test_a_failed_copy_is_removed_if_it_has_its_name_and_its_maker_has_access(
+        start_cluster, tmp_path, ending, status, left):
     own = start_cluster()
     user = Account(tmp_path / "user", **own.variables)
     token = user.api("POST", "me/tokens", {"name": "Copying"})
-    user.put_many(user.create_folder("large"), {str(number): b"x" for number in range(30_000)})
-    with ThreadPoolExecutor() as threads:
-        headers = {"Destination": "/dav/copy", "Authorization": f"Bearer {token['token']}"}
-        copy = threads.submit(user.dav, "COPY", "large", None, headers)
-        eventually(lambda: "incomplete copy" in user.names("root")[0])
+    items = {name: user.create_folder(name) for name in ("large", "notes")}
+    user.put_many(items["large"], {str(number): b"x" for number in range(30_000)})
+
+    def listed():
+        return {item["file_id"]: item["name"] for item in user.items("root")}
+
+    with contextlib.closing(http.client.HTTPSConnection("127.0.0.1", user.port + 10, context=TLS, timeout=60)) as copy:
+        copy.request("COPY", "/dav/large", None, {"Destination": "/dav/copy", "Authorization": f"Bearer {token['token']}"})
+        eventually(lambda: len(listed()) == 3)
+        items["copy"], name = next(item for item in listed().items() if "incomplete copy" in item[1])
+        if ending == "name taken":
+            user.api("PATCH", f"files/{items['copy']}", {"name": "other"})
+            user.api("PATCH", f"files/{items['notes']}", {"name": name})
         if ending == "revoked":
             user.api("DELETE", f"me/tokens/{token['token_id']}")
-        else:
+        elif ending != "hung up":
             own.admin("settings", "set", "cluster.read-only-reason", "moving")
         own.run("pause", 1)
+        if ending == "hung up":
+            copy.close()
         time.sleep(5.5)
         own.run("resume", 1)
-        assert (copy.result().status, len(user.names("root"))) == {"read-only": (503, 1), "revoked": (401, 2)}[ending]
+        if status:
+            assert copy.getresponse().status == status
+    eventually(lambda: set(listed()) == {items[name] for name in left}, 60)
+
+
+def test_a_copy_is_removed_if_its_maker_hangs_up_as_it_is_created(app_user, tmp_path):
+    owner = Account(tmp_path / "owner")
+    folder = owner.create_folder("shared")
+    share(owner, folder, app_user)
+    app_user.put("root", "file", b"content")
+    token = app_user.api("POST", "me/tokens", {"name": "Copying"})["token"]
+    eventually(lambda: app_user.dav("COPY", "file", None, {"Destination": f"{SHARED}/first"}).status == 201)
+    for number in range(200):
+        with contextlib.closing(http.client.HTTPSConnection("127.0.0.1", PORT + 10, context=TLS)) as copy:
+            copy.request("COPY", "/dav/file", None, {"Destination": f"{SHARED}/{number}", "Authorization": f"Bearer {token}"})
+            time.sleep(number % 20 / 2000)
+        time.sleep(0.03)
+    eventually(lambda: not any("incomplete" in name for name in owner.names(folder)), 60)
+
+
+def test_a_finished_copy_stays_even_if_it_gets_its_first_name_back(app_user, tmp_path):
+    owner = Account(tmp_path / "owner")
+    folder, source = owner.create_folder("shared"), app_user.create_folder("source")
+    share(owner, folder, app_user)
+    app_user.put_many(source, {str(number): b"x" for number in range(10_000)})
+    # Each link lengthens the move's last step, which is to fail.
+    for item in app_user.items(source)[:100]:
+        app_user.api("POST", "shares/public", {"resource_id": item["file_id"]})
+    with ThreadPoolExecutor() as threads:
+        move = threads.submit(app_user.dav, "MOVE", "source", None, {"Destination": f"{SHARED}/moved"})
+        copy, = eventually(lambda: owner.items(folder))
+        app_user.api("PATCH", f"files/{source}", {"description": "changed"})
+        while not move.done() and owner.api("GET", f"files/{copy['file_id']}")["name"] != "moved":
+            pass
+        owner.api("PATCH", f"files/{copy['file_id']}", {"name": copy["name"]})
+        assert move.result().status == 409
+    assert owner.names(folder) == [copy["name"]]
 
 
 def test_a_request_that_is_held_open_ends_with_its_token(app_user):

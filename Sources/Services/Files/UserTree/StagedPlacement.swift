@@ -2,6 +2,7 @@ internal import Drive
 internal import Identity
 internal import Names
 internal import Schema
+internal import World
 
 /// A move or copy that takes several transactions, because it is large or leads to another drive.
 ///
@@ -9,10 +10,10 @@ internal import Schema
 ///    transaction then puts it in place, so the destination is never partly replaced.
 /// 2. The source of a move goes to the trash after that, if it is unchanged.
 /// 3. After a failure, the incomplete copy goes to the trash, even in a read-only cluster. It stays
-///    if the gateway dies, or if the caller has lost access.
+///    if the gateway dies, if the caller may not trash it, or if it was renamed or moved.
 struct StagedPlacement {
     private let files: Files
-    private let caller: Caller
+    private var caller: Caller
     private let source: TreeLocation
     private let target: TreeLocation
     private let place: PlaceItem
@@ -63,17 +64,38 @@ struct StagedPlacement {
         }
         let mark = key.id.array.prefix(4).reduce(0) { $0 << 8 | Int($1) }
         let staged = Names.marked(valid, "(incomplete copy \(mark))")
+        var run = try executor(original.info.entry, into: folder.item, as: staged)
         do {
-            return try await copy(
-                original.info.entry, into: folder.item, as: staged, isPinned: !precondition.isEmpty)
+            return try await copy(original.info.entry, &run, isPinned: !precondition.isEmpty)
         } catch {
-            // The copy is named by its path, which it has left if it was put in place after all.
-            let trash = TrashItem(item: ItemReference(number: folder.item, path: staged))
-            var caller = caller
-            caller.needsWritableCluster = false
-            _ = try? await files.change(.trash(trash), in: drive, caller)
+            var cleanUp = self
+            cleanUp.caller.needsWritableCluster = false
+            // A client that hangs up cancels the request's task, so this needs a task of its own.
+            let (number, path) = (run.state.copy, ItemReference(number: folder.item, path: staged))
+            _ = await Task(executorPreference: files.admission.lane) { [cleanUp] in
+                try await cleanUp.trash(number, at: path)
+            }.result
             throw error
         }
+    }
+
+    /// Trashes the copy if it is still at `path`, and was never put in place. `number` is nil unless
+    /// its creation was answered.
+    private func trash(_ number: UInt64?, at path: ItemReference) async throws {
+        // Wait behind a command that was sent but not answered, which a query could overtake.
+        _ = try await files.change([], in: drive, caller)
+        guard let found = try await find(path, in: drive)?.item.info.entry,
+            try await files.firstAnswer(to: placingKey, in: drive, caller) == nil
+        else { return }
+        var number = number
+        if number == nil {
+            number = try await files.firstAnswer(to: key, in: drive, caller)?.results.first?.item
+        }
+        guard found.item == number else { return }
+        let item = ItemReference(number: found.item)
+        _ = try await files.change(
+            .trash(TrashItem(item: item)),
+            expecting: [Expectation(item: item, revision: found.revision)], in: drive, caller)
     }
 
     private func find(_ item: ItemReference, in drive: DriveID) async throws -> BrowseAnswer? {
@@ -100,9 +122,9 @@ struct StagedPlacement {
 
     /// `isPinned` says that the source has to be in the state for which its conditions were checked.
     private func copy(
-        _ original: EntryRow, into folder: UInt64, as name: String, isPinned: Bool
+        _ original: EntryRow, _ run: inout CopyOrMoveExecutor, isPinned: Bool
     ) async throws -> PlacedItem {
-        var run = try executor(original, into: folder, as: name)
+        let folder = run.state.parent
         try await run.begin(if: Precondition())
         let survey = run.state.survey
         guard

@@ -43,7 +43,7 @@ package struct Admission: Sendable {
     /// Limits the error responses that are being delayed to slow a client down. Each keeps a
     /// connection busy.
     let delayedRefusals: FairShare
-    let lane: any Lane
+    package let lane: any Lane
 
     /// Creates the limits. Their timeouts fire on the serial executor `lane`.
     package init(_ settings: Settings = Settings(), on lane: any Lane) {
