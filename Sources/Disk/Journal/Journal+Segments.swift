@@ -151,12 +151,21 @@ extension Journal {
         }
     }
 
-    /// Copies the log entries that lagging groups still need out of the oldest segment, a bounded
-    /// amount per write. Runs only when segments are scarce and copying would free some.
+    /// The last entries of a quiet group keep all later segments from being freed. They are copied
+    /// once half of the filled segments is garbage, or when segments are scarce.
+    private var isCopyingDue: Bool {
+        let (live, half) = (catalog.live.total, settings.segmentByteCount / 2)
+        if segments.count >= settings.segmentCountBeforeCopying {
+            return live.bytes <= half * settings.segmentCountMax
+        }
+        // In a smaller journal, a busy group's latest entries would be copied just before they go.
+        return segments.count > 3 && live.byteCountOnDisk <= half * (segments.count - 1)
+    }
+
+    /// Copies the log entries that groups still need out of the oldest segment, a bounded amount per
+    /// write.
     private func copyForward(byteCountMax: Int) throws(JournalError) {
-        guard segments.count >= settings.segmentCountBeforeCopying,
-            catalog.live.byteCount <= settings.segmentByteCount * settings.segmentCountMax / 2
-        else { return }
+        guard isCopyingDue else { return }
         let oldest = segments[0]
         // Copying only some of the oldest segment's entries would use up the reserved segment and
         // free nothing.
@@ -181,7 +190,7 @@ extension Journal {
 
     private func hasSpace(for live: SegmentUsage.EntryAndByteCount) -> Bool {
         let sectorCount = segments[segments.count - 1].sectorCountForBatches - tail
-        return live.bytes + live.bytes / 8 + 128 * live.entries <= sectorCount * Sector.byteCount
+        return live.byteCountOnDisk <= sectorCount * Sector.byteCount
     }
 
     private func collect(

@@ -36,8 +36,8 @@ package struct Settings: Sendable, Equatable {
     var checkpointByteCountWithEntries: Int {
         (checkpointByteCountMax + checkpointByteCountHeld) / 2
     }
-    /// The segment count from which entries that lagging groups still need are copied to the newest
-    /// segment, so that old segments can be freed.
+    /// The segment count from which segments are scarce, and are freed even if that takes much
+    /// copying.
     var segmentCountBeforeCopying: Int { max(2, segmentCountMax * 3 / 4) }
 
     func check() {

@@ -29,11 +29,15 @@ struct SegmentUsage {
     struct EntryAndByteCount: Equatable {
         var entries = 0
         var bytes = 0
+
+        /// An estimate of the space that a copy of the entries takes, with its headers.
+        var byteCountOnDisk: Int { bytes + bytes / 8 + 128 * entries }
     }
 
     private(set) var ofSegment: [UInt32: EntryAndByteCount] = [:]
     private(set) var entryCount = 0
     private(set) var byteCount = 0
+    var total: EntryAndByteCount { EntryAndByteCount(entries: entryCount, bytes: byteCount) }
 
     mutating func add(_ location: EntryLocation, _ sign: Int = 1) {
         guard !location.isLost else { return }

@@ -213,6 +213,28 @@ import World
         }
     }
 
+    @Test(arguments: [1, 20, 300] as [UInt64])
+    func `a quiet group doesn't make the journal grow to its limit`(quietCount: UInt64) throws {
+        var settings = Settings.small
+        settings.segmentByteCount = 256 << 10
+        settings.segmentCountMax = 64
+        settings.batchByteCountMax = 64 << 10
+        let disk = FakeDisk()
+        let journal = try create(on: disk, settings)
+        for index in 1...quietCount { try journal.write([entry(9, index, byteCount: 1000)]) }
+        var segmentCountMax = 0
+        for index in 1...3000 as ClosedRange<UInt64> {
+            try journal.write([entry(1, index, byteCount: 3000), .release(group: 1, below: index)])
+            guard index > 100 else { continue }
+            segmentCountMax = max(segmentCountMax, journal.statistics.segmentCount)
+        }
+        #expect(segmentCountMax <= 6)
+        #expect(journal.statistics.byteCountCopied <= journal.statistics.byteCountWritten / 2)
+        let (reopened, _) = try open(disk.crashed { false }, settings)
+        let read = try reopened.read(group: 9, from: 1, byteCountMax: 1 << 20)
+        #expect(read.entries.map(\.index) == Array(1...quietCount))
+    }
+
     @Test func `an entry, a batch and the number of entries have limits that say what to do`()
         throws
     {
