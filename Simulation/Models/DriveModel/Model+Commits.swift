@@ -154,7 +154,8 @@ extension Model {
         }
         return zip((1 as UInt64)..., changes).contains { sequence, change in
             sequence > seen && way(up: change.item).dropFirst().contains(folder)
-                && ![.trashed, .deleted, .access, .commented].contains(change.kind)
+                && ![.trashed, .deleted, .commented].contains(change.kind)
+                && (change.kind != .access || change.principal.map(isActors) == true)
                 && !earlier.contains {
                     $0.item == change.item && $0.synced?.revision ?? 0 >= sequence
                 }

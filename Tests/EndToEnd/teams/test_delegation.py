@@ -360,6 +360,31 @@ def test_a_finished_copy_stays_even_if_it_gets_its_first_name_back(app_user, tmp
     assert owner.names(folder) == [copy["name"]]
 
 
+@pytest.mark.parametrize("ending", ["revoked", "expired"])
+def test_a_device_cannot_trash_what_was_hidden_when_it_last_looked(app_user, tmp_path, ending):
+    owner = Account(tmp_path / "owner")
+    top = owner.create_folder("top")
+    folder = owner.create_folder("folder", top)
+    hidden = owner.put(folder, "hidden", b"content")
+    share(owner, top, app_user)
+    denial = share(owner, hidden, app_user, "none")
+    if ending == "expired":
+        owner.api("PATCH", f"shares/{denial}", {"expiry": time.strftime("%FT%TZ", time.gmtime(time.time() + 8))})
+    seen = app_user.api("GET", f"sync/tree?folder={top}")
+    item, = seen["items"]
+    if ending == "revoked":
+        owner.api("DELETE", f"shares/{denial}")
+    eventually(lambda: app_user.names(folder))
+
+    def trash(cursor):
+        commit = {"folder": top, "cursor": cursor, "changes": [{"action": "trash", "id": folder, "revision": item["revision"]}]}
+        answer = app_user.api("POST", "sync/commit", json.dumps(commit).encode() + b"\n", headers={"Idempotency-Key": unique("key")})
+        return answer["outcomes"][0].get("error", {}).get("code")
+
+    assert trash(seen["cursor"]) == "changed_below"
+    assert trash(app_user.api("GET", f"sync/changes?folder={top}&cursor={seen['cursor']}")["cursor"]) is None
+
+
 def test_a_request_that_is_held_open_ends_with_its_token(app_user):
     def body():
         yield b'{"name": "late", '

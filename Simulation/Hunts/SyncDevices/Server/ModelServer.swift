@@ -100,7 +100,7 @@ package final class ModelServer {
     /// Nil ends a role. Hiding the root ends the share.
     package func setRole(_ role: Role?, of device: Device, on id: SyncID = root) {
         roles[device.settings.device.id, default: [:]][id] = role
-        relist(Self.root)
+        relist(Self.root, changing: [id] + folders(above: id))
     }
 
     func acting<Result>(as device: Device, _ body: () throws -> Result) rethrows -> Result {
@@ -284,8 +284,9 @@ package final class ModelServer {
         wakeWaiters()
     }
 
-    func relist(_ folder: SyncID) {
-        state.log.append(LogEntry(id: folder, folders: [], key: nil, isRelisted: true))
+    /// The folders in `changing` can't be trashed by a device that hasn't read this entry.
+    func relist(_ folder: SyncID, changing: [SyncID] = []) {
+        state.log.append(LogEntry(id: folder, folders: changing, key: nil, isRelisted: true))
         wakeWaiters()
     }
 

@@ -8,7 +8,8 @@ internal import Schema
 //    hidden or elsewhere fails the change's condition, like a wrong revision.
 // 2. A name that is taken is refused. Nothing is replaced or renamed to make room.
 // 3. Each content becomes a version of its own.
-// 4. A folder goes to the trash only if the device knows everything in it.
+// 4. A folder goes to the trash only if the device knows everything in it. So the actor's rights
+//    must be unchanged too: new ones may reveal items that were hidden from the device.
 // 5. The synced folder itself can't be changed. A file in its place can, but it isn't moved or trashed.
 // 6. An item that the actor has lost access to isn't created again from the device's copy.
 // 7. A new item has the denials of the item that it replaces or was copied from. If the replaced
@@ -23,6 +24,11 @@ extension Transaction {
             let (walk, entry) = try expectedItem(of: change, in: part.folder)
             try require(.editor, on: walk)
             if let shape = entry.folder {
+                if let rights = part.rights,
+                    try rights != rightsHash(in: syncedFolder(part.folder, seenAt: nil))
+                {
+                    throw refusal(.changedBelow, item: walk.number)
+                }
                 try requireUnchanged(below: walk.number, shape, since: part.sequence, earlier)
             }
             _ = try trash(TrashItem(item: ItemReference(number: walk.number)))
@@ -235,8 +241,8 @@ extension Transaction {
         return (walk, entry)
     }
 
-    /// Refuses a folder in which an item was created, changed or moved after the change `seen`, unless
-    /// this commit has set that item's state (invariant 4).
+    /// Refuses a folder in which an item, or the actor's access to one, is new or has changed since
+    /// the change `seen`, unless this commit has set that item's state (invariant 4).
     ///
     /// The folder knows its latest change, so the feed is read only up to there. If that is too
     /// far, the device has to catch up. Its next attempt reads nothing, however busy the drive is.
@@ -257,7 +263,8 @@ extension Transaction {
         for sequence in (seen + 1...latest).reversed() {
             let change = try storedChange(sequence)
             switch change.kind {
-            case .trashed, .deleted, .access, .commented: continue
+            case .trashed, .deleted, .commented: continue
+            case .access: if change.principal.map(isActor) != true { continue }
             case .created, .moved, .content, .details, .restored: break
             }
             guard change.item != folder, sequence > known[change.item] ?? 0,

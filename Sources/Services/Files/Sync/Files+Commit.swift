@@ -91,7 +91,7 @@ extension Files {
         let seen = try await folderCursor(cursor, of: folder, for: caller)
         return CommitPart(
             folder: folder.number, sequence: seen.sequence, head: seen.head, changeCount: 0,
-            first: 0)
+            first: 0, rights: seen.rights)
     }
 
     /// Returns as many groups of joined changes as fit into a part, and at least one.
