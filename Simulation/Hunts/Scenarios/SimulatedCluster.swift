@@ -285,6 +285,7 @@ final class SimulatedCluster: @unchecked Sendable {
     }
 
     func boot(_ node: Node) {
+        if !nodes.contains(where: \.machine.isUp) { record.blackoutEnded() }
         node.life += 1
         let watch = NodeObserver(node.id, life: node.life, record)
         // Only file services listen for changes of drives.

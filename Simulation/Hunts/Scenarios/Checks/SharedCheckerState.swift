@@ -31,6 +31,8 @@ final class SharedCheckerState: @unchecked Sendable {
     private var handoverCounts: [UInt64: Int] = [:]
     private let simulator: Simulator
     private var clocks: [UInt64: GroupClock] = [:]
+    /// The time of each group's latest entry.
+    private var stamps: [UInt64: UInt64] = [:]
 
     /// A group's only replica doesn't wait for the date of a peer.
     private let mayLackDate: Bool
@@ -50,7 +52,7 @@ final class SharedCheckerState: @unchecked Sendable {
     func setBack(_ group: UInt64, to index: LogIndex) {
         ledger.setBack(group, to: index)
         shards.setBack(group, to: index.rawValue)
-        clocks[group] = nil
+        (clocks[group], stamps[group]) = (nil, nil)
     }
 
     /// The index of the group's last log entry that the checkers' reference model has applied, or
@@ -73,6 +75,16 @@ final class SharedCheckerState: @unchecked Sendable {
             note(CheckFailure(.onceOnly, "group \(group) applies a command without a date"))
         }
         clocks[group, default: GroupClock()].note(time, at: simulator.time)
+        stamps[group] = max(stamps[group] ?? 0, time)
+    }
+
+    /// While all nodes are down, nobody counts the time. It continues from the latest entries.
+    func blackoutEnded() {
+        clocks = stamps.mapValues { time in
+            var clock = GroupClock()
+            clock.note(time, at: simulator.time)
+            return clock
+        }
     }
 
     /// A lower bound of the group's current time. After its last entry, that time advances at no
