@@ -97,6 +97,7 @@ package actor ClusterClient {
         settings.needsLinks = true
         // A client uses few groups, but may have any number of callers.
         settings.requestCountMax = 1 << 17
+        settings.answerMax = max(settings.answerMax, silenceMax)
         requests = GroupClient(
             settings, slots: SlotMap { _ in 1 }, seed: dialer.random.next())
     }
