@@ -155,7 +155,7 @@ extension Journal {
     /// once half of the filled segments is garbage, or when segments are scarce.
     private var isCopyingDue: Bool {
         let (live, half) = (catalog.live.total, settings.segmentByteCount / 2)
-        if segments.count >= settings.segmentCountBeforeCopying {
+        if segments.count >= settings.segmentCountScarce {
             return live.bytes <= half * settings.segmentCountMax
         }
         // In a smaller journal, a busy group's latest entries would be copied just before they go.

@@ -125,7 +125,7 @@ package final class Journal {
     }
 
     private func admit(_ preview: BatchValidator, entryCount: Int) throws(JournalError) {
-        guard entryCount == 0 || catalog.live.entryCount + entryCount <= settings.entryCountMax
+        guard entryCount == 0 || catalog.live.total.entries + entryCount <= settings.entryCountMax
         else { throw .tooManyEntries(max: settings.entryCountMax) }
         let max = checkpointByteCountMax(for: preview, entryCount: entryCount)
         if checkpointByteCount + preview.checkpointByteCount > max {
@@ -271,8 +271,8 @@ package final class Journal {
         statistics.segmentCount = segments.count
         statistics.spareCount = spares.count
         statistics.segmentCountMax = settings.segmentCountMax
-        statistics.entryCount = catalog.live.entryCount
-        statistics.byteCountLive = catalog.live.byteCount
+        statistics.entryCount = catalog.live.total.entries
+        statistics.byteCountLive = catalog.live.total.bytes
         return statistics
     }
 }

@@ -38,7 +38,7 @@ package struct Settings: Sendable, Equatable {
     }
     /// The segment count from which segments are scarce, and are freed even if that takes much
     /// copying.
-    var segmentCountBeforeCopying: Int { max(2, segmentCountMax * 3 / 4) }
+    var segmentCountScarce: Int { max(2, segmentCountMax * 3 / 4) }
 
     func check() {
         precondition(segmentByteCount % 4096 == 0 && sectorCountInSegment <= Int(UInt32.max / 512))

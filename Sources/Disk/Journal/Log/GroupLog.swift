@@ -35,16 +35,14 @@ struct SegmentUsage {
     }
 
     private(set) var ofSegment: [UInt32: EntryAndByteCount] = [:]
-    private(set) var entryCount = 0
-    private(set) var byteCount = 0
-    var total: EntryAndByteCount { EntryAndByteCount(entries: entryCount, bytes: byteCount) }
+    private(set) var total = EntryAndByteCount()
 
     mutating func add(_ location: EntryLocation, _ sign: Int = 1) {
         guard !location.isLost else { return }
         ofSegment[location.segment, default: EntryAndByteCount()].entries += sign
         ofSegment[location.segment, default: EntryAndByteCount()].bytes += sign * location.byteCount
-        entryCount += sign
-        byteCount += sign * location.byteCount
+        total.entries += sign
+        total.bytes += sign * location.byteCount
     }
 
     mutating func remove(_ location: EntryLocation) {
