@@ -2,7 +2,8 @@ internal import Drive
 internal import Names
 internal import Schema
 
-// The model's commits. It takes from the real drive's answer only where a part has ended.
+// The model's commits. It takes from the real drive's answer only where a part has ended, and whether
+// a hash of rights has changed.
 extension Model {
     mutating func commit(
         _ part: CommitPart, _ request: Request, _ digest: FixedBytes<32>?
@@ -129,7 +130,9 @@ extension Model {
             try require(.editor, at: number)
         }
         guard change.action != .trash, let state = change.state else {
-            if hasNews(below: number, since: part.sequence, earlier, trimmedCount) {
+            if hasNews(below: number, since: part.sequence, earlier, trimmedCount)
+                || hasOtherRights(at: number, part, earlier)
+            {
                 throw Refusal(code: .changedBelow)
             }
             return DriveResult(item: try trash(TrashItem(item: .item(number))).item)
@@ -142,6 +145,17 @@ extension Model {
         var info = items[number].map { synced(number, $0) }
         if number == part.folder { info?.parent = number }
         return DriveResult(item: number, synced: info)
+    }
+
+    /// The hash of rights is opaque, except that the owner's is 0. So for the others, the real drive
+    /// says whether it has changed. `CommitTests` checks when it does.
+    private func hasOtherRights(at folder: UInt64, _ part: CommitPart, _ earlier: [DriveResult])
+        -> Bool
+    {
+        guard let rights = part.rights, items[folder]?.kind == .folder else { return false }
+        if actor.user == owner { return rights != 0 }
+        let told = answered.dropFirst(earlier.count - Int(part.first)).first?.refused
+        return told?.code == .changedBelow && told?.item == folder
     }
 
     private func hasNews(

@@ -35,14 +35,15 @@ import Testing
 
     private mutating func send(
         _ changes: [CommitChange], since seen: UInt64 = 0, key: UInt8? = nil, first: UInt32 = 0,
-        of total: UInt32? = nil, reservation: UInt64? = nil, in root: UInt64? = nil
+        of total: UInt32? = nil, reservation: UInt64? = nil, in root: UInt64? = nil,
+        rights: UInt64? = nil
     ) throws -> DriveAnswer {
         keyCount += 1
         let id = key ?? keyCount
         let part = CommitPart(
             folder: root ?? top, sequence: seen, head: FeedPosition(sequence: seen),
             changeCount: total ?? UInt32(changes.count), first: first, changes: changes,
-            reservation: reservation)
+            reservation: reservation, rights: rights)
         return try shard.apply(
             DriveTransaction(
                 drive: Shard.drive, actor: shard.actor, request: FixedBytes { _ in id },
@@ -183,6 +184,35 @@ import Testing
         let answer = try send([copy, create("back", restoring: file)])
         #expect(answer.codes == [access == .certain ? nil : .noVersion, nil])
         #expect((answer.results.last?.item == file) == (access == .certain))
+    }
+
+    @Test(arguments: ["never", "by expiring", "by leaving the group"])
+    mutating func `a folder is trashed only by a device that knows of a denial's end`(
+        ends how: String
+    ) throws {
+        let (user, group) = (Principal(kind: .user, number: 20), Principal(kind: .group, number: 5))
+        let folder = try shard.folder("folder", in: top)
+        let denial = GrantAccess(
+            item: .item(try shard.folder("hidden", in: folder)), principal: group, role: .denied,
+            expires: shard.time + 600 * Shard.second)
+        _ = try shard.done(
+            .grantAccess(GrantAccess(item: .item(top), principal: user, role: .editor)),
+            .grantAccess(denial))
+        shard.actor = Actor(user: 20, groups: [ActorGroup(group: 5)])
+        var seen = try catchUp()
+        if how == "by expiring" { shard.time += 700 * Shard.second }
+        if how == "by leaving the group" { shard.actor = Actor(user: 20) }
+        for code in how == "never" ? [DriveErrorCode.forbidden] : [.changedBelow, nil] {
+            let answer = try send([trash(folder)], since: seen.sequence, rights: seen.rights)
+            #expect(answer.codes == [code])
+            seen = try catchUp()
+        }
+    }
+
+    private func catchUp() throws -> FolderCursor {
+        var device = FolderMirror(of: top, as: shard.actor)
+        try device.catchUp(shard)
+        return try #require(device.cursor)
     }
 
     @Test(arguments: [
