@@ -48,8 +48,6 @@ final class DriveIndex {
         let database = try SQLiteDatabase(path: path, vfs: vfs)
         try database.execute("PRAGMA cache_size = -2048; PRAGMA journal_size_limit = \(4 << 20)")
         try database.execute("PRAGMA secure_delete = ON")
-        // Small segments are merged and erased within 32 MiB of the log, and so never leave it.
-        try database.execute("PRAGMA wal_autocheckpoint = 8192")
         var own = isNew ? ownLanguage : nil
         if !isNew {
             try database.run("SELECT format FROM state") {
@@ -72,6 +70,7 @@ final class DriveIndex {
         }
         guard cursor != nil else { throw TextIndexError.damaged("it has another format") }
         try database.run("PRAGMA user_version") { erasure = Erasure(rawValue: $0.integer(0)) }
+        try limitLog()
     }
 
     deinit { vfs.isDetached = true }
@@ -79,6 +78,13 @@ final class DriveIndex {
     /// Moves the log into the database, which saves space and makes opening fast. A failure does
     /// no harm, because the log is then kept.
     func shrinkLog() { try? database.execute("PRAGMA wal_checkpoint(TRUNCATE)") }
+
+    /// Small segments are merged and erased within a long log, and so never leave it. But a node has
+    /// many indexes, so a log may only grow as large as its index, between 4 and 32 MiB.
+    private func limitLog() throws {
+        let pageCount = try size().byteCount / IndexFile.pageByteCount
+        try database.execute("PRAGMA wal_autocheckpoint = \(min(max(pageCount, 1000), 8192))")
+    }
 
     // MARK: Reading
 
@@ -171,6 +177,7 @@ final class DriveIndex {
         try database.run(
             "UPDATE state SET cursor = ?, last_text = ?, item_count = ?, text_count = ?",
             [.blob(cursor), .integer(lastText), .integer(itemCount), .integer(textCount)])
+        try limitLog()
         try database.run("COMMIT")
         self.cursor = cursor
     }

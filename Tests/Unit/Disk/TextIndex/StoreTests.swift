@@ -68,6 +68,13 @@ import World
         #expect(index.disk.paths == [])
     }
 
+    @Test func aSmallIndexKeepsASmallLogHoweverOftenItChanges() throws {
+        let index = TestIndex()
+        for number: UInt64 in 10..<700 { try index.apply(file(number, "word")) }
+        let log = try #require(index.disk.content(of: TestIndex.path + "-wal"))
+        #expect(log.count < 5 << 20)
+    }
+
     @Test func releasingTheStoreTouchesNoFile() throws {
         let index = try TestIndex(["word"])
         index.disk.injectedError = { call in
