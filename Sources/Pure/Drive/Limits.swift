@@ -118,8 +118,7 @@ package struct Limits: Sendable {
     /// The maximum number of rows that a search examines for one page of results, even if few of
     /// them match.
     package var searchedRowCountMax = 5_000
-    /// The maximum number of grants that are read to decide whether an account may read the change
-    /// feed.
+    /// The maximum number of an actor's own grants that one request looks through.
     package var searchedGrantCountMax = 2_000
     /// The maximum number of index rows that a search counts for each word, to find the rarest
     /// word.
@@ -248,7 +247,7 @@ package struct Limits: Sendable {
     /// including pages.
     var sweptRowCount: Int { changedRowCountMax / 5 }
 
-    private static let hour: UInt64 = 3_600 * 1_000_000_000
+    static let hour: UInt64 = 3_600 * 1_000_000_000
 
     // MARK: Moving
 

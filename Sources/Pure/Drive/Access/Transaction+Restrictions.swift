@@ -11,7 +11,7 @@ internal import Schema
 // 4. A file's grants also restrict its conflicted copies, wherever they are.
 // 5. To share a file, a user needs the right to edit the conflicted copies that the share opens.
 extension Transaction {
-    private static let restrictionCountMax = 20_000
+    static let restrictionCountMax = 20_000
 
     func requireMayEdit(allBelow walk: AncestorWalk, withTrash: Bool = true) throws(Failure) {
         if try hasRestriction(below: walk, withTrash: withTrash) {
@@ -30,7 +30,8 @@ extension Transaction {
         }
         var budget = Self.restrictionCountMax
         for principal in principals {
-            for pair in try rows(behind: keys.restrictions(of: principal), countMax: budget) {
+            let prefix = keys.grants(to: principal, restricting: true)
+            for pair in try rows(behind: prefix, countMax: budget) {
                 var reader = KeyReader(pair.key[...])
                 guard let restricted = reader.ordered() else { continue }
                 for number in try [restricted] + conflictedCopies(of: restricted, countMax: budget)
@@ -81,12 +82,33 @@ extension Transaction {
     func putGrant(_ grant: GrantRow, on number: UInt64) throws(Failure) {
         try put(grant, at: keys.grant(number, grant.principal))
         if grant.role == .denied { drive.hasHadDenial = true }
-        if grant.mayRestrict { try put(bytes: [], at: keys.restriction(number, grant.principal)) }
+        try put(bytes: [], at: keys.grantee(of: grant, on: number))
     }
 
     func removeGrant(_ grant: GrantRow, on number: UInt64) throws(Failure) {
         try remove(keys.grant(number, grant.principal))
-        if grant.mayRestrict { try remove(keys.restriction(number, grant.principal)) }
+        try remove(keys.grantee(of: grant, on: number))
+    }
+
+    /// Passes each grant to one of the principals, with its item, until `body` returns false. Those
+    /// that may restrict come first. Expired grants are included.
+    func forEachGrant(
+        to principals: [Principal], _ body: (GrantRow, UInt64) throws(Failure) -> Bool
+    ) throws(Failure) {
+        var goesOn = drive.grantCount ?? 0 > 0
+        for restricting in [true, false] {
+            for principal in principals where goesOn {
+                let prefix = keys.grants(to: principal, restricting: restricting)
+                try scan(prefix) { (rest, _) throws(Failure) in
+                    var reader = KeyReader(rest)
+                    guard let number = reader.ordered(),
+                        let grant = try row(GrantRow.self, at: keys.grant(number, principal))
+                    else { throw damaged("the index of grants", prefix + rest) }
+                    goesOn = try body(grant, number)
+                    return goesOn
+                }
+            }
+        }
     }
 }
 
@@ -95,9 +117,9 @@ extension GrantRow {
 }
 
 extension Actor {
-    fileprivate var principals: [Principal] {
+    var principals: [Principal] {
         guard user != 0 else { return [] }
-        return [.user(user)] + groups.map { .group($0.group) }
+        return [.user(user)] + groups.map(\.group).sorted().map { .group($0) }
             + (domain.map { [.domain($0)] } ?? [])
     }
 }

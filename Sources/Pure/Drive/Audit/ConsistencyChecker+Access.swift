@@ -35,18 +35,17 @@ extension ConsistencyChecker {
             report("copies are indexed that aren't there")
         }
         var grantCount: UInt64 = 0
-        var restrictionCount = 0
         try forEach(.grant) { (key, value, fullKey) throws(Failure) in
             grantCount += 1
             let grant = try rows.decode(GrantRow.self, value, at: fullKey)
-            guard grant.mayRestrict, let number = key.ordered() else { return }
-            restrictionCount += 1
-            if try rows.bytes(at: rows.keys.restriction(number, grant.principal)) == nil {
-                report("a restriction on \(number) isn't indexed")
+            guard let number = key.ordered() else { return }
+            if try rows.bytes(at: rows.keys.grantee(of: grant, on: number)) == nil {
+                report("a grant on \(number) isn't indexed")
             }
         }
-        try forEach(.restriction) { (_, _, _) throws(Failure) in restrictionCount -= 1 }
-        if restrictionCount < 0 { report("\(-restrictionCount) restrictions of no grant") }
+        var indexedCount: UInt64 = 0
+        try forEach(.grantee) { (_, _, _) throws(Failure) in indexedCount += 1 }
+        if indexedCount > grantCount { report("grants are indexed that aren't there") }
         if grantCount != counted || grantCount != rows.drive.grantCount ?? 0 {
             report("\(grantCount) grants, \(counted) of them on items")
         }

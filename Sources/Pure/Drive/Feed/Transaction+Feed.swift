@@ -178,18 +178,12 @@ extension Transaction {
         guard try !isExcludedByPolicy(), try hasGrant() else { throw refusal(.noDrive) }
     }
 
-    /// Whether a grant gives the actor access to an item that isn't deleted. Grants have no index by
-    /// principal, so the search is bounded. A drive with more grants needs a `sharedItem`.
+    /// Whether a grant gives the actor access to an item that isn't deleted. The search is
+    /// bounded, so an actor with very many ended grants needs a `sharedItem`.
     private func hasGrant() throws(Failure) -> Bool {
-        let prefix = keys.table(.grant)
         var (isFound, seenCount) = (false, 0)
-        try scan(prefix) { (rest, value) throws(Failure) in
-            var reader = KeyReader(rest)
-            guard let number = reader.ordered() else { throw damaged("a grant", prefix + rest) }
-            let grant = try decode(GrantRow.self, value, at: prefix + rest)
-            if isActor(grant.principal), grant.givesAccess, !isOver(grant.expires),
-                try item(number) != nil
-            {
+        try forEachGrant(to: actor.principals) { (grant, number) throws(Failure) in
+            if grant.givesAccess, !isOver(grant.expires), try item(number) != nil {
                 isFound = try !walk(from: number).isDoomed
             }
             seenCount += 1

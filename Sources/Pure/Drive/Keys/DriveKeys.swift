@@ -36,7 +36,7 @@ internal import Schema
 ///    24  shared   | drive (8) | item             → SharedRow
 ///    25  early    | drive (8) | item             → DeliveryRow: until the drive is created
 ///   140  delegator | user (8)                    → DelegatorRow
-///   141  restriction | principal | 0 | item      → nothing: a firm grant of less than editing
+///   141  grantee  | principal | 0 | may restrict (1) | item → nothing: the index of grants
 ///   142  share mark | drive (8) | item           → ShareMark
 ///   143  share name | folded name                → nothing: the name has been used
 ///   144  incoming shares                         → IncomingSharesRow
@@ -147,7 +147,7 @@ package struct DriveKeys: Sendable {
         case textArrival = 53
         case vectors = 75
         case delegator = 140
-        case restriction = 141
+        case grantee = 141
         case shareMark = 142
         case shareName = 143
         case incomingShares = 144
@@ -378,12 +378,12 @@ package struct DriveKeys: Sendable {
 
     func delegator(_ user: UInt64) -> [UInt8] { key(.delegator, of: user) }
 
-    func restrictions(of principal: Principal) -> [UInt8] {
-        table(.restriction) + (principal.keyBytes ?? []) + [0]
+    func grants(to principal: Principal, restricting: Bool) -> [UInt8] {
+        table(.grantee) + (principal.keyBytes ?? []) + [0, restricting ? 1 : 0]
     }
 
-    func restriction(_ item: UInt64, _ principal: Principal) -> [UInt8] {
-        var key = restrictions(of: principal)
+    func grantee(of grant: GrantRow, on item: UInt64) -> [UInt8] {
+        var key = grants(to: grant.principal, restricting: grant.mayRestrict)
         key.append(ordered: item)
         return key
     }

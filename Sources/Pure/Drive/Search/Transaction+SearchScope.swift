@@ -57,20 +57,14 @@ extension Transaction {
 
     /// Marks the items of invariant 1.
     private func markGrants(in scope: inout Scope) throws(Failure) {
-        let prefix = keys.table(.grant)
+        let principals = actor.principals + (actor.link == nil ? [] : [.link])
         var seenCount = 0
-        try scan(prefix) { (rest, value) throws(Failure) in
+        try forEachGrant(to: principals) { (grant, number) throws(Failure) in
             guard seenCount < limits.searchedGrantCountMax else {
                 scope.isExact = false
                 return false
             }
             seenCount += 1
-            var reader = KeyReader(rest)
-            guard let number = reader.ordered() else { throw damaged("a grant", prefix + rest) }
-            let grant = try decode(GrantRow.self, value, at: prefix + rest)
-            guard isActor(grant.principal) || grant.principal == .link && actor.link != nil else {
-                return true
-            }
             try mark(number, in: &scope)
             // A denial also hides the file's conflicted copies, which can be anywhere.
             if grant.role == .denied, try hasConflictedCopies(number) { scope.isExact = false }

@@ -16,7 +16,8 @@ internal import Schema
 //    item was read-only for a user, so is the new one.
 // 8. A permanently deleted item has lost its denials. So nothing replaces it if the drive has had any.
 extension Transaction {
-    /// `earlier` has the results of the commit's changes before this one.
+    /// `earlier` has the results of the commit's changes before this one. The part still has its
+    /// `rights` only if they are outdated.
     func apply(
         _ change: CommitChange, of part: CommitPart, after earlier: [DriveResult]
     ) throws(Failure) -> DriveResult {
@@ -24,11 +25,7 @@ extension Transaction {
             let (walk, entry) = try expectedItem(of: change, in: part.folder)
             try require(.editor, on: walk)
             if let shape = entry.folder {
-                if let rights = part.rights,
-                    try rights != rightsHash(in: syncedFolder(part.folder, seenAt: nil))
-                {
-                    throw refusal(.changedBelow, item: walk.number)
-                }
+                if part.rights != nil { throw refusal(.changedBelow, item: walk.number) }
                 try requireUnchanged(below: walk.number, shape, since: part.sequence, earlier)
             }
             _ = try trash(TrashItem(item: ItemReference(number: walk.number)))

@@ -20,7 +20,7 @@ extension Transaction {
         _ part: CommitPart, request: FixedBytes<16>, digest: FixedBytes<32>?
     ) throws(Failure) -> DriveAnswer {
         guard actor.user != 0, actor.link == nil else { throw refusal(.forbidden) }
-        _ = try syncedFolder(part.folder, seenAt: part.head)
+        let folder = try syncedFolder(part.folder, seenAt: part.head)
         let stored = try storedRequest(request)
         guard part.changeCount > 0 else { return try close(request, stored) }
         let first = Int(part.first)
@@ -34,6 +34,12 @@ extension Transaction {
         guard first <= whole.results.count else { throw refusal(.commitClosed) }
         if first == whole.results.count {
             let reservation = try reservation(of: part)
+            var part = part
+            if let rights = part.rights, part.changes.contains(where: { $0.action == .trash }),
+                try rights == rightsHash(in: folder)
+            {
+                part.rights = nil
+            }
             let results = try apply(part, after: whole.results)
             whole.results += results
             if let reservation, whole.results.count < part.changeCount {

@@ -94,31 +94,35 @@ extension Transaction {
     ///
     /// An expired grant may be removed without an entry, so a cursor covers the grants that have yet
     /// to expire too. A folder's tag needn't, since the removal comes with a change of the item.
+    ///
+    /// If the actor has too many grants to read, the hash changes every hour. Restrictions are read
+    /// up to the limit at which no folder can be trashed, because their end reveals items.
     func rightsHash(in folder: VisiblePlace, isForTag: Bool = false) throws(Failure) -> UInt64 {
         guard !isOwner else { return 0 }
         var bytes = [UInt8(truncatingIfNeeded: folder.role.rawValue)]
         bytes += [UInt8](packing: actor.groups.map(\.group).sorted()) + (actor.domain ?? "").utf8
-        let prefix = keys.table(.grant)
         var seenCount = 0
-        try scan(prefix) { (rest, value) throws(Failure) in
-            let grant = try decode(GrantRow.self, value, at: prefix + rest)
-            var reader = KeyReader(rest)
-            if isActor(grant.principal), let item = reader.ordered() {
-                if grant.expires != nil, !isForTag { bytes += rest }
-                if isOver(grant.expires) {
-                    bytes += rest
-                } else if try hasConflictedCopies(item) || folder.walk.contains(item) {
-                    bytes += rest + [UInt8(truncatingIfNeeded: grant.role.rawValue)]
-                    bytes.append(grant.givesAccess ? 1 : 0)
-                    // A file's grants give access only to the copies beside it.
-                    if grant.givesAccess, !folder.walk.contains(item) {
-                        let parent: UInt64 = try self.item(item)?.lastParent ?? 0
-                        bytes.append(fixed: parent)
-                    }
+        try forEachGrant(to: actor.principals) { (grant, item) throws(Failure) in
+            seenCount += 1
+            let limit = grant.mayRestrict ? Self.restrictionCountMax : limits.searchedGrantCountMax
+            guard seenCount <= limit else {
+                bytes.append(fixed: time / Limits.hour)
+                return false
+            }
+            let key = keys.grant(item, grant.principal)
+            if grant.expires != nil, !isForTag { bytes += key }
+            if isOver(grant.expires) {
+                bytes += key
+            } else if try hasConflictedCopies(item) || folder.walk.contains(item) {
+                bytes += key + [UInt8(truncatingIfNeeded: grant.role.rawValue)]
+                bytes.append(grant.givesAccess ? 1 : 0)
+                // A file's grants give access only to the copies beside it.
+                if grant.givesAccess, !folder.walk.contains(item) {
+                    let parent: UInt64 = try self.item(item)?.lastParent ?? 0
+                    bytes.append(fixed: parent)
                 }
             }
-            seenCount += 1
-            return seenCount < limits.searchedGrantCountMax
+            return true
         }
         let hash = unsafe SHA256.digest(of: bytes.span.bytes)
         return (0..<8).reduce(0) { $0 << 8 | UInt64(hash.bytes[$1]) }

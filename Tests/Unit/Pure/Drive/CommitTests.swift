@@ -186,11 +186,19 @@ import Testing
         #expect((answer.results.last?.item == file) == (access == .certain))
     }
 
-    @Test(arguments: ["never", "by expiring", "by leaving the group"])
+    @Test(arguments: ["never", "by expiring", "by leaving the group"], [0, 3])
     mutating func `a folder is trashed only by a device that knows of a denial's end`(
-        ends how: String
+        ends how: String, earlierGrantCount: Int
     ) throws {
+        var limits = Limits()
+        limits.searchedGrantCountMax = 2
+        self = try Self(limits, byteCountMax: 1_000)
         let (user, group) = (Principal(kind: .user, number: 20), Principal(kind: .group, number: 5))
+        for index in 0..<earlierGrantCount {
+            let other = try shard.folder("\(index)")
+            _ = try shard.done(
+                .grantAccess(GrantAccess(item: .item(other), principal: user, role: .editor)))
+        }
         let folder = try shard.folder("folder", in: top)
         let denial = GrantAccess(
             item: .item(try shard.folder("hidden", in: folder)), principal: group, role: .denied,
@@ -206,6 +214,33 @@ import Testing
             let answer = try send([trash(folder)], since: seen.sequence, rights: seen.rights)
             #expect(answer.codes == [code])
             seen = try catchUp()
+        }
+    }
+
+    @Test(arguments: [(20 as UInt64, 3_600 as UInt64), (21, 20)])
+    mutating func `a device learns that a role has expired, however many grants the drive has`(
+        grantee: UInt64, seconds: UInt64
+    ) throws {
+        var limits = Limits()
+        limits.searchedGrantCountMax = 3
+        self = try Self(limits, byteCountMax: 1_000)
+        for index in 0..<3 {
+            let other = try shard.folder("\(index)")
+            let principal = Principal(kind: .user, number: grantee)
+            _ = try shard.done(
+                .grantAccess(GrantAccess(item: .item(other), principal: principal, role: .editor)))
+        }
+        let (user, folder) = (Principal(kind: .user, number: 20), try shard.folder("a", in: top))
+        let expires = shard.time + 10 * Shard.second
+        _ = try shard.done(
+            .grantAccess(GrantAccess(item: .item(top), principal: user, role: .viewer)),
+            .grantAccess(
+                GrantAccess(item: .item(folder), principal: user, role: .editor, expires: expires)))
+        var device = FolderMirror(of: top, as: Actor(user: 20))
+        for isWritable in [true, false] {
+            try device.catchUp(shard)
+            #expect(device.items[folder]?.isWritable == isWritable)
+            shard.time += seconds * Shard.second
         }
     }
 

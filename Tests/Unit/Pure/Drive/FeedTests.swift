@@ -27,14 +27,22 @@ import Testing
         #expect(try !isOpen())
     }
 
-    @Test func `a shared item opens the feed of a drive with many grants`() throws {
+    @Test(arguments: [false, true])
+    func `a shared item opens the feed for an actor with many ended grants`(
+        areOwn: Bool
+    ) throws {
         var limits = Limits()
         limits.searchedGrantCountMax = 1
         var story = try AccessTests.AccessFixture(limits: limits)
-        _ = try story.grant(story.top, Principal(kind: .user, number: 21), .viewer)
+        let ended = GrantAccess(
+            item: .item(story.top),
+            principal: areOwn ? Self.ann : Principal(kind: .user, number: 21),
+            role: .viewer, expires: story.shard.time + 9 * Shard.second)
+        _ = try story.shard.done(.grantAccess(ended))
         _ = try story.grant(story.file, Self.ann, .viewer)
+        story.shard.time += 10 * Shard.second
         story.shard.actor = AccessTests.asAnn
-        for (item, isOpen) in [(nil, false), (story.top, false), (story.file, true)] {
+        for (item, isOpen) in [(nil, !areOwn), (story.top, !areOwn), (story.file, true)] {
             let query = ChangesQuery(after: 0, countMax: 9, sharedItem: item)
             #expect(try (changes(query, story.shard) != nil) == isOpen)
         }
