@@ -9,7 +9,7 @@ extension DriveSimulation {
     /// The tables whose rows no other row accounts for, so that their loss can't be noticed.
     private static let unaccountedTables: [DriveKeys.Table] = [
         .kept, .device, .outgoing, .incoming, .early, .checksum, .pauses, .recentChanges,
-        .delegator, .appointed, .shareMark, .shareName, .incomingShares,
+        .delegator, .appointed, .shareMark, .shareName, .incomingShares, .copyRights,
     ]
 
     /// The tables that are empty at the end of this simulation.

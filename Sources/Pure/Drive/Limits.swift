@@ -247,7 +247,7 @@ package struct Limits: Sendable {
     /// including pages.
     var sweptRowCount: Int { changedRowCountMax / 5 }
 
-    static let hour: UInt64 = 3_600 * 1_000_000_000
+    private static let hour: UInt64 = 3_600 * 1_000_000_000
 
     // MARK: Moving
 

@@ -9,6 +9,8 @@ internal import Schema
 //    to the copies, but no longer give access.
 // 3. The same holds for a copy in another folder, to which the file's editors may have no right.
 // 4. An index lists each file's copies.
+// 5. The copies get no entries in the feed when the file's grants change, or when it moves. Instead,
+//    a counter rises for each principal that this affects, and sync devices list their folders again.
 extension Transaction {
     /// The original of a conflicted copy, if the original has grants.
     func original(of copy: ItemRow) throws(Failure) -> GrantSource? {
@@ -29,6 +31,19 @@ extension Transaction {
 
     func hasConflictedCopies(_ original: UInt64) throws(Failure) -> Bool {
         try !conflictedCopies(of: original, countMax: 1).isEmpty
+    }
+
+    func noteCopyRights(of principal: Principal) throws(Failure) {
+        let key = keys.copyRights(of: principal)
+        try putCounter(counter(key) &+ 1, at: key)
+    }
+
+    /// Notes that an item has left or joined the conflicted copies that it may have (invariant 3).
+    func noteMove(ofOriginal number: UInt64, _ item: ItemRow) throws(Failure) {
+        guard item.grantCount != nil, try hasConflictedCopies(number) else { return }
+        for grant in try liveGrants(on: number) where grant.givesAccess {
+            try noteCopyRights(of: grant.principal)
+        }
     }
 
     /// The grants of a deleted file go with its last copy (invariant 2).

@@ -114,6 +114,7 @@ extension Transaction {
 
     /// Stores a grant that has ended, or whose expiry was brought forward.
     func replace(_ grant: GrantRow, with changed: GrantRow, on walk: AncestorWalk) throws(Failure) {
+        try removeGrant(grant, on: walk.number)
         try putGrant(changed, on: walk.number)
         if changed.isEnded == true {
             if walk.number == WellKnownItem.root {

@@ -11,7 +11,7 @@ internal import Schema
 // 4. A file's grants also restrict its conflicted copies, wherever they are.
 // 5. To share a file, a user needs the right to edit the conflicted copies that the share opens.
 extension Transaction {
-    static let restrictionCountMax = 20_000
+    private static let restrictionCountMax = 20_000
 
     func requireMayEdit(allBelow walk: AncestorWalk, withTrash: Bool = true) throws(Failure) {
         if try hasRestriction(below: walk, withTrash: withTrash) {
@@ -30,9 +30,8 @@ extension Transaction {
         }
         var budget = Self.restrictionCountMax
         for principal in principals {
-            let prefix = keys.grants(to: principal, restricting: true)
-            for pair in try rows(behind: prefix, countMax: budget) {
-                var reader = KeyReader(pair.key[...])
+            for pair in try rows(behind: keys.restrictions(of: principal), countMax: budget) {
+                var reader = KeyReader(pair.key.dropFirst())
                 guard let restricted = reader.ordered() else { continue }
                 for number in try [restricted] + conflictedCopies(of: restricted, countMax: budget)
                 {
@@ -78,36 +77,33 @@ extension Transaction {
         return role?.includes(.editor) != true
     }
 
-    /// Stores a grant, with its row in the index.
+    /// Stores a grant, with its rows in the indexes. It doesn't remove an earlier grant's rows.
     func putGrant(_ grant: GrantRow, on number: UInt64) throws(Failure) {
         try put(grant, at: keys.grant(number, grant.principal))
         if grant.role == .denied { drive.hasHadDenial = true }
-        try put(bytes: [], at: keys.grantee(of: grant, on: number))
+        for key in keys.indexRows(of: grant, on: number) { try put(bytes: [], at: key) }
+        if try hasConflictedCopies(number) { try noteCopyRights(of: grant.principal) }
     }
 
     func removeGrant(_ grant: GrantRow, on number: UInt64) throws(Failure) {
         try remove(keys.grant(number, grant.principal))
-        try remove(keys.grantee(of: grant, on: number))
+        for key in keys.indexRows(of: grant, on: number) { try remove(key) }
+        if try hasConflictedCopies(number) { try noteCopyRights(of: grant.principal) }
     }
 
-    /// Passes each grant to one of the principals, with its item, until `body` returns false. Those
-    /// that may restrict come first. Expired grants are included.
+    /// Passes each grant to a principal, with its item, until `body` returns false. Denials come
+    /// last. Expired grants are included.
     func forEachGrant(
-        to principals: [Principal], _ body: (GrantRow, UInt64) throws(Failure) -> Bool
+        to principal: Principal, _ body: (GrantRow, UInt64) throws(Failure) -> Bool
     ) throws(Failure) {
-        var goesOn = drive.grantCount ?? 0 > 0
-        for restricting in [true, false] {
-            for principal in principals where goesOn {
-                let prefix = keys.grants(to: principal, restricting: restricting)
-                try scan(prefix) { (rest, _) throws(Failure) in
-                    var reader = KeyReader(rest)
-                    guard let number = reader.ordered(),
-                        let grant = try row(GrantRow.self, at: keys.grant(number, principal))
-                    else { throw damaged("the index of grants", prefix + rest) }
-                    goesOn = try body(grant, number)
-                    return goesOn
-                }
-            }
+        guard drive.grantCount ?? 0 > 0 else { return }
+        let prefix = keys.grants(to: principal)
+        try scan(prefix) { (rest, _) throws(Failure) in
+            var reader = KeyReader(rest.dropFirst(2))
+            guard let number = reader.ordered(),
+                let grant = try row(GrantRow.self, at: keys.grant(number, principal))
+            else { throw damaged("the index of grants", prefix + rest) }
+            return try body(grant, number)
         }
     }
 }

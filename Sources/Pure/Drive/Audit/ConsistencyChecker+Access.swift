@@ -35,17 +35,20 @@ extension ConsistencyChecker {
             report("copies are indexed that aren't there")
         }
         var grantCount: UInt64 = 0
+        var indexRowCount = 0
         try forEach(.grant) { (key, value, fullKey) throws(Failure) in
             grantCount += 1
             let grant = try rows.decode(GrantRow.self, value, at: fullKey)
             guard let number = key.ordered() else { return }
-            if try rows.bytes(at: rows.keys.grantee(of: grant, on: number)) == nil {
-                report("a grant on \(number) isn't indexed")
+            for row in rows.keys.indexRows(of: grant, on: number) {
+                indexRowCount += 1
+                if try rows.bytes(at: row) == nil { report("a grant on \(number) isn't indexed") }
             }
         }
-        var indexedCount: UInt64 = 0
-        try forEach(.grantee) { (_, _, _) throws(Failure) in indexedCount += 1 }
-        if indexedCount > grantCount { report("grants are indexed that aren't there") }
+        for table in [DriveKeys.Table.grantee, .grantEnd] {
+            try forEach(table) { (_, _, _) throws(Failure) in indexRowCount -= 1 }
+        }
+        if indexRowCount < 0 { report("grants are indexed that aren't there") }
         if grantCount != counted || grantCount != rows.drive.grantCount ?? 0 {
             report("\(grantCount) grants, \(counted) of them on items")
         }

@@ -182,12 +182,16 @@ extension Transaction {
     /// bounded, so an actor with very many ended grants needs a `sharedItem`.
     private func hasGrant() throws(Failure) -> Bool {
         var (isFound, seenCount) = (false, 0)
-        try forEachGrant(to: actor.principals) { (grant, number) throws(Failure) in
-            if grant.givesAccess, !isOver(grant.expires), try item(number) != nil {
-                isFound = try !walk(from: number).isDoomed
+        for principal in actor.principals where !isFound {
+            try forEachGrant(to: principal) { (grant, number) throws(Failure) in
+                guard grant.role != .denied, seenCount < limits.searchedGrantCountMax
+                else { return false }
+                seenCount += 1
+                if grant.givesAccess, !isOver(grant.expires), try item(number) != nil {
+                    isFound = try !walk(from: number).isDoomed
+                }
+                return !isFound
             }
-            seenCount += 1
-            return !isFound && seenCount < limits.searchedGrantCountMax
         }
         return isFound
     }

@@ -36,7 +36,9 @@ internal import Schema
 ///    24  shared   | drive (8) | item             → SharedRow
 ///    25  early    | drive (8) | item             → DeliveryRow: until the drive is created
 ///   140  delegator | user (8)                    → DelegatorRow
-///   141  grantee  | principal | 0 | may restrict (1) | item → nothing: the index of grants
+///   141  grantee  | principal | 0 | may restrict (1) | denies (1) | item → nothing
+///   146  grant end | principal | 0 | time (8) | item → nothing: the grant expires then
+///   147  copy rights | principal | 0             → how often its rights on conflicted copies changed
 ///   142  share mark | drive (8) | item           → ShareMark
 ///   143  share name | folded name                → nothing: the name has been used
 ///   144  incoming shares                         → IncomingSharesRow
@@ -152,6 +154,8 @@ package struct DriveKeys: Sendable {
         case shareName = 143
         case incomingShares = 144
         case appointed = 145
+        case grantEnd = 146
+        case copyRights = 147
     }
 
     static let space: UInt8 = 1
@@ -378,14 +382,28 @@ package struct DriveKeys: Sendable {
 
     func delegator(_ user: UInt64) -> [UInt8] { key(.delegator, of: user) }
 
-    func grants(to principal: Principal, restricting: Bool) -> [UInt8] {
-        table(.grantee) + (principal.keyBytes ?? []) + [0, restricting ? 1 : 0]
+    func grants(to principal: Principal) -> [UInt8] { key(.grantee, of: principal) }
+
+    func restrictions(of principal: Principal) -> [UInt8] { grants(to: principal) + [1] }
+
+    func grantEnds(of principal: Principal) -> [UInt8] { key(.grantEnd, of: principal) }
+
+    func copyRights(of principal: Principal) -> [UInt8] { key(.copyRights, of: principal) }
+
+    /// The rows that index a grant by its principal.
+    func indexRows(of grant: GrantRow, on item: UInt64) -> [[UInt8]] {
+        var key = grants(to: grant.principal)
+        key += [grant.mayRestrict ? 1 : 0, grant.role == .denied ? 1 : 0]
+        key.append(ordered: item)
+        guard let expires = grant.expires else { return [key] }
+        var end = grantEnds(of: grant.principal)
+        end.append(fixed: expires)
+        end.append(ordered: item)
+        return [key, end]
     }
 
-    func grantee(of grant: GrantRow, on item: UInt64) -> [UInt8] {
-        var key = grants(to: grant.principal, restricting: grant.mayRestrict)
-        key.append(ordered: item)
-        return key
+    private func key(_ table: Table, of principal: Principal) -> [UInt8] {
+        self.table(table) + (principal.keyBytes ?? []) + [0]
     }
 
     func early(_ drive: UInt64, _ item: UInt64) -> [UInt8] { key(.early, of: drive, item) }

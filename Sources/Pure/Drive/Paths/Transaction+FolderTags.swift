@@ -36,7 +36,7 @@ extension Transaction {
         let anywhere = VisiblePlace(walk: AncestorWalk(steps: []), role: .viewer)
         return FolderTags(
             latest: try cachedChangesToRaise(),
-            base: try epoch ^ rightsHash(in: anywhere, isForTag: true))
+            base: try epoch ^ rightsHash(in: anywhere))
     }
 
     /// Clients poll the tags of drives that seldom change, so queries share this result.

@@ -57,18 +57,19 @@ extension Transaction {
 
     /// Marks the items of invariant 1.
     private func markGrants(in scope: inout Scope) throws(Failure) {
-        let principals = actor.principals + (actor.link == nil ? [] : [.link])
         var seenCount = 0
-        try forEachGrant(to: principals) { (grant, number) throws(Failure) in
-            guard seenCount < limits.searchedGrantCountMax else {
-                scope.isExact = false
-                return false
+        for principal in actor.principals + (actor.link == nil ? [] : [.link]) {
+            try forEachGrant(to: principal) { (grant, number) throws(Failure) in
+                guard seenCount < limits.searchedGrantCountMax else {
+                    scope.isExact = false
+                    return false
+                }
+                seenCount += 1
+                try mark(number, in: &scope)
+                // A denial also hides the file's conflicted copies, which can be anywhere.
+                if grant.role == .denied, try hasConflictedCopies(number) { scope.isExact = false }
+                return true
             }
-            seenCount += 1
-            try mark(number, in: &scope)
-            // A denial also hides the file's conflicted copies, which can be anywhere.
-            if grant.role == .denied, try hasConflictedCopies(number) { scope.isExact = false }
-            return true
         }
     }
 

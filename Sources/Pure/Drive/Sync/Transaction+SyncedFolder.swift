@@ -92,37 +92,27 @@ extension Transaction {
     /// in the feed: a grant has expired, or the account has joined or left a group. It also covers the
     /// grants that reach into the folder from outside, whose entries `skippingOtherChanges` skips.
     ///
-    /// An expired grant may be removed without an entry, so a cursor covers the grants that have yet
-    /// to expire too. A folder's tag needn't, since the removal comes with a change of the item.
-    ///
-    /// If the actor has too many grants to read, the hash changes every hour. Restrictions are read
-    /// up to the limit at which no folder can be trashed, because their end reveals items.
-    func rightsHash(in folder: VisiblePlace, isForTag: Bool = false) throws(Failure) -> UInt64 {
+    /// Every poll computes it, so its cost mustn't depend on the number of grants. It covers only the
+    /// next grant to expire: once any has expired, the next one is another.
+    func rightsHash(in folder: VisiblePlace) throws(Failure) -> UInt64 {
         guard !isOwner else { return 0 }
         var bytes = [UInt8(truncatingIfNeeded: folder.role.rawValue)]
-        bytes += [UInt8](packing: actor.groups.map(\.group).sorted()) + (actor.domain ?? "").utf8
-        var seenCount = 0
-        try forEachGrant(to: actor.principals) { (grant, item) throws(Failure) in
-            seenCount += 1
-            let limit = grant.mayRestrict ? Self.restrictionCountMax : limits.searchedGrantCountMax
-            guard seenCount <= limit else {
-                bytes.append(fixed: time / Limits.hour)
-                return false
+        var now: [UInt8] = []
+        now.append(fixed: time)
+        for principal in actor.principals {
+            let key = keys.copyRights(of: principal)
+            bytes += key
+            bytes.append(fixed: try counter(key))
+            // No item's number begins with 0xff, so this skips the grants that expire right now.
+            let ends = keys.grantEnds(of: principal)
+            bytes += try rows(behind: ends, after: now + [0xff], countMax: 1).first?.key ?? []
+            for step in folder.walk.steps where step.item.grantCount != nil {
+                guard let grant = try liveGrant(to: principal, on: step.number) else { continue }
+                bytes.append(fixed: step.number)
+                bytes += [
+                    UInt8(truncatingIfNeeded: grant.role.rawValue), grant.givesAccess ? 1 : 0,
+                ]
             }
-            let key = keys.grant(item, grant.principal)
-            if grant.expires != nil, !isForTag { bytes += key }
-            if isOver(grant.expires) {
-                bytes += key
-            } else if try hasConflictedCopies(item) || folder.walk.contains(item) {
-                bytes += key + [UInt8(truncatingIfNeeded: grant.role.rawValue)]
-                bytes.append(grant.givesAccess ? 1 : 0)
-                // A file's grants give access only to the copies beside it.
-                if grant.givesAccess, !folder.walk.contains(item) {
-                    let parent: UInt64 = try self.item(item)?.lastParent ?? 0
-                    bytes.append(fixed: parent)
-                }
-            }
-            return true
         }
         let hash = unsafe SHA256.digest(of: bytes.span.bytes)
         return (0..<8).reduce(0) { $0 << 8 | UInt64(hash.bytes[$1]) }

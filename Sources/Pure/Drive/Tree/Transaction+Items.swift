@@ -114,6 +114,7 @@ extension Transaction {
         try putEntry(newEntry, newItem, isNew: true)
         try index(number, item, newItem)
         try indexPhoto(entry, newEntry)
+        if newItem.lastParent != item.lastParent { try noteMove(ofOriginal: number, item) }
         if newItem.parent == item.parent {
             try replaceOrderRows(of: number, item, entry, with: newItem, newEntry)
             try renameInKeyIndex(item, to: newItem, entry)

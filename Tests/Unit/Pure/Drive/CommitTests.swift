@@ -217,9 +217,9 @@ import Testing
         }
     }
 
-    @Test(arguments: [(20 as UInt64, 3_600 as UInt64), (21, 20)])
+    @Test(arguments: [20 as UInt64, 21])
     mutating func `a device learns that a role has expired, however many grants the drive has`(
-        grantee: UInt64, seconds: UInt64
+        grantee: UInt64
     ) throws {
         var limits = Limits()
         limits.searchedGrantCountMax = 3
@@ -240,7 +240,7 @@ import Testing
         for isWritable in [true, false] {
             try device.catchUp(shard)
             #expect(device.items[folder]?.isWritable == isWritable)
-            shard.time += seconds * Shard.second
+            shard.time += 20 * Shard.second
         }
     }
 

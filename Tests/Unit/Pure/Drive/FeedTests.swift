@@ -48,6 +48,19 @@ import Testing
         }
     }
 
+    @Test(arguments: [false, true])
+    func `denials don't close the feed for an actor who has a share`(isByGroup: Bool) throws {
+        var limits = Limits()
+        limits.searchedGrantCountMax = 1
+        var story = try AccessTests.AccessFixture(limits: limits)
+        for item in [story.top, story.middle] { _ = try story.grant(item, Self.ann, .denied) }
+        let grantee = isByGroup ? Principal(kind: .group, number: 5) : Self.ann
+        _ = try story.grant(story.shard.folder("shared"), grantee, .viewer)
+        story.shard.actor = AccessTests.asAnn
+        story.shard.actor.groups = [ActorGroup(group: 5)]
+        #expect(try changes(ChangesQuery(after: 0, countMax: 9), story.shard) != nil)
+    }
+
     @Test func `a time finds its position, unless changes since then have left the feed`() throws {
         var limits = Limits()
         limits.changeCountMax = 4

@@ -213,6 +213,68 @@ import Testing
         #expect(try refusal(mirror.cursor, of: root, shard) == .folderGone)
     }
 
+    @Test(arguments: [AccessRole.denied, .viewer, .editor])
+    func `a poll reads few rows, however many grants the actor has`(_ role: AccessRole) throws {
+        var limits = Limits()
+        limits.readRowCountMax = 150
+        var shard = try Shard(limits: limits)
+        let root = try shard.folder("synced")
+        _ = try shard.done(.make("file", in: root), Self.grant(.editor, on: root))
+        for index in 0..<200 {
+            let expires = shard.time + 9_000 * Shard.second
+            _ = try shard.done(Self.grant(role, on: shard.file("\(index)"), until: expires))
+        }
+        var mirror = FolderMirror(of: root, as: Self.guest)
+        try mirror.catchUp(shard)
+        try expectEqual(mirror, shard)
+    }
+
+    @Test func `a grant ends for the client at the very time of its expiry`() throws {
+        var shard = try Shard()
+        let root = try shard.folder("synced")
+        let ends = [100, 200].map { shard.time + $0 * Shard.second }
+        _ = try shard.done(Self.grant(.viewer, on: root))
+        for end in ends {
+            _ = try shard.done(Self.grant(.denied, on: shard.file("\(end)", in: root), until: end))
+        }
+        var mirror = FolderMirror(of: root, as: Self.guest)
+        for (time, count) in [(ends[0] - 1, 0), (ends[0], 1), (ends[1], 2)] {
+            shard.time = time
+            try mirror.catchUp(shard)
+            #expect(mirror.items.count == count)
+        }
+    }
+
+    @Test(arguments: ["denied", "revoked", "moved", "deleted"])
+    func `a conflicted copy follows its original, although the feed skips that`(how: String) throws
+    {
+        var limits = Limits()
+        limits.pageCountMax = 4
+        var story = try AccessTests.AccessFixture(limits: limits)
+        let (copy, other) = (try story.conflictedCopy(), try story.shard.folder("other"))
+        let (file, user) = (story.file, Principal(kind: .user, number: Self.guest.user))
+        let isApart = how == "denied" || how == "revoked"
+        _ = try story.grant(story.middle, user, .viewer)
+        if isApart { _ = try story.shard.done(.move(file, to: other)) }
+        if how != "denied" { _ = try story.grant(file, user, isApart ? .denied : .editor) }
+        var mirror = FolderMirror(of: story.middle, as: Self.guest)
+        try mirror.catchUp(story.shard)
+        let before = mirror.items[copy]?.isWritable
+        switch how {
+        case "denied": _ = try story.grant(file, user, .denied)
+        case "revoked": _ = try story.revoke(file, user)
+        case "moved": _ = try story.shard.done(.move(file, to: other))
+        default:
+            _ = try story.shard.done(.trash(TrashItem(item: .item(file))))
+            _ = try story.shard.done(.deleteItem(DeleteItem(item: .item(file))))
+        }
+        for index in 0..<9 { _ = try story.shard.file("\(index)", in: other) }
+        try mirror.catchUp(story.shard)
+        #expect(mirror.items[copy]?.isWritable != before)
+        try expectEqual(mirror, story.shard)
+        #expect(try story.shard.problems() == [])
+    }
+
     @Test func `a cursor expires only if the folder has changed`() throws {
         var limits = Limits()
         limits.changeCountMax = 4
