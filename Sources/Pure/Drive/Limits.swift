@@ -236,6 +236,8 @@ package struct Limits: Sendable {
     package var trashTime: UInt64 = 30 * 24 * Limits.hour
     /// The maximum number of items that one command removes from the trash.
     package var trashBatchCount = 200
+    /// Such a batch ends early once it has read this many grants.
+    static let trashBatchGrantCount = 1_000
     /// How many uploads, files with old versions, deleted items and manifest pages one cleanup
     /// sweep handles.
     package var sweptUploadCount = 50

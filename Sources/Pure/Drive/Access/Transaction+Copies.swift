@@ -41,7 +41,7 @@ extension Transaction {
     /// Notes that an item has left or joined the conflicted copies that it may have (invariant 3).
     func noteMove(ofOriginal number: UInt64, _ item: ItemRow) throws(Failure) {
         guard item.grantCount != nil, try hasConflictedCopies(number) else { return }
-        for grant in try liveGrants(on: number) where grant.givesAccess {
+        for grant in try liveGrants(on: number) where grant.role != .denied {
             try noteCopyRights(of: grant.principal)
         }
     }

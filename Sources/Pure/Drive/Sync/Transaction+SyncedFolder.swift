@@ -95,24 +95,33 @@ extension Transaction {
     /// Every poll computes it, so its cost mustn't depend on the number of grants. It covers only the
     /// next grant to expire: once any has expired, the next one is another.
     func rightsHash(in folder: VisiblePlace) throws(Failure) -> UInt64 {
-        guard !isOwner else { return 0 }
+        guard !isOwningAccount else { return 0 }
         var bytes = [UInt8(truncatingIfNeeded: folder.role.rawValue)]
         var now: [UInt8] = []
         now.append(fixed: time)
-        for principal in actor.principals {
+        // A manager's rights rest on one grant, whose time shows if they were interrupted.
+        let principals = isManager ? [.user(actor.user)] : actor.principals
+        for principal in principals where !isManager {
             let key = keys.copyRights(of: principal)
             bytes += key
             bytes.append(fixed: try counter(key))
             // No item's number begins with 0xff, so this skips the grants that expire right now.
             let ends = keys.grantEnds(of: principal)
             bytes += try rows(behind: ends, after: now + [0xff], countMax: 1).first?.key ?? []
-            for step in folder.walk.steps where step.item.grantCount != nil {
+        }
+        for step in folder.walk.steps.suffix(isManager ? 1 : .max)
+        where step.item.grantCount != nil {
+            let found = try rights(on: step.number)
+            for principal in principals where !found.isEmpty {
                 guard let grant = try liveGrant(to: principal, on: step.number) else { continue }
-                bytes.append(fixed: step.number)
+                bytes += keys.grant(step.number, principal)
+                bytes.append(fixed: grant.granted)
                 bytes += [
                     UInt8(truncatingIfNeeded: grant.role.rawValue), grant.givesAccess ? 1 : 0,
                 ]
             }
+            // Grants further up count only if this one has ended.
+            if found.isLast, found.deepest != .max { break }
         }
         let hash = unsafe SHA256.digest(of: bytes.span.bytes)
         return (0..<8).reduce(0) { $0 << 8 | UInt64(hash.bytes[$1]) }

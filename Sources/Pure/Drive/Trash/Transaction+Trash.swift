@@ -85,6 +85,8 @@ extension Transaction {
         try require(.owner, on: trash)
         for number in try oldestInTrash(countMax: limits.trashBatchCount, before: .max) {
             _ = try doom(walk(from: number))
+            // A file with conflicted copies writes a row for each of its grants.
+            if comparedGrantCount >= Limits.trashBatchGrantCount { break }
         }
         let left = try entry(of: trash).folder?.childCount ?? 0
         return DriveResult(count: UInt64(left))

@@ -539,6 +539,28 @@ import Testing
         #expect(try story.shard.problems() == [])
     }
 
+    @Test func `the trash is emptied of files with conflicted copies and many grants`() throws {
+        var limits = Limits()
+        limits.comparedGrantCountMax = 1_500
+        var shard = try Shard(limits: limits)
+        for index in 0..<8 {
+            let file = try shard.file("\(index)")
+            for byte in [1, 2] as [UInt8] {
+                let content = Content(source: .small(SmallContent(data: [byte])))
+                _ = try shard.done(Self.save(file, base: 0, content))
+            }
+            for user in 100..<300 as Range<UInt64> {
+                let principal = Principal(kind: .user, number: user)
+                _ = try shard.done(
+                    .grantAccess(
+                        GrantAccess(item: .item(file), principal: principal, role: .viewer)))
+            }
+            _ = try shard.done(.trash(TrashItem(item: .item(file))))
+        }
+        #expect(try (0..<2).map { _ in try shard.done(.emptyTrash(EmptyTrash())).count } == [3, 0])
+        #expect(try shard.problems() == [])
+    }
+
     @Test func `an editor can't open a hidden conflicted copy by sharing its original`() throws {
         var story = try AccessTests.AccessFixture()
         let (bob, asBob) = (Principal(kind: .user, number: 21), Actor(user: 21))

@@ -229,6 +229,21 @@ import Testing
         try expectEqual(mirror, shard)
     }
 
+    @Test func `a poll ignores the grants above the one that decides`() throws {
+        var limits = Limits()
+        limits.lookupCountMax = 300
+        var shard = try Shard(limits: limits)
+        var root = WellKnownItem.root
+        for _ in 0..<20 {
+            root = try shard.folder("nested", in: root)
+            _ = try shard.done(Self.grant(.editor, on: root))
+        }
+        let groups = (1...20).map { ActorGroup(group: $0) }
+        var mirror = FolderMirror(of: root, as: Actor(user: Self.guest.user, groups: groups))
+        try mirror.catchUp(shard)
+        try expectEqual(mirror, shard)
+    }
+
     @Test func `a grant ends for the client at the very time of its expiry`() throws {
         var shard = try Shard()
         let root = try shard.folder("synced")

@@ -100,6 +100,21 @@ import Testing
         _ = try shard.done(grant(outsider, .viewer, on: folder), remove(editor))
     }
 
+    @Test mutating func `a device that listed a folder during a demotion lists it again`() throws {
+        let (synced, moved) = (try shard.folder("synced"), try shard.folder("moved"))
+        let secret = try shard.file("secret", in: moved)
+        _ = try shard.done(grant(editor, .denied, on: secret), grant(editor, .owner))
+        var device = FolderMirror(of: synced, as: Actor(user: editor))
+        try device.catchUp(shard)
+        _ = try shard.done(.move(moved, to: synced))
+        #expect(try !device.step(shard, countMax: 9))
+        _ = try shard.done(grant(editor, .editor))
+        #expect(try !device.step(shard, countMax: 9) && device.items[secret] == nil)
+        _ = try shard.done(grant(editor, .owner))
+        try device.catchUp(shard)
+        #expect(device.items[secret] != nil)
+    }
+
     @Test mutating func `a trashed item has the rights of its former place, wherever that moves`()
         throws
     {
