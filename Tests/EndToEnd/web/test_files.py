@@ -302,6 +302,7 @@ def test_several_are_selected_with_the_mouse_alone(open_page, anna, folder):
     expect(page.locator(".selected-count")).to_have_text("1 selected")
     page.get_by_role("button", name="Move to trash").click()
     expect(row(page, "c.txt")).to_have_count(0)
+    expect(page.get_by_text("“c.txt” moved to trash.")).to_be_visible()
     assert anna.names(folder) == ["a.txt", "b.txt"]
 
 
