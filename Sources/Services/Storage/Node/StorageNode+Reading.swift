@@ -89,6 +89,7 @@ extension StorageNode {
         let copy = ChunkBuffer(
             chunk.id, in: pool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity))
         _ = chunk.withBytes { copy.append($0) }
+        copy.lastUse = chunk.lastUse
         return copy
     }
 

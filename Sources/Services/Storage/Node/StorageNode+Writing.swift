@@ -145,10 +145,7 @@ extension StorageNode {
     /// A write puts the record's location into the buffer. A disk that hangs may do so at any time
     /// for an earlier attempt, which would corrupt the record on another disk.
     private func unshared(_ chunk: ChunkBuffer) -> ChunkBuffer {
-        guard hasHangingDisk else { return chunk }
-        let copy = copy(of: chunk)
-        copy.lastUse = chunk.lastUse
-        return copy
+        hasHangingDisk ? copy(of: chunk) : chunk
     }
 
     private func writeNext(to number: Int) {
