@@ -14,7 +14,7 @@ CAIRN = os.environ.get("CAIRN", f"{ROOT}/.build/release/cairn")
 NETWORK = os.environ["LAB_NETWORK"]
 LISTENERS = ["client", "node", "admin", "storage", "metrics", "s3"]
 PATIENCE = 300
-# A small cache, so that it can't hide a leak. Its rows and the 32 MiB of `KeyValueHashCache` still fill slowly.
+# A small cache, so that a large leak stands out. Its rows and the 32 MiB of `KeyValueHashCache` still fill slowly.
 CACHE_SHARE = max(0.0001, (48 << 20) / os.sysconf("SC_PAGE_SIZE") / os.sysconf("SC_PHYS_PAGES"))
 # What takes hours to months by default happens here many times.
 SETTINGS = {
