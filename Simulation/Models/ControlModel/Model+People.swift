@@ -35,9 +35,10 @@ extension Model {
         _ account: Account, _ number: UInt64, _ kind: AuditKind, _ value: UInt64? = nil
     ) throws(Refusal) -> ControlAnswer {
         let hadAdministrator = accounts.values.contains(where: \.isActing)
+        var account = account
+        account.row.revision = revision
+        if account.domain != accounts[number]?.domain { account.countJoin() }
         accounts[number] = account
-        let revision = revision
-        accounts[number]?.row.revision = revision
         if hadAdministrator, !accounts.values.contains(where: \.isActing) {
             throw Refusal(.lastAdministrator)
         }
@@ -269,7 +270,7 @@ extension Model {
         guard groups[add.group] != nil else { throw Refusal(.noGroup) }
         var count: UInt32 = 0
         for number in add.accounts.map(\.account) {
-            let account = try livingAccount(number, nil)
+            var account = try livingAccount(number, nil)
             if account.groups.contains(add.group) { continue }
             if members(of: add.group).count >= limits.memberCountOfGroupMax {
                 throw Refusal(.groupFull)
@@ -277,7 +278,9 @@ extension Model {
             if account.groups.count >= limits.membershipCountMax {
                 throw Refusal(.tooManyMemberships)
             }
-            accounts[number]?.groups.insert(add.group)
+            account.groups.insert(add.group)
+            account.countJoin()
+            accounts[number] = account
             count += 1
         }
         return changed(add.group, .membersAdded, count)
@@ -309,6 +312,7 @@ extension Model {
         if domains[name] == nil, domains.count >= limits.domainCountMax {
             throw Refusal(.tooManyDomains)
         }
+        if domains[name] == nil { domainAddCount += 1 }
         domains[name] = DomainRow(notes: put.notes, revision: revision)
         return record(.domainPut, nil, name)
     }
@@ -324,4 +328,6 @@ extension Model {
 
 extension Model.Account {
     var isActing: Bool { row.isAdministrator && row.status == .active }
+
+    fileprivate mutating func countJoin() { row.joinCount = (row.joinCount ?? 0) + 1 }
 }

@@ -62,6 +62,7 @@ extension Model {
             placementEpoch: placementEpoch,
             placementNext: isChanging ? UInt64(placements.count) : nil,
             accountTokenNext: given.tokens.last.map { $0 + 1 })
+        row.domainAddCount = domainAddCount == 0 ? nil : domainAddCount
         row.requestCount = requests.isEmpty ? nil : UInt64(requests.count)
         let gapCount = audit.count - first - trail.count
         row.changeGapCount = gapCount == 0 ? nil : UInt64(gapCount)
@@ -266,12 +267,15 @@ extension Model {
     private func answer(about account: Account, _ number: UInt64) -> AccountAnswer {
         let domain = account.domain.flatMap { domains[$0] == nil ? nil : $0 }
         let isFactorWanted = settings["account.require-two-factor"]?.value.flag == true
+        let joinCount = (account.row.joinCount ?? 0) + domainAddCount
         return AccountAnswer(
             account: AccountInfo(account: number, row: account.row),
             groups: account.groups.sorted().map {
                 GroupNumber(group: $0, drive: SharedWithMeDrives.drive(ofGroup: $0))
             },
-            domain: domain, byteCountMax: account.row.byteCountMax ?? self.number("account.quota"),
+            domain: domain,
+            joinCount: joinCount == 0 ? nil : joinCount,
+            byteCountMax: account.row.byteCountMax ?? self.number("account.quota"),
             lockedUntil: account.lockedUntil, drive: SharedWithMeDrives.drive(ofAccount: number),
             rewindTime: self.number("rewind.time"),
             domainDrive: domain.map(SharedWithMeDrives.drive(ofDomain:)),
@@ -334,5 +338,5 @@ extension Model {
 }
 
 extension Model.Account {
-    fileprivate var domain: String? { row.email?.split(separator: "@").last.map(String.init) }
+    var domain: String? { row.email?.split(separator: "@").last.map(String.init) }
 }

@@ -54,6 +54,7 @@ package struct Model {
     package var accounts: [UInt64: Account] = [:]
     package var groups: [UInt64: AccountGroupRow] = [:]
     package var domains: [String: DomainRow] = [:]
+    var domainAddCount: UInt64 = 0
     package var settings: [String: SettingRow] = [:]
     /// The audit rows of all changes.
     package var audit: [AuditRow] = []

@@ -385,6 +385,43 @@ def test_a_device_cannot_trash_what_was_hidden_when_it_last_looked(app_user, tmp
     assert trash(app_user.api("GET", f"sync/changes?folder={top}&cursor={seen['cursor']}")["cursor"]) is None
 
 
+@pytest.mark.parametrize("membership", ["group", "address", "domain"])
+def test_a_device_lists_again_if_a_denial_applied_only_during_its_listing(admin, app_user, tmp_path, membership):
+    owner, domain = Account(tmp_path / "owner"), unique("domain") + ".example"
+    top = owner.create_folder("top")
+    hidden = owner.put(top, "hidden", b"content")
+    share(owner, top, app_user)
+    user = f"admin/users/{app_user.name}"
+    inside, outside = (("PATCH", user, {"email": f"{app_user.name}@{name}"}) for name in (domain, "example.org"))
+    register, unregister = ("PUT", f"admin/domains/{domain}", {}), ("DELETE", f"admin/domains/{domain}")
+    if membership == "group":
+        denied, (path,) = group_of(admin, app_user)
+        join, leave = ("PUT", path), ("DELETE", path)
+    else:
+        admin.api(*register)
+        admin.api(*inside)
+        denied = f"domain:{domain}"
+        join, leave = (inside, outside) if membership == "address" else (register, unregister)
+    share(owner, hidden, denied, "none")
+    admin.api(*leave)
+
+    def tag():
+        return app_user.dav("PROPFIND", "Shared with me/top", None, {"Depth": "0"}).body
+
+    eventually(lambda: b"getetag" in tag())
+    cursor, known = app_user.api("GET", f"sync/tree?folder={top}")["cursor"], tag()
+    admin.api(*join)
+    assert app_user.api("GET", f"sync/tree?folder={top}")["items"] == []
+    admin.api(*leave)
+    changes = app_user.api("GET", f"sync/changes?folder={top}&cursor={cursor}")
+    assert tag() != known
+    assert changes["relist"] == [top]
+
+    known = tag()
+    admin.api("PATCH", user, {"display_name": "No change of rights"})
+    assert app_user.api("GET", f"sync/changes?folder={top}&cursor={changes['cursor']}")["relist"] == [] and tag() == known
+
+
 def test_a_request_that_is_held_open_ends_with_its_token(app_user):
     def body():
         yield b'{"name": "late", '

@@ -193,6 +193,9 @@ extension Transaction {
         replace(indexes(of: before, number), with: indexes(of: account, number))
         var account = account
         account.revision = revision
+        if let before, before.domain != account.domain {
+            account.joinCount = (account.joinCount ?? 0) + 1
+        }
         try put(account, at: ControlKeys.account(number))
     }
 
@@ -227,4 +230,7 @@ extension Transaction {
 
 extension AccountRow {
     var isActingAdministrator: Bool { isAdministrator && status == .active }
+
+    /// An address that the user has chosen gives no access, even if its domain is added later.
+    var domain: String? { assignedEmail == nil ? email.map(Names.domain(of:)) : nil }
 }

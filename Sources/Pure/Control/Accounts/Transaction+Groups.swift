@@ -5,6 +5,8 @@ internal import Schema
 //
 // 1. A membership has two rows, one for each side; a group row counts its members.
 // 2. An account is in at most as many groups as a drive accepts for an actor.
+// 3. An account's `joinCount` rises when it joins a group or a domain. So a drive can tell that
+//    memberships have changed, even if they are as before again.
 extension Transaction {
     func createGroup(_ create: CreateGroup) throws(Failure) -> ControlAnswer {
         let name = try Names.checked(create.name)
@@ -57,7 +59,7 @@ extension Transaction {
         var group = try group(add.group)
         var (count, first) = (0 as UInt32, nil as String?)
         for account in add.accounts.map(\.account) {
-            let name = try self.account(account).name
+            var row = try self.account(account)
             let key = ControlKeys.member(account, of: add.group)
             guard try bytes(at: key) == nil else { continue }
             guard group.memberCount < limits.memberCountOfGroupMax else {
@@ -71,9 +73,11 @@ extension Transaction {
             }
             put(bytes: [], at: key)
             put(bytes: [], at: ControlKeys.membership(of: account, in: add.group))
+            row.joinCount = (row.joinCount ?? 0) + 1
+            try put(row, at: ControlKeys.account(account))
             group.memberCount += 1
             count += 1
-            first = first ?? name
+            first = first ?? row.name
         }
         if let first {
             let users = count == 1 ? first : "\(first) and \(count - 1) more"
@@ -168,6 +172,7 @@ extension Transaction {
                 throw refusal(.tooManyDomains, limit: UInt64(limits.domainCountMax))
             }
             cluster.domainCount += 1
+            cluster.domainAddCount = (cluster.domainAddCount ?? 0) + 1
         }
         try self.put(
             DomainRow(notes: put.notes, revision: revision), at: ControlKeys.domain(name))

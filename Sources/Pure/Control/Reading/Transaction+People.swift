@@ -33,10 +33,11 @@ extension Transaction {
 
     func account(_ query: AccountQuery) throws(Failure) -> AccountAnswer {
         let item = try found(query)
-        // An address that the user has chosen gives no access, even if its domain is added later.
-        let domain = item.row.assignedEmail == nil ? item.row.email.map(Names.domain(of:)) : nil
         var knownDomain: String?
-        if let domain, try bytes(at: ControlKeys.domain(domain)) != nil { knownDomain = domain }
+        if let domain = item.row.domain, try bytes(at: ControlKeys.domain(domain)) != nil {
+            knownDomain = domain
+        }
+        let joinCount = (item.row.joinCount ?? 0) + (cluster.domainAddCount ?? 0)
         let defaultQuota = try value(of: .quota)
         let isFactorWanted = try value(of: .secondFactor)
         let readOnlyReason = try value(of: .readOnlyReason)
@@ -45,7 +46,8 @@ extension Transaction {
             groups: try groups(of: item.account).map {
                 GroupNumber(group: $0, drive: SharedWithMeDrives.drive(ofGroup: $0))
             },
-            domain: knownDomain, byteCountMax: item.row.byteCountMax ?? defaultQuota,
+            domain: knownDomain, joinCount: joinCount == 0 ? nil : joinCount,
+            byteCountMax: item.row.byteCountMax ?? defaultQuota,
             lockedUntil: try login(of: item.account).lockedUntil,
             drive: SharedWithMeDrives.drive(ofAccount: item.account),
             rewindTime: try nanoseconds(of: .rewindTime),

@@ -37,12 +37,12 @@ internal import Schema
 ///    25  early    | drive (8) | item             → DeliveryRow: until the drive is created
 ///   140  delegator | user (8)                    → DelegatorRow
 ///   141  grantee  | principal | 0 | may restrict (1) | denies (1) | item → nothing
-///   146  grant end | principal | 0 | time (8) | item → nothing: the grant expires then
-///   147  copy rights | principal | 0             → how often its rights on conflicted copies changed
 ///   142  share mark | drive (8) | item           → ShareMark
 ///   143  share name | folded name                → nothing: the name has been used
 ///   144  incoming shares                         → IncomingSharesRow
 ///   145  appointed | user (8)                    → when the user last added a manager
+///   146  grant end | principal | 0 | time (8) | item → nothing: the grant expires then
+///   147  copy rights | principal | 0             → how often its rights on conflicted copies changed
 ///    30  audit    | sequence                     → DriveAuditRow
 ///    31  notice   | sequence                     → NoticeRow
 ///    32  download | sequence                     → DriveAuditRow: a download through a link

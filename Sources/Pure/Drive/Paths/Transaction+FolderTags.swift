@@ -15,8 +15,8 @@ struct UnraisedChanges {
 ///    tag they know.
 /// 2. For the owner, nothing else changes it, except a restore from a backup: that starts a new
 ///    epoch, because it reuses sequence numbers.
-/// 3. For other actors it also changes with their role, with their groups, and when one of their
-///    grants expires. These decide what they see, but leave no change below the folder.
+/// 3. For other actors it also changes with their role, with their groups, and with the next of their
+///    grants to expire. These decide what they see, but leave no change below the folder.
 struct FolderTags {
     fileprivate let latest: [UInt64: UInt64]
     fileprivate let base: UInt64

@@ -67,6 +67,10 @@ extension Transaction {
     private func affectsAllRights(_ change: ChangeRow, in root: VisiblePlace) throws(Failure)
         -> Bool
     {
+        // The folder inherits its rights, and may have been listed while it was elsewhere.
+        if change.kind == .moved, change.parent != change.parentBefore {
+            return !isOwner && root.walk.contains(change.item)
+        }
         guard changesOwnRights(change) else { return false }
         return try hasConflictedCopies(change.item) || root.walk.contains(change.item)
     }

@@ -97,17 +97,20 @@ extension Transaction {
     func rightsHash(in folder: VisiblePlace) throws(Failure) -> UInt64 {
         guard !isOwningAccount else { return 0 }
         var bytes = [UInt8(truncatingIfNeeded: folder.role.rawValue)]
-        var now: [UInt8] = []
-        now.append(fixed: time)
         // A manager's rights rest on one grant, whose time shows if they were interrupted.
         let principals = isManager ? [.user(actor.user)] : actor.principals
-        for principal in principals where !isManager {
-            let key = keys.copyRights(of: principal)
-            bytes += key
-            bytes.append(fixed: try counter(key))
+        if !isManager {
+            // A listing between two polls may have run with memberships that neither poll has.
+            bytes.append(fixed: actor.joinCount ?? 0)
             // No item's number begins with 0xff, so this skips the grants that expire right now.
-            let ends = keys.grantEnds(of: principal)
-            bytes += try rows(behind: ends, after: now + [0xff], countMax: 1).first?.key ?? []
+            let now = [UInt8](fixed: time) + [0xff]
+            for principal in principals {
+                let key = keys.copyRights(of: principal)
+                bytes += key
+                bytes.append(fixed: try counter(key))
+                let ends = keys.grantEnds(of: principal)
+                bytes += try rows(behind: ends, after: now, countMax: 1).first?.key ?? []
+            }
         }
         for step in folder.walk.steps.suffix(isManager ? 1 : .max)
         where step.item.grantCount != nil {

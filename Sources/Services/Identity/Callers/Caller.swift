@@ -109,9 +109,7 @@ package struct Caller: Sendable {
         self.isReadOnly = isReadOnly
         readOnlyReason = answer.readOnlyReason
         requestsPerMinute = answer.account.row.requestsPerMinute
-        actor.groups = answer.groups.map { ActorGroup(group: $0.group) }
-        actor.domain = answer.domain
-        actor.policy = answer.policy
+        actor.update(from: answer)
         auditsReads = answer.auditsReads == true
         actor.scan = answer.scan
         actor.address = address
@@ -194,5 +192,13 @@ package struct Caller: Sendable {
         if account != .guest { return .account(account) }
         return actor.link.map { .link([UInt8]($0.token), drive: link?.drive.rawValue ?? 0) }
             ?? .address(network(of: address))
+    }
+}
+
+extension Schema.Actor {
+    /// Takes the account's current memberships, and the cluster's policy.
+    mutating func update(from answer: AccountAnswer) {
+        groups = answer.groups.map { ActorGroup(group: $0.group) }
+        (domain, joinCount, policy) = (answer.domain, answer.joinCount, answer.policy)
     }
 }

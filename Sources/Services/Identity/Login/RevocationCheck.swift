@@ -56,8 +56,7 @@ extension Authenticator {
             else { throw Self.unauthorized }
             if !found.account.row.isAdministrator { caller.isAdministrator = false }
             if found.account.row.isAuditor != true { caller.isAuditor = false }
-            caller.actor.groups = found.groups.map { ActorGroup(group: $0.group) }
-            (caller.actor.domain, caller.actor.policy) = (found.domain, found.policy)
+            caller.actor.update(from: found)
             caller.readOnlyReason = found.readOnlyReason
         }
         if let drive = caller.link?.drive.rawValue, let link = caller.actor.link {

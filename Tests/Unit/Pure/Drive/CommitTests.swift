@@ -186,7 +186,8 @@ import Testing
         #expect((answer.results.last?.item == file) == (access == .certain))
     }
 
-    @Test(arguments: ["never", "by expiring", "by leaving the group"], [0, 3])
+    @Test(
+        arguments: ["never", "by expiring", "by leaving the group", "soon after joining"], [0, 3])
     mutating func `a folder is trashed only by a device that knows of a denial's end`(
         ends how: String, earlierGrantCount: Int
     ) throws {
@@ -206,8 +207,10 @@ import Testing
         _ = try shard.done(
             .grantAccess(GrantAccess(item: .item(top), principal: user, role: .editor)),
             .grantAccess(denial))
-        shard.actor = Actor(user: 20, groups: [ActorGroup(group: 5)])
+        shard.actor = Actor(
+            user: 20, groups: how == "soon after joining" ? [] : [ActorGroup(group: 5)])
         var seen = try catchUp()
+        if how == "soon after joining" { shard.actor.joinCount = 1 }
         if how == "by expiring" { shard.time += 700 * Shard.second }
         if how == "by leaving the group" { shard.actor = Actor(user: 20) }
         for code in how == "never" ? [DriveErrorCode.forbidden] : [.changedBelow, nil] {

@@ -182,6 +182,24 @@ import Testing
         try expectEqual(mirror, shard)
     }
 
+    @Test func `a listing is repeated if the synced folder had other rights meanwhile`() throws {
+        var shard = try Shard()
+        let (writable, readOnly) = (try shard.folder("writable"), try shard.folder("read-only"))
+        let root = try shard.folder("synced", in: writable)
+        let inner = try shard.folder("inner")
+        _ = try shard.done(
+            .make("file", in: inner), Self.grant(.editor, on: writable),
+            Self.grant(.viewer, on: readOnly))
+        var mirror = FolderMirror(of: root, as: Self.guest)
+        try mirror.catchUp(shard)
+        for (item, parent) in [(inner, root), (root, readOnly), (root, writable)] {
+            _ = try shard.done(.move(item, to: parent))
+            _ = try mirror.step(shard, countMax: 9)
+        }
+        try mirror.catchUp(shard)
+        try expectEqual(mirror, shard)
+    }
+
     @Test func `renaming a folder costs one entry, also for a recipient`() throws {
         var shard = try Shard()
         let root = try shard.folder("synced")
