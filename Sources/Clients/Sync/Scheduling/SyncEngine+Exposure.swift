@@ -196,13 +196,9 @@ extension SyncEngine {
         let ids = Set(routes.flatMap { $0.left + $0.entered }).filter { !$0.isProvisional }
         let drives = try await sharedDrives(among: ids.map(\.drive))
         var answers: [SyncID: ServerSharing?] = [:]
-        func sharing(of id: SyncID) async throws -> ServerSharing? {
-            if answers[id] == nil { answers[id] = .some(try await server.sharing(of: id)) }
-            return answers[id] ?? nil
-        }
         var (shared, hidden, unknown): (Set<SyncID>, Set<SyncID>, Set<SyncID>) = ([], [], [])
         for id in ids.sorted() where drives.contains(id.drive) || isShare(id) {
-            guard !isShare(id), let all = try await sharing(of: id) else {
+            guard !isShare(id), let all = try await sharing(of: id, &answers) else {
                 unknown.insert(id)
                 continue
             }
@@ -211,7 +207,7 @@ extension SyncEngine {
             var inherited = id == trees.root ? [] : Set(all.shared + all.hidden).subtracting([id])
             if !inherited.isEmpty, let parent = trees[id][.remote]?.place.parent {
                 inherited.formIntersection(
-                    try await sharing(of: parent).map { $0.shared + $0.hidden } ?? [])
+                    try await sharing(of: parent, &answers).map { $0.shared + $0.hidden } ?? [])
             }
             if !inherited.isSuperset(of: all.shared) { shared.insert(id) }
             if !inherited.isSuperset(of: all.hidden) { hidden.insert(id) }
@@ -230,6 +226,13 @@ extension SyncEngine {
         let held = Set(exposed.filter { !$0.isTentative }.map(\.id))
         hold(held.sorted().map { ($0, reason) }, .doubtful)
         return !exposed.isEmpty
+    }
+
+    private func sharing(of id: SyncID, _ answers: inout [SyncID: ServerSharing?]) async throws
+        -> ServerSharing?
+    {
+        if answers[id] == nil { answers[id] = .some(try await server.sharing(of: id)) }
+        return answers[id] ?? nil
     }
 
     private func sharedDrives(among drives: [UInt64]) async throws -> Set<UInt64> {
