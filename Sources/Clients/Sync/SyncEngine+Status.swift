@@ -123,6 +123,13 @@ extension SyncEngine {
         var problems = failed.map(\.problem) + work.leftoverProblems + scanProblems()
         problems += rescueProblems + exclusionProblems()
         problems += ignoreProblems + heldProblems + stuckMoveProblems
+        if !feed.unreadDrives.isEmpty {
+            problems.append(
+                SyncProblem(
+                    path: displayPath(of: CombinedServer.sharesFolder),
+                    reason: "a share is changing too fast to be read",
+                    remedy: "It will sync once that has ended."))
+        }
         for (id, reason) in work.blocked where trees[id].differs {
             let path = displayPath(of: id)
             if reason == .inconsistent {

@@ -45,7 +45,7 @@ package final class SyncHunt: @unchecked Sendable {
         for device in world.devices { plan.configure(device) }
         if plan.has(.shares), world.model != nil { world.addTeam() }
         for drive in world.drives {
-            if plan.has(.smallPages) { drive.pageSize = 2 }
+            if plan.has(.smallPages) { (drive.pageSize, drive.flickers) = (2, true) }
             drive.onRepublish = { [unowned self] in checkRepublished($2, named: $1, by: $0) }
         }
     }

@@ -46,6 +46,9 @@ package final class ModelServer {
 
     package internal(set) var state = State()
     package var pageSize = 1000
+    /// Whether each folder's first listing fails, as if the synced folder were away for a moment.
+    package var flickers = false
+    private var flickered: Set<SyncID> = [ModelServer.root]
     /// The most bytes that the current versions may have together.
     package var quota = Int.max
     /// The numbers of further pages without items that the feed and the listings send.
@@ -142,7 +145,8 @@ package final class ModelServer {
     }
 
     func tree(below folder: SyncID, page: String?) throws -> TreePage {
-        guard folder == Self.root || isInside(folder) else {
+        let isAway = flickers && flickered.insert(folder).inserted
+        guard !isAway, folder == Self.root || isInside(folder) else {
             throw ServerError(.notFound, "no such folder")
         }
         let parts = page?.split(separator: " ").map(String.init) ?? [cursor(state.log.count), "0"]

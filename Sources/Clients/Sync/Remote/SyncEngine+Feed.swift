@@ -107,7 +107,19 @@ extension SyncEngine {
         var unshown = saved.receipts
         var budget = PageBudget()
         var unread: Set<UInt64> = []
+        /// The folders that couldn't be listed, until the feed reports that they have gone.
+        var unlisted: Set<SyncID> = []
         var next = known == nil ? nil : first
+        func discardSteps(of drives: Set<UInt64>) throws {
+            guard !drives.contains(0) else {
+                (steps, relist, cursor) = ([], [], start)
+                return server.retryShares()
+            }
+            steps = steps.compactMap { $0.without(drives) }
+            relist.removeAll { drives.contains($0.drive) }
+            cursor = try CombinedPosition(cursor).resetting(drives, to: CombinedPosition(start))
+                .text
+        }
         while true {
             let page: ChangePage
             if let polled = next.take() {
@@ -125,7 +137,15 @@ extension SyncEngine {
             unshown.removeAll { $0.isShown(by: page) }
             cursor = page.cursor
             relist += page.relist
+            unlisted.subtract(page.gone)
             if page.hasMore { continue }
+            guard unlisted.isEmpty else {
+                // A folder above has left, or the synced folder was away for a moment. The feed asks
+                // again for the listings that are still needed.
+                try discardSteps(of: Set(unlisted.map(\.drive)))
+                unlisted = []
+                continue
+            }
             let isRequested = !relist.isEmpty
             if !isRequested, wasRequested { relist = foldersMissingFromListings(in: steps) }
             wasRequested = isRequested
@@ -134,17 +154,19 @@ extension SyncEngine {
             if isRequested, relistCount >= 3, case let restless = Set(relist.map(\.drive)),
                 !restless.contains(0)
             {
-                steps = steps.compactMap { $0.without(restless) }
-                cursor = try CombinedPosition(cursor).resetting(
-                    restless, to: CombinedPosition(start)
-                ).text
-                announce("A share is being reorganized, and will be synced when that has ended.")
+                try discardSteps(of: restless)
                 unread = restless
                 break
             }
             // A listing isn't a snapshot, so the feed is read again after it.
             guard relistCount < 100 else { throw ServerError.endlessPages }
-            steps += try await listings(of: relist)
+            for folder in relist.contains(trees.root) ? [trees.root] : Set(relist).sorted() {
+                if let items = try await listing(of: folder) {
+                    steps.append(.listing(of: folder, items))
+                } else {
+                    unlisted.insert(folder)
+                }
+            }
             (relist, relistCount) = ([], relistCount + 1)
         }
         try await confirm(unshown, at: cursor)
@@ -183,19 +205,13 @@ extension SyncEngine {
         return missing.filter { missing[$0.value] == nil }.map(\.key)
     }
 
-    private func listings(of folders: [SyncID]) async throws -> [FeedStep] {
-        var steps: [FeedStep] = []
-        for folder in folders.contains(trees.root) ? [trees.root] : Set(folders).sorted() {
-            var items: [ServerItem] = []
-            do {
-                _ = try await list(folder) { items += $0 }
-                steps.append(.listing(of: folder, items))
-            } catch let error as ServerError where error.kind == .notFound {
-                // The folder has left again, as the next page says.
-                guard folder != trees.root else { throw error }
-            }
-        }
-        return steps
+    /// Returns nil if the folder can't be found.
+    private func listing(of folder: SyncID) async throws -> [ServerItem]? {
+        var items: [ServerItem] = []
+        do { _ = try await list(folder) { items += $0 } } catch let error as ServerError
+            where error.kind == .notFound && folder != trees.root
+        { return nil }
+        return items
     }
 
     /// Replaces the remote tree page by page. Nothing is planned until that has succeeded.

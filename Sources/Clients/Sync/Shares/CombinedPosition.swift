@@ -7,6 +7,8 @@ struct CombinedPosition: Equatable {
         var name: String
         /// Nil if the share can't be opened, or a listing hasn't reached it yet.
         var cursor: String?
+        /// Whether the share has ended during a listing. It must be listed again if it returns.
+        var isPartlyListed = false
     }
 
     /// The first feed is that of the own drive.
@@ -75,7 +77,7 @@ extension CombinedPosition.Feed: StateValue {
     init(from reader: inout StateReader) throws {
         try self.init(
             drive: reader.takeNumber(), id: reader.take(), name: reader.take(),
-            cursor: reader.take())
+            cursor: reader.take(), isPartlyListed: reader.takeNumber() != 0)
     }
 
     func write(to writer: inout StateWriter) {
@@ -83,5 +85,6 @@ extension CombinedPosition.Feed: StateValue {
         writer.put(id)
         writer.put(name)
         writer.put(cursor)
+        writer.put(number: isPartlyListed ? 1 : 0)
     }
 }

@@ -15,8 +15,7 @@ extension CombinedServer {
             answer.root = nil
             return answer
         } catch let error as ServerError where error.endsShare && feed.drive != 0 {
-            // The read starts again, since the share might return before the feed has reported its end.
-            throw ServerError(.unavailable, "a share has just ended")
+            throw ServerError(.notFound, "the share has just ended")
         }
     }
 
@@ -71,6 +70,7 @@ extension CombinedServer {
             position.page = answer.nextPage
         } catch let error as ServerError where error.endsShare && feed.drive != 0 {
             // If a part of the share is listed, its cursor makes the feed report the end.
+            position.feeds[position.index].isPartlyListed = feed.cursor != nil
             position.page = nil
         }
         if position.page == nil { position.index += 1 }
@@ -96,12 +96,16 @@ extension CombinedServer {
             let before = known.removeValue(forKey: new.feeds[index].drive)
             new.feeds[index].cursor = before?.cursor
             let isRenamed = before?.name != new.feeds[index].name
+            let isPartlyListed = before?.isPartlyListed == true
             guard
-                isRenamed
+                isRenamed || isPartlyListed
                     || (before?.cursor == nil
                         ? isRetryDue : list.changed.contains(new.feeds[index].id))
             else { continue }
             try await read(&new.feeds[index], isRenamed: isRenamed, into: &page)
+            if isPartlyListed, new.feeds[index].cursor != nil {
+                page.relist.append(try top(of: new.feeds[index]))
+            }
         }
         for feed in old.feeds where known[feed.drive] != nil { page.gone.append(try top(of: feed)) }
         // The engine may discard the page of a long poll.

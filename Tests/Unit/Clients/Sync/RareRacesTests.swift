@@ -118,6 +118,75 @@ import World
         story.converge(to: ["d/": "", "e/f": "f"])
     }
 
+    @Test(arguments: [false, true])
+    func aFolderArrivesWholeIfTheSyncedFolderIsAwayDuringItsListing(isInShare: Bool) throws {
+        let story = Story()
+        let server = isInShare ? story.world.addTeam() : story.server
+        let path = isInShare ? "\(SyncWorld.teamPath)/d/f" : "d/f"
+        story.sync(story.a)
+        story.a.user.write(path, "f")
+        story.sync(story.a)
+        let folder = try #require(server.id(at: "d"))
+        server.move(folder, into: ModelServer.outside, as: "d")
+        story.sync(story.a, story.b)
+        server.move(folder, into: ModelServer.root, as: "d")
+        server.flickers = true
+        story.expect(story.run(story.b)?.isUpToDate, true)
+        story.expect(story.b, has: [path: "f"])
+    }
+
+    @Test(arguments: 1...5, [false, true])
+    func aShareThatEndsDuringAListingArrivesWholeOrNotAtAll(page: Int, returns: Bool) {
+        let story = Story()
+        let team = story.world.addTeam()
+        story.sync(story.a)
+        story.a.user.write("own", "own")
+        for name in ["a", "b", "c", "d"] {
+            story.a.user.write("\(SyncWorld.teamPath)/\(name)", name)
+        }
+        story.sync(story.a)
+        story.server.truncateFeed()
+        team.pageSize = 1
+        var count = 0
+        story.b.beforeCall = { call in
+            if call.hasPrefix("tree") { count += 1 } else if !call.hasPrefix("changes") { return }
+            let isAway = returns ? count == page && call.hasPrefix("tree") : count >= page
+            team.refusal = isAway ? .folderGone : nil
+        }
+        story.expect(story.run(story.b)?.isUpToDate, true)
+        let files = story.b.snapshot.tree.values.filter { !$0.isEmpty }.sorted()
+        story.expect(files, returns ? ["a", "b", "c", "d", "own"] : ["own"])
+    }
+
+    @Test func aShareThatEndsAtEachListingHoldsUpNothingElse() {
+        let story = Story()
+        let team = story.world.addTeam()
+        story.sync(story.a)
+        story.a.user.write("\(SyncWorld.teamPath)/f", "f")
+        story.sync(story.a)
+        story.b.user.write("own", "own")
+        story.b.beforeCall = { team.refusal = $0.hasPrefix("tree") ? .folderGone : nil }
+        story.expect(story.run(story.b)?.problems.count, 1)
+        story.expect(story.server.snapshot.tree, ["own": "own"])
+        (story.b.beforeCall, team.refusal) = (nil, nil)
+        story.converge(to: ["own": "own", "\(SyncWorld.teamPath)/f": "f"])
+    }
+
+    @Test func aShareThatHasReturnedArrivesEvenIfTheReadStartsAgain() throws {
+        let story = Story(["d/f": "f"])
+        let (team, folder) = (story.world.addTeam(), try #require(story.server.id(at: "d")))
+        story.server.move(folder, into: ModelServer.outside, as: "d")
+        story.sync(story.a)
+        story.a.user.write("\(SyncWorld.teamPath)/g", "g")
+        story.sync(story.a)
+        team.refusal = .folderGone
+        story.sync(story.b)
+        (team.refusal, story.server.flickers) = (nil, true)
+        story.server.move(folder, into: ModelServer.root, as: "d")
+        story.sync(story.b)
+        story.expect(story.b, has: ["d/f": "f", "\(SyncWorld.teamPath)/g": "g"])
+    }
+
     @Test func aNewFileIsNotTakenForAnOldVersionOfItsNamesake() {
         let story = Story()
         for text in ["first", "second"] {
